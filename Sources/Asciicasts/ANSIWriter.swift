@@ -8,7 +8,8 @@ package struct ANSIWriter: Sendable {
     private var styles: [ResolvedStyle]
     private var shown: Grid?
 
-    /// - Parameter theme: the styles of the roles. Colors are written as true color.
+    /// - Parameter theme: the theme that maps style roles to colors. Colors are written as true
+    ///   color.
     package init(theme: Theme) { styles = Self.styles(of: theme) }
 
     private static func styles(of theme: Theme) -> [ResolvedStyle] {

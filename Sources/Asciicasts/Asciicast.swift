@@ -27,7 +27,6 @@ package struct Asciicast: Sendable {
         return "{" + fields.joined(separator: ", ") + "}\n"
     }
 
-    /// An event in a recording.
     package enum Event: Hashable, Sendable {
         /// Output from the program.
         case output(String)

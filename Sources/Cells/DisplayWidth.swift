@@ -18,7 +18,8 @@ package enum DisplayWidth {
         return width
     }
 
-    /// Returns the width in columns of one `TextWalk` step.
+    /// Returns the width in columns of one piece of text from `TextWalk`: an ASCII run or a single
+    /// character.
     static func of(_ step: TextWalk.Step) -> Int {
         switch step {
         case .ascii(let bytes): bytes.count

@@ -3,8 +3,8 @@ package import Basics
 extension Grid {
     /// Draws a border along the inner edge of `rect`, with a title in the top line.
     ///
-    /// The border uses `slot`, or `borderFocus` when focused. The interior is not changed. A
-    /// rectangle smaller than 2×2 cells gets no border.
+    /// The border uses the style role `slot`, or `borderFocus` when focused. The interior is not
+    /// changed. A rectangle smaller than 2×2 cells gets no border.
     package mutating func box(
         _ rect: Rect,
         title: SafeText = SafeText(),

@@ -22,7 +22,7 @@ extension Grid {
         return stroke.column
     }
 
-    /// Writes a line of program output, whose own colors override those of `slot`.
+    /// Writes a line of program output, whose own colors override those of the style role `slot`.
     ///
     /// - Returns: The column after the end of the text, even if the text was clipped.
     @discardableResult

@@ -24,7 +24,7 @@ package struct Position: Hashable, Sendable {
 package struct Rect: Hashable, Sendable {
     package let row: Int
     package let column: Int
-    /// Never negative.
+    /// The height, which like the width is never negative.
     package let rows: Int
     package let columns: Int
 

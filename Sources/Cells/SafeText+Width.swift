@@ -1,6 +1,6 @@
 package import Basics
 
-/// The alignment of text in a wider field.
+/// The position of text in a field that is wider than the text.
 package enum TextAlignment: Hashable, Sendable {
     case leading, center, trailing
 }

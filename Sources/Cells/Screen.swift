@@ -15,7 +15,7 @@ package enum InputEvent: Hashable, Sendable {
 
 /// The console's interface to a terminal, which produces events and displays frames.
 package protocol Screen: Sendable {
-    /// The current size.
+    /// The current size of the terminal, in cells.
     var size: Size { get }
     /// The user's input events in order.
     ///

@@ -1,4 +1,5 @@
-/// The semantic role of a cell, which a theme maps to a style.
+/// The purpose of a cell's text, such as a heading or a warning, which a theme maps to colors and
+/// attributes.
 package enum StyleRole: UInt8, CaseIterable, Hashable, Sendable {
     case text, dim, heading, border, borderFocus, title, key, keyText, accent
     case cursor, mark, match, input, prompt
@@ -52,8 +53,8 @@ package struct CellAttributes: OptionSet, Hashable, Sendable {
         self.rawValue = rawValue
     }
 
-    /// Duplicates the standard library's initializer, which would be looked up at run time for
-    /// every cell drawn.
+    /// Replaces the standard library's array literal initializer, which would be looked up at run
+    /// time for every cell drawn.
     package init(arrayLiteral elements: CellAttributes...) {
         rawValue = elements.reduce(0) { $0 | $1.rawValue }
     }

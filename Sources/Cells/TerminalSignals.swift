@@ -3,9 +3,9 @@ package struct TerminalSignals: Hashable, Sendable {
     /// The escape sequence used to request a desktop notification.
     package enum Notification: String, Hashable, Sendable, CaseIterable {
         case none
-        /// iTerm2, kitty, WezTerm, Windows Terminal and others.
+        /// The OSC 9 sequence, supported by iTerm2, kitty, WezTerm, Windows Terminal and others.
         case osc9
-        /// urxvt, foot, VTE and others.
+        /// The OSC 777 sequence, supported by urxvt, foot, VTE and others.
         case osc777
     }
 

@@ -7,7 +7,9 @@ import FoundationEssentials
 ///
 /// It contains each learner's cluster sockets and a progress file. File permissions control access.
 package struct ClassFolder: Sendable {
-    /// A trainer's request to move all learners to a step, with an ID that identifies the request.
+    /// A trainer's request to move all learners to a lesson step.
+    ///
+    /// `call` is the request's unique ID.
     package struct Summons: Hashable, Sendable {
         package let lesson: String
         package let step: Int

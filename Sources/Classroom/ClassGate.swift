@@ -10,8 +10,8 @@ import TLS
 /// Like local learners, they appear in the class directory with a progress file and cluster
 /// sockets.
 ///
-/// Learners open all connections. One carries the line protocol. For each client that connects to a
-/// cluster socket, the gate asks the learner to open another.
+/// Learners open all connections. One connection carries the ``ClassLine`` protocol. For each
+/// client that connects to a cluster socket, the gate asks the learner to open another connection.
 package actor ClassGate {
     /// A connected learner.
     private struct Member {
@@ -35,7 +35,8 @@ package actor ClassGate {
         let channel: any Channel
     }
 
-    /// Returns whether a socket belongs to the gate, such as `mina.3.sock`.
+    /// Returns whether a socket is a proxy for a remote learner, which has a name such as
+    /// `mina.3.sock`.
     ///
     /// A local learner's socket has no dot before the number.
     private static func isDoor(_ socket: String) -> Bool { socket.split(separator: ".").count == 3 }
@@ -146,7 +147,7 @@ package actor ClassGate {
         case (ClassLine.show, 4):
             guard let visit = expected.removeValue(forKey: words[3]) else { return wire.close() }
             wire.say([ClassLine.welcome])
-            // The visitor may already have timed out.
+            // The client that wanted this connection may already have timed out.
             if case .terminated = visit.yield(wire) { wire.close() }
             visit.finish()
         default: refuse(wire, .otherVersion)
@@ -232,7 +233,8 @@ package actor ClassGate {
         }
         guard let seat = members[name]?.seat else { return nil }
         let owner = "\(seat) \(target)"
-        // Consoles show this as the cluster name, but socket paths have a length limit.
+        // Consoles show the socket's name as the cluster name, so use the learner's name unless the
+        // path would be too long.
         let title = folder.path.utf8.count + name.utf8.count < 90 ? name : "learner"
         var socket = doorNames[owner] ?? ""
         var file = socket.isEmpty ? nil : try? SocketFile("\(folder.path)/\(socket)")
@@ -273,7 +275,8 @@ package actor ClassGate {
 
     // MARK: - Cluster connections
 
-    /// Pipes a connection to a proxy socket through a new connection from the learner.
+    /// Forwards a client of a proxy socket to the learner's cluster, over a new connection that the
+    /// learner opens.
     private func carry(_ visitor: Wire, to target: String, of name: String, _ id: Int) async {
         defer { visitor.close() }
         guard let member = members[name], member.id == id,

@@ -4,6 +4,8 @@ import SwarmModel
 /// The protocol between learners and their trainer, which consists of lines of space-separated
 /// fields.
 ///
+/// A visitor is a client of a learner's cluster, such as the trainer's console.
+///
 ///     learner   skep-class-1 SECRET join NAME SEAT     skep-class-1 SECRET show TOKEN
 ///     trainer   welcome, or: no REASON                 welcome, and then the bytes of a visitor
 ///     learner   at LESSON STEP STEPS AGE SOCKET, or: away

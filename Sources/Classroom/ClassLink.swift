@@ -28,7 +28,7 @@ package final class ClassLink: Sendable {
     private let folder: ClassFolder
     /// Identifies this learner to the trainer when reconnecting.
     private let seat = ClassLine.token()
-    /// The current state and the last state reported.
+    /// The current connection state, and the state that ``news()`` last returned.
     private let state = Mutex<(now: State?, told: State?)>((nil, nil))
     /// The trainer's latest request to move to a step.
     ///
@@ -81,7 +81,8 @@ package final class ClassLink: Sendable {
         return wire
     }
 
-    /// Participates until the connection ends, then returns the resulting state.
+    /// Joins the class and stays connected until the connection ends, then returns the reason as a
+    /// state.
     private func attend() async -> State {
         guard
             let context = try? TLSContext(

@@ -26,7 +26,7 @@ package struct UserConfiguration: Hashable, Sendable {
     package var start: String?
     package var usesMouse: Bool?
     package var signals = TerminalSignals()
-    /// Whether to show hints for new users.
+    /// Whether to show the tips that introduce the console to new users.
     package var showsHints: Bool?
     /// `en` or `ko`; the default comes from `LANG`.
     package var language: String?
@@ -34,7 +34,7 @@ package struct UserConfiguration: Hashable, Sendable {
     package var keys: [String: [Key]] = [:]
     /// The command aliases, in file order.
     package var aliases: [CommandAlias] = []
-    /// Column lists by table name.
+    /// The columns to show in each console table, keyed by table name.
     package var columns: [String: [String]] = [:]
     package var plugins: [Plugin] = []
 

@@ -5,7 +5,7 @@ import Console
 /// The trainer's screen, which shows each learner's progress and the time spent on the current
 /// step.
 ///
-/// Like the console, it is a value type that takes keys, draws a grid and returns actions.
+/// The board is a value type with no I/O: it takes keys, draws a grid and returns actions.
 package struct ClassBoard: Sendable {
     package struct Learner: Hashable, Sendable {
         package var name: String

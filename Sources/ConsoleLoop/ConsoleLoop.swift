@@ -5,11 +5,12 @@ package import Console
 import Glibc
 import SwarmModel
 
-/// Runs the console: reads events, draws frames and performs effects.
+/// Runs the console: reads events, draws frames and performs the side effects that the model
+/// requests.
 ///
-/// This is the only owner of ``ConsoleTabs``. It sleeps until a message is posted or the tabs' next
-/// wake time, and lends the tabs to ``RestingConsole`` while it sleeps. Slow work runs concurrently
-/// and posts its result.
+/// This is the only owner of ``ConsoleTabs``. It sleeps until a message is posted or a tab needs a
+/// timed update. While it sleeps, ``RestingConsole`` holds the tabs and handles cursor keys. Slow
+/// work runs concurrently and posts its result.
 package struct ConsoleLoop: Sendable {
     /// Posts a message to the console.
     package typealias Post = @Sendable (ConsoleMessage) -> Void
@@ -83,7 +84,8 @@ package struct ConsoleLoop: Sendable {
             let items = await sessions.inbox.take(&bell)
             let effects = resting.giveBack(&sessions.tabs, &drawn)
             guard let items, sessions.carryOut(effects, in: &group) else { return }
-            // A cursor move has already drawn its frame and only needs an earlier alarm.
+            // If a cursor key woke the loop, its frame is already drawn and only the next wake time
+            // has changed.
             if items.isEmpty, !pace.isDue, let next = sessions.tabs.nextWake,
                 wake.map({ next < $0 }) ?? true,
                 next > .current

@@ -16,7 +16,8 @@ package protocol ConsoleEnvironment: Sendable {
     /// Redraws the whole terminal.
     func repaint()
 
-    /// Records that this user no longer needs hints.
+    /// Records that this user has completed the tips for new users, so that they are not shown
+    /// again.
     func endHints()
 
     /// Saves the table layouts for the next start.
@@ -38,7 +39,7 @@ package protocol ConsoleEnvironment: Sendable {
         operation: OperationID
     ) async -> Result<StackPlanText, EngineError>
 
-    /// Returns the script that simulates an operation whose steps the console does not hold.
+    /// Returns the script that simulates a planned stack deployment on a copy of the cluster.
     ///
     /// - Throws: an error if the plan no longer exists.
     func script(of rehearsal: DryRun) throws(EngineError) -> any ForecastScript
@@ -102,7 +103,7 @@ package protocol ConsoleEnvironment: Sendable {
     /// Merges several Compose files into one.
     func composeConfig(of files: [String]) -> Result<String, EngineError>
 
-    /// Performs a lesson request.
+    /// Performs an action for the open lesson, such as saving progress or rewinding the cluster.
     ///
     /// - Returns: the error, or `nil` on success.
     func carryOut(_ wish: LessonWish) async -> EngineError?
@@ -137,7 +138,8 @@ extension ConsoleEnvironment {
     package var machines: [String] { [] }
 }
 
-/// Performs the console's effects, running slow ones concurrently with the loop.
+/// Performs the side effects that the console model requests, running slow ones concurrently with
+/// the loop.
 struct EffectRunner {
     let session: any ClusterSession
     let screen: any Screen
@@ -184,7 +186,6 @@ struct EffectRunner {
         return Array(plugins.values) + works.values.map(\.task)
     }
 
-    /// Performs one effect.
     mutating func carryOut(_ effect: ConsoleEffect, in group: inout DiscardingTaskGroup) {
         switch effect {
         case .suspend: screen.suspend()
@@ -196,7 +197,7 @@ struct EffectRunner {
         case .remember(let memory): warn(of: environment.remember(memory))
         case .setTheme(let name):
             inbox.post(.themeChanged(name: name, error: environment.useTheme(name)))
-        // The tabs handle these effects themselves.
+        // ``ConsoleTabs`` handles tab and quit requests itself.
         case .tab, .quit: break
 
         case .lesson(let wish):
@@ -417,7 +418,8 @@ struct EffectRunner {
         as id: ForecastID,
         _ body: @escaping @Sendable () async throws(EngineError) -> Forecast
     ) {
-        // Drop the oldest handle, whose forecast has finished by now.
+        // Forget the oldest forecast task, which has finished by now, so that the table does not
+        // grow.
         if forecasts.count > 32, let oldest = forecasts.keys.min() { forecasts[oldest] = nil }
         forecasts[id] = Task { [inbox] in
             let answer: Result<Forecast, EngineError>

@@ -16,7 +16,8 @@ struct FramePace {
 
     /// Returns whether to draw now, and if so records the frame as drawn.
     mutating func mayDraw(at now: WallTime) -> Bool {
-        // A wake without a message means that ages or fading highlights need a redraw.
+        // A wakeup without a message also draws, because displayed ages and fading highlights
+        // change with time.
         let passed = now - lastFrame
         // If the clock was set back, do not freeze the display until it catches up.
         guard isUrgent || passed >= ConsoleLoop.frameInterval || passed < .zero else {
@@ -37,7 +38,7 @@ struct FramePace {
     }
 }
 
-/// Wakes the inbox at a given time.
+/// A timer that wakes the console loop at a given time.
 ///
 /// Setting a new time replaces the previous one.
 struct Alarm {

@@ -8,7 +8,6 @@ import Synchronization
 /// Any task may post. A single loop takes all queued items at once, so a burst of changes costs one
 /// frame.
 package final class Inbox: Sendable {
-    /// A queued item.
     enum Item: Sendable {
         /// A message and its tab.
         ///
@@ -97,7 +96,7 @@ package final class Inbox: Sendable {
     }
 }
 
-/// Posts messages to the inbox on behalf of one tab.
+/// Posts messages to the console's queue on behalf of one tab.
 struct TabInbox: Sendable {
     let inbox: Inbox
     let tab: TabID

@@ -8,7 +8,8 @@ import Synchronization
 /// A key that only moves a cursor is handled on the thread that read it, because waking another
 /// thread costs more than the move.
 final class RestingConsole: Sendable {
-    /// The conditions that apply while the loop sleeps.
+    /// The state of the sleeping loop, which determines whether a key can be handled without waking
+    /// it.
     struct Terms: Sendable {
         /// The number of screen events that the loop has handled.
         let handled: Int
@@ -22,7 +23,7 @@ final class RestingConsole: Sendable {
     private struct State {
         var tabs = ConsoleTabs(size: Size(columns: 0, rows: 0), theme: "")
         var drawn = DrawingMemory()
-        /// `nil` while keys must not be handled here.
+        /// The state of the sleeping loop, or `nil` while all keys must go to the loop.
         var terms: Terms?
         var effects: [TabEffect] = []
     }
@@ -36,7 +37,8 @@ final class RestingConsole: Sendable {
         self.inbox = inbox
     }
 
-    /// Takes over the state and leaves placeholders that must not be used until ``giveBack(_:_:)``.
+    /// Takes the tabs and drawing state from the loop, leaving placeholders that must not be used
+    /// until ``giveBack(_:_:)``.
     ///
     /// `terms` is `nil` if the last frame is out of date.
     func takeOver(_ tabs: inout ConsoleTabs, _ drawn: inout DrawingMemory, on terms: Terms?) {
@@ -47,7 +49,8 @@ final class RestingConsole: Sendable {
         }
     }
 
-    /// Hands the state back and returns the effects that were requested in the meantime.
+    /// Returns the tabs and drawing state to the loop, with the effects that keys requested in the
+    /// meantime.
     func giveBack(_ tabs: inout ConsoleTabs, _ drawn: inout DrawingMemory) -> [TabEffect] {
         state.withLock { state in
             swap(&state.tabs, &tabs)

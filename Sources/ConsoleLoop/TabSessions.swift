@@ -4,7 +4,7 @@ import ClusterSession
 import Console
 import SwarmModel
 
-/// The tabs, each with its session, streams and effects.
+/// The console's tabs, each with its cluster session and background tasks.
 struct TabSessions {
     private struct Place {
         let start: ConsoleStart
@@ -73,7 +73,7 @@ struct TabSessions {
         carryOut(tabs.showFirst(), in: &group)
     }
 
-    /// The observer of the focused tab.
+    /// The recorder of the focused tab, or `nil` if the tab is not recorded.
     var watcher: (any ConsoleWatcher)? {
         tabs.focusedID.flatMap { places[$0]?.start.watcher }
     }
@@ -89,7 +89,7 @@ struct TabSessions {
         carryOut(tabs.update(message, of: id), in: &group)
     }
 
-    /// Returns whether the console keeps running.
+    /// Performs the effects and returns whether the console keeps running.
     mutating func carryOut(_ effects: [TabEffect], in group: inout DiscardingTaskGroup) -> Bool {
         effects.allSatisfy { carryOut($0, in: &group) }
     }

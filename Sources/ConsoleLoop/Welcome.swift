@@ -4,7 +4,7 @@ import Console
 
 /// The first-run screen, on which the user chooses a cluster.
 ///
-/// Like the console, it is a value type that takes keys, draws a grid and returns the user's
+/// The screen is a value type with no I/O: it takes keys, draws a grid and returns the user's
 /// choice.
 package struct Welcome: Sendable {
     package enum Answer: Hashable, Sendable {

@@ -20,7 +20,7 @@ package final class CursesScreen: Screen {
     private let isOpen = Mutex(true)
     /// The last window title that was set.
     private let lastTitle = Mutex<SafeText>("")
-    /// The color depth in use.
+    /// The number of colors in use, either requested or detected from the terminal.
     package let depth: ColorDepth
 
     private static let isTaken = Mutex(false)

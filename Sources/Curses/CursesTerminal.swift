@@ -26,7 +26,8 @@ struct CursesTerminal {
 
     /// Starts ncurses.
     ///
-    /// The guard that restores the terminal must already be installed.
+    /// The signal handlers that restore the terminal (`cn_guard_install`) must already be
+    /// installed.
     init(setup: TerminalSetup, theme: Theme) throws(ScreenError) {
         guard cn_open(setup.term, setup.terminfo) == CN_FINE else {
             throw .failed(setup.term)
@@ -258,7 +259,7 @@ extension RawInput {
         CN_KEY_INSERT.rawValue: .insert,
     ]
 
-    /// Converts a `cn_key` code.
+    /// Converts a key code from the ncurses C wrapper (`cn_key`).
     init(code: Int32) {
         let code = cn_key.RawValue(code)
         if code == CN_KEY_MOUSE.rawValue {

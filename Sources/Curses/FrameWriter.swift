@@ -65,7 +65,8 @@ struct FrameWriter {
         return output
     }
 
-    /// The maximum number of runs that are reordered to reduce style changes.
+    /// With at most this many changed runs of cells, the runs are reordered to reduce style
+    /// changes.
     private static let fewRuns = 12
 
     private mutating func indexOfCheapest(_ runs: [GridDiff.Run], in grid: Grid) -> Int? {

@@ -19,7 +19,7 @@ enum RawInput: Hashable {
 struct KeyDecoder {
     private var characters = UTF8Assembler()
     private var paste: String.UnicodeScalarView?
-    /// Tracked separately, because counting the scalars of a string takes linear time.
+    /// The number of scalars in `paste`, stored separately because counting them takes linear time.
     private var pasteLength = 0
     /// Whether a paste has stalled, which may mean that its end marker was lost.
     private var hasStalled = false

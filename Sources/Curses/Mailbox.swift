@@ -64,7 +64,7 @@ final class Mailbox: Sendable {
 
     /// Marks the terminal thread as awake, so that no wakeups are sent until it takes the requests.
     ///
-    /// - Returns: The handler that receives keys first.
+    /// - Returns: The handler that may consume a key before it is sent to the console loop.
     func attend() -> KeyShortcut? {
         state.withLock { state in
             state.isAttended = true

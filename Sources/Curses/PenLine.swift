@@ -1,6 +1,7 @@
 import Cells
 
-/// Chooses the pens for one row, minimizing pen changes.
+/// Chooses the ``Pen`` (ncurses attributes and color pair) for each cell in a row, with as few
+/// changes as possible.
 ///
 /// The foreground color of a space is invisible, so a space reuses the previous pen. Trailing
 /// spaces keep their own pen, which ncurses needs to erase them in one operation.

@@ -48,7 +48,8 @@ enum ColorNumbering {
     }
 }
 
-/// The pens for a theme on this terminal, with color pairs allocated on first use.
+/// A cache of the ncurses attributes and color pair for each cell style, with pairs allocated on
+/// first use.
 struct Pens {
     private let styles: CellStyles
     private let numbering: ColorNumbering

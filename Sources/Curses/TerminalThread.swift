@@ -121,8 +121,8 @@ struct TerminalThread {
         if keys.isEmpty, cn_input_ended() { return endOfInput() }
         let shortcut = mailbox.attend()
         for event in keys {
-            // Several keys at once bypass the shortcut, so that the main loop draws one frame for
-            // all of them.
+            // When several keys arrive at once, send them all to the console loop, so that it draws
+            // one frame for all of them.
             if keys.count == 1, case .key(let key) = event, shortcut?(key, sent) == true { break }
             if event == .key(.control("l")) { terminal.forget() }
             send(event)

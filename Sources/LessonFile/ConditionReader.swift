@@ -4,7 +4,8 @@ import Lessons
 import SwarmModel
 import YAMLText
 
-/// Parses conditions, which are mappings whose first key names the subject.
+/// Parses lesson conditions, which are YAML mappings whose first key names what to test, such as
+/// `service`.
 struct ConditionReader {
     private static let kinds = ObjectPattern.Kind.allCases
     private static let groups = ["all", "any", "not", "once", "never"]

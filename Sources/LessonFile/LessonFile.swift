@@ -36,7 +36,8 @@ package struct LessonFile {
         let reader = LessonFile(problems: problems, contents: contents)
         var lesson = reader.lesson(LessonField(node: root, path: "", problems: problems))
         (lesson.number, lesson.name) = name(of: file)
-        // Progress files, tabs and classes use spaces and colons as separators around the name.
+        // Progress files, tab names and the class protocol use spaces and colons as separators
+        // around the lesson name.
         if lesson.name.contains(where: { $0.isWhitespace || $0 == ":" }) {
             problems.add(
                 "the file name is used as the lesson name and cannot contain spaces or colons",
@@ -74,7 +75,7 @@ package struct LessonFile {
             needed: ["title", "about", "start", "steps"]
         )
         var lesson = Lesson()
-        // The title's languages are required for all other texts.
+        // Every other text must be provided in the same languages as the title.
         lesson.title = keys["title"].map { $0.localized(in: nil) } ?? LessonText()
         lesson.languages = lesson.title.words.keys.sorted()
         problems.languages = lesson.languages

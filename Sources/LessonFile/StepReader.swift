@@ -8,7 +8,7 @@ struct StepReader {
 
     /// Parses a step.
     ///
-    /// Hints are required in course lessons.
+    /// `isHelped` requires the step to have hints, as tutorial lessons do.
     func step(_ field: LessonField, isHelped: Bool) -> LessonStep {
         let keys = field.table(
             ["name", "text", "goal", "wrong", "hints", "solution", "explanation"],

@@ -56,7 +56,7 @@ enum Ending: Hashable, Sendable {
     /// Each block of 28 differs only in the final consonant.
     private static let syllables: ClosedRange<UInt32> = 0xAC00...0xD7A3
 
-    /// 영 일 이 삼 사 오 육 칠 팔 구.
+    /// The final sound of each digit from 0 to 9: 영 일 이 삼 사 오 육 칠 팔 구.
     private static let digits: [Ending] = [
         .consonant, .liquid, .vowel, .consonant, .vowel,
         .vowel, .consonant, .liquid, .liquid, .vowel,

@@ -43,7 +43,6 @@ package struct TranslationCatalog: Sendable {
         self.repeated = repeated
     }
 
-    /// All keys, sorted.
     package var keys: [String] { templates.keys.sorted() }
 
     /// Returns the zero-based indices of the values that a translation uses, in order of

@@ -30,6 +30,5 @@ package final class MissingTranslations: Sendable {
 
     func record(_ key: String) { keys.withLock { _ = $0.insert(key) } }
 
-    /// The keys, sorted.
     package var all: [String] { keys.withLock { $0.sorted() } }
 }

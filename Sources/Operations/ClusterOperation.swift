@@ -4,8 +4,9 @@ package import SwarmStore
 
 /// A change that takes several commands.
 ///
-/// An operation derives its next step from the cluster's state and stores its intent there. A lost
-/// response, a new leader or a restart of skep therefore does not affect the result.
+/// An operation derives its next step from the cluster's state and stores its intent in the
+/// cluster. A lost response, a new leader or a restart of skep therefore does not affect the
+/// result.
 package protocol ClusterOperation: Sendable {
     var isOver: Bool { get }
     /// Why the cluster rejected the last command. The operation tries again.
@@ -13,6 +14,8 @@ package protocol ClusterOperation: Sendable {
 
     /// Returns the commands to send now. They do not depend on each other.
     mutating func step(_ store: Store, now: Moment) -> [ClusterCommand]
+    /// Reports the result of a command.
+    ///
     /// Call this once for each command that ``step(_:now:)`` returned.
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment)
 }

@@ -87,7 +87,8 @@ private struct KeyLines {
         if lines[name] == nil { lines[name] = line }
     }
 
-    /// A quoted `"border.focus"` and a bare `border.focus` mean the same slot.
+    /// Joins a key path, so that a quoted `"border.focus"` and a bare `border.focus` get the same
+    /// name.
     private static func name(_ path: [String]) -> String { path.joined(separator: ".") }
 
     private static func parts(of key: Substring) -> [String] {

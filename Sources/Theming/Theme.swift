@@ -1,6 +1,6 @@
 package import Cells
 
-/// The style of a slot on a specific terminal.
+/// The colors and attributes of a style role, adapted to a specific terminal.
 package struct ResolvedStyle: Hashable, Sendable {
     package var foreground: ColorValue
     package var background: ColorValue
@@ -17,7 +17,9 @@ package struct ResolvedStyle: Hashable, Sendable {
     }
 }
 
-/// A theme's settings for one slot; `nil` means unset.
+/// A theme's settings for one style role, which theme files call a slot.
+///
+/// `nil` means unset.
 package struct SlotStyle: Hashable, Sendable {
     package var foreground: ColorValue?
     package var background: ColorValue?
@@ -49,7 +51,7 @@ package struct SlotStyle: Hashable, Sendable {
     }
 }
 
-/// A complete set of styles for all slots.
+/// A color theme, with a style for every `StyleRole`, which theme files call a slot.
 package struct Theme: Equatable, Sendable {
     /// The terminal background that a theme assumes.
     package enum Kind: String, Hashable, Sendable {
@@ -63,7 +65,7 @@ package struct Theme: Equatable, Sendable {
     /// One style for each slot, in the order of `StyleRole.allCases`.
     private let styles: [SlotStyle]
 
-    /// Creates a theme, taking the colors that a slot does not set from `text`.
+    /// Creates a theme in which a style role without its own colors uses those of the `text` role.
     init(name: String, kind: Kind, credit: String, styles: [StyleRole: SlotStyle]) {
         self.name = name
         self.kind = kind
@@ -72,10 +74,10 @@ package struct Theme: Equatable, Sendable {
         self.styles = StyleRole.allCases.map { (styles[$0] ?? SlotStyle()).over(text) }
     }
 
-    /// Returns a slot's style as declared, before it is adapted to a color depth.
+    /// Returns the style of a role as declared, before it is adapted to a color depth.
     package func declared(_ slot: StyleRole) -> SlotStyle { styles[Int(slot.rawValue)] }
 
-    /// Returns a slot's style for a terminal with the given color depth.
+    /// Returns the style of a role for a terminal with the given color depth.
     package func style(for slot: StyleRole, depth: ColorDepth) -> ResolvedStyle {
         let style = declared(slot)
         let attributes = style.attributes ?? []

@@ -2,7 +2,8 @@ import Cells
 
 /// A table of a theme's resolved styles, used for review and as its golden file.
 package enum ThemeCard {
-    /// Returns one line per slot, with its name, its contrast and its style at each depth.
+    /// Returns one line per style role, with its name, its contrast and its style at each color
+    /// depth.
     package static func text(of theme: Theme) -> String {
         var lines = ["theme \(theme.name), \(theme.kind.rawValue)"]
         for slot in StyleRole.allCases { lines.append(line(slot, in: theme)) }

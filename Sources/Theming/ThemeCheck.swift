@@ -16,7 +16,7 @@ package enum ThemeCheck {
     /// attribute.
     static let stateDistance = 7.0
 
-    /// Returns all problems in a theme, slot by slot.
+    /// Returns all readability problems in a theme.
     ///
     /// `file` is the theme's name in messages, and `lines` maps slot names to line numbers.
     package static func problems(
@@ -34,8 +34,8 @@ package enum ThemeCheck {
         }
     }
 
-    /// Returns the contrast of a slot as declared, estimating the terminal's default colors from
-    /// the theme's kind.
+    /// Returns the contrast ratio of a style role, estimating the terminal's default colors from
+    /// whether the theme is dark or light.
     package static func contrast(of slot: StyleRole, in theme: Theme) -> Double {
         let style = theme.style(for: slot, depth: .trueColor)
         let foreground = style.foreground.usualValue(or: theme.kind.usualForeground)
@@ -89,8 +89,8 @@ package enum ThemeCheck {
         }
     }
 
-    /// Returns the perceived distance between two slots' colors for a type of vision, in CIE 1976
-    /// units.
+    /// Returns the perceived distance between the colors of two style roles for a type of vision,
+    /// in CIE 1976 units.
     package static func distance(
         _ first: StyleRole,
         _ second: StyleRole,
@@ -106,7 +106,7 @@ package enum ThemeCheck {
 }
 
 extension ThemeProblem.Reason {
-    /// The slot that the problem applies to.
+    /// The style role that the problem applies to.
     fileprivate var slot: StyleRole? {
         switch self {
         case .weakContrast(let slot, _, _), .invisible(let slot, _), .sameInMono(_, let slot),

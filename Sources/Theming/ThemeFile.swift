@@ -11,7 +11,7 @@ struct ThemeFile {
     /// The styles by slot name, including groups (`log`, `banner`) that apply to all of their
     /// slots.
     var slots: [String: SlotStyle] = [:]
-    /// The line of each slot that the file sets.
+    /// The line number of each entry in the file's `[slots]` table.
     var slotLines: [String: Int] = [:]
     var baseLine: Int?
     var problems: [ThemeProblem] = []
@@ -36,7 +36,8 @@ struct ThemeFile {
         problems.sort { ($0.line ?? 0, "\($0.reason)") < ($1.line ?? 0, "\($1.reason)") }
     }
 
-    /// Returns this file's style for a slot, falling back to the slot's group.
+    /// Returns this file's style for a role, falling back to the role's group, such as `log` for
+    /// `log.a`.
     func style(of slot: StyleRole) -> SlotStyle {
         let own = slots[slot.name] ?? SlotStyle()
         guard slot.groupName != slot.name else { return own }
@@ -113,7 +114,7 @@ private struct ThemeReader {
         for entry in entries { readSlot(entry, name: entry.key) }
     }
 
-    /// Parses a slot.
+    /// Parses one entry of the `[slots]` table.
     ///
     /// An unquoted `border.focus = …` arrives as a nested table and is treated as a dotted name.
     private mutating func readSlot(_ entry: TOMLDocument.Entry, name: String) {

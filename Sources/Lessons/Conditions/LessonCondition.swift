@@ -27,16 +27,16 @@ package struct ObjectPattern: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable, CaseIterable {
         case swarm, node, service, task, network, secret, config, volume, stack
 
-        /// The key that a lesson file uses to count objects of this kind.
+        /// The key that a lesson file uses to count objects of this kind, such as `services`.
         package var plural: String { self == .swarm ? "swarms" : rawValue + "s" }
     }
 
     package enum Amount: Hashable, Sendable {
-        /// An object with this name.
+        /// Requires an object with this name to have all the properties.
         ///
         /// `*` is a wildcard.
         case named(String)
-        /// This number of objects that have all the properties.
+        /// Requires this number of objects to have all the properties.
         case count(LessonNumber)
     }
 
@@ -84,7 +84,7 @@ package struct PropertyForm: Sendable {
         case text
         case word([String])
         case image, duration, memory, cpus
-        /// The time spent in the current state.
+        /// A duration that is compared with the time that an object has spent in its current state.
         case time
         case texts
         case pairs

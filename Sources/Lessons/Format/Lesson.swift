@@ -133,7 +133,7 @@ package struct LessonQuestion: Hashable, Sendable {
     package var answers: [Answer] = []
     /// The actions that run after the learner answers.
     package var lines: [LessonLine] = []
-    /// The conditions that become true as a result.
+    /// The conditions that become true after `lines` have run.
     package var outcome: [LessonCondition] = []
     package var explanation = LessonText()
     package var lineInFile = 1

@@ -1,9 +1,9 @@
 import Basics
 import SwarmModel
 
-/// The current value of one property of an object.
+/// The current value of one property of a cluster object, for comparison with a lesson's goal.
 enum LessonFact {
-    /// A count and the total that `all` requires.
+    /// A count, and the total that the count must reach when the goal is `all`.
     case number(Int, of: Int)
     case text(String)
     /// A list of items, each with its alternative spellings.

@@ -9,7 +9,8 @@ package struct LessonFinding: Hashable, Sendable {
     package var text: LessonText?
     /// Nested phrases, which are translated and joined with commas to replace the last value.
     package var parts: [LessonFinding] = []
-    /// The condition stated as a fact, for use inside `not`, `once` and `never`.
+    /// The condition phrased as a statement, such as `web can resolve db`, for use inside `not`,
+    /// `once` and `never`.
     ///
     /// If this is empty, the finding itself is used.
     var claims: [LessonFinding] = []
@@ -30,7 +31,8 @@ package struct LessonFinding: Hashable, Sendable {
         self.parts = parts
     }
 
-    /// Returns `failure` as an unmet finding whose claim is this finding.
+    /// Returns `failure` marked as unmet, and keeps this finding in its `claims` as the statement
+    /// of the goal.
     func unmet(_ failure: LessonFinding) -> LessonFinding {
         var finding = failure
         finding.holds = false
@@ -71,7 +73,7 @@ package struct LessonVerdict: Hashable, Sendable {
         pause = min(pause ?? other, other)
     }
 
-    /// The conditions stated as facts, whether or not they are true.
+    /// Each condition phrased as a statement, whether or not it is true.
     var claims: [LessonFinding] { findings.flatMap { $0.claims.isEmpty ? [$0] : $0.claims } }
 
     var missing: Int { findings.count { !$0.holds } }

@@ -24,7 +24,8 @@ package struct LessonJudge: Sendable {
         in snapshot: ClusterSnapshot,
         refusal: String? = nil
     ) -> LessonVerdict {
-        // After time is rewound, forget results from the discarded future.
+        // After the simulated cluster is rewound, forget conditions that first became true later
+        // than the current time.
         seen = seen.filter { $0.value <= snapshot.now }
         let scene = LessonScene(now: snapshot, began: began, refusal: refusal)
         return all(conditions, in: scene)

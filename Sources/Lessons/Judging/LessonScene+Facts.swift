@@ -3,7 +3,8 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// The properties of nodes, tasks, networks, secrets, configs and volumes.
+// Reads the properties that a lesson can test on nodes, tasks, networks, secrets, configs and
+// volumes.
 extension LessonScene {
     func fact(_ name: String, _ node: Node) -> LessonFact? {
         switch name {

@@ -101,7 +101,8 @@ extension LessonScene {
         return claim.unmet(LessonFinding(false, "%@", parts: parts))
     }
 
-    /// Properties whose values are clear without a phrase, which keeps counts short.
+    /// Properties that are described by their value alone, such as `web` instead of `belongs to
+    /// service web`, to keep messages short.
     private static let plainProperties: Set = ["service", "node", "image", "state"]
 
     /// Describes how many of `whole` objects match a pattern.

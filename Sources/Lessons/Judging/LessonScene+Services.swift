@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// The properties of services.
+// Reads the properties that a lesson can test on services.
 extension LessonScene {
     func fact(_ name: String, _ service: Service) -> LessonFact? {
         let spec = service.spec

@@ -3,11 +3,12 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-/// Drains nodes one at a time, requests a command run for each, and returns each node to service.
+/// Drains nodes one at a time, asks the caller to run the user's command for each node, and returns
+/// the node to service.
 ///
 /// Each step is stored in a ``MaintenanceRecord`` before it is taken.
 package struct Maintenance: Sendable {
-    /// Work that only the front end can do.
+    /// Work that the caller, such as `skep maintenance`, must do before the run can continue.
     package enum Request: Hashable, Sendable {
         /// Check the risks of draining the node, then call ``approve()`` or ``stop(because:)``.
         case checkRisks(NodeID)
@@ -23,13 +24,14 @@ package struct Maintenance: Sendable {
         case drainCanceled(blocked: [String: MoveObstacle])
         case commandFailed
         case timedOut, interrupted
-        /// Another skep has resumed or removed the record.
+        /// Another skep process has resumed or discarded this maintenance run.
         case takenOver
     }
 
-    /// ssh returns this when it cannot connect, and when a reboot closes the connection.
+    /// The exit code of ssh when it cannot connect, and when a reboot closes the connection.
     package static let connectionClosedStatus: Int32 = 255
-    /// The managers need a moment to notice which tasks a returning node has lost.
+    /// The time to wait after a node returns, because the managers need a moment to notice which
+    /// tasks it has lost.
     private static let settleTime = Duration.seconds(3)
 
     package private(set) var plan: MaintenancePlan
@@ -79,18 +81,19 @@ package struct Maintenance: Sendable {
         }
     }
 
-    // MARK: - Input from the front end
+    // MARK: - Input from the caller
 
     package mutating func approve() { (isApproved, request) = (true, nil) }
 
-    /// Leaves the nodes as they are, and marks the record as interrupted.
+    /// Stops the run, leaving the nodes as they are, and marks the ``MaintenanceRecord`` as
+    /// interrupted.
     package mutating func stop(because reason: Failure) {
         (failure, request) = (failure ?? reason, nil)
     }
 
     package mutating func commandStarted() { (isCommandRunning, request) = (true, nil) }
 
-    /// Pass `nil` if the command could not be started.
+    /// Reports the exit code of the user's command, or `nil` if the command could not be started.
     package mutating func commandEnded(status: Int32?, now: Moment) {
         if status == Self.connectionClosedStatus {
             restartDeadline = now + max(steadiness * 2, NodeReturn.usualSteadiness)
@@ -117,7 +120,8 @@ package struct Maintenance: Sendable {
         return gate.send(commands, now: now)
     }
 
-    /// Returns `nil` if the record is current.
+    /// Returns the commands that write or remove the ``MaintenanceRecord``, or `nil` if it is up to
+    /// date.
     private mutating func recordProgress(_ store: Store, now: Moment) -> [ClusterCommand]? {
         let record = MaintenanceRecord(in: store)
         if record?.owner == owner { isOwner = true }
@@ -218,7 +222,8 @@ package struct Maintenance: Sendable {
         return unpins
     }
 
-    /// Returns `nil` if a service cannot be pinned.
+    /// Returns the commands that pin the `--stop-in-place` services to their nodes, or `nil` if a
+    /// service cannot be pinned.
     private mutating func pinServices(to node: Node, in store: Store) -> [ClusterCommand]? {
         var commands: [ClusterCommand] = []
         for service in plan.servicesToStop(on: node.id, in: store)
@@ -241,6 +246,8 @@ package struct Maintenance: Sendable {
             .map { $0.updating(to: $0.userSpec) }
     }
 
+    /// Checks whether the node has restarted.
+    ///
     /// This runs at every step, because a node can restart while the managers accept no writes.
     private mutating func observeNode(_ snapshot: ClusterSnapshot) {
         guard let stop = plan.current, let id = NodeID(stop.id),
@@ -265,10 +272,12 @@ package struct Maintenance: Sendable {
         _ snapshot: ClusterSnapshot
     ) -> [ClusterCommand] {
         let store = snapshot.store
-        // A pinned task needs an active node, even if the user had paused the node.
+        // A task that is pinned to this node can start only if the node is active, even if the user
+        // had paused the node.
         let hasPinned = store.services.contains { PinnedService.isPinned($0, to: node.id) }
         let target = hasPinned ? .active : availability
-        // Once the node is restored, or another operation has marked it, it is left alone.
+        // Do not change the node again once its availability is restored, or if another operation
+        // has paused it.
         if !isNodeRestored, node.marker == nil, node.spec.availability != target {
             return [node.unmarking(as: target)]
         }

@@ -41,7 +41,7 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         ///
         /// 0 uses Docker's plain drain.
         package var parallelism: UInt64
-        /// The names of the accepted risks.
+        /// The drain risks that the user accepted with `--accept`.
         package var accepted: [String]
         /// The names of the services that stop and later start on the same node.
         package var stoppedInPlace: [String]?
@@ -54,7 +54,7 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     }
 
     package private(set) var version = currentVersion
-    /// The cluster ID.
+    /// The ID of the swarm that the plan belongs to.
     package let cluster: String
     package let startedAt: WallTime
     /// The command and its arguments.
@@ -67,7 +67,7 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     /// The run does not wait for them.
     package let lame: [String]
     package private(set) var stops: [Stop]
-    /// Set once the cluster has a record.
+    /// Whether a ``MaintenanceRecord`` for this plan has been written to the cluster.
     ///
     /// If that record no longer exists, another skep has finished the run.
     package internal(set) var isInCluster: Bool?
@@ -136,7 +136,8 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
 
     /// Chooses the plan to resume from the cluster's record and this machine's file.
     ///
-    /// The file has the command, and it is ahead if the managers could not accept the last write.
+    /// Only the file has the user's command. The file is also more recent if the managers could not
+    /// accept the last write.
     package static func interrupted(
         recorded: MaintenancePlan?,
         local: MaintenancePlan?

@@ -9,7 +9,9 @@ package import SwarmStore
 package struct MaintenanceRecord: Sendable {
     package static let configName = "skep-maintenance"
     static let heartbeatInterval = Duration.seconds(15)
-    /// Long enough for an election and a request that times out during it.
+    /// A run without a heartbeat for this long counts as interrupted.
+    ///
+    /// The timeout outlasts a leader election and a request that times out during the election.
     package static let heartbeatTimeout = Duration.seconds(60)
     private static let planLabel = "skep.maintenance"
     private static let ownerLabel = "skep.maintenance.owner"

@@ -3,7 +3,8 @@ package import SwarmStore
 
 /// The maintenance command for one node, with its placeholders replaced.
 ///
-/// A node chooses its own hostname, and Swarm neither validates it nor requires it to be unique.
+/// Hostnames are validated here, because a node chooses its own hostname and Swarm does not require
+/// it to be valid or unique.
 package struct NodeCommandLine: Hashable, Sendable {
     package enum Rejection: Error, Hashable, Sendable {
         case duplicateName, localName, unsafeName, unusableAddress
@@ -30,7 +31,7 @@ package struct NodeCommandLine: Hashable, Sendable {
         ]
     }
 
-    /// A shell's `${id}` is left alone.
+    /// Replaces the placeholders in `text`, except for shell variables such as `${id}`.
     private static func replacing(_ values: [String: String], in text: String) -> String {
         text.replacing(#/\$\{(?:id|addr)\}|\{(?:id|addr)?\}/#) {
             values[String($0.output)] ?? String($0.output)
@@ -51,9 +52,10 @@ package struct NodeCommandLine: Hashable, Sendable {
         return isDuplicate ? .duplicateName : nil
     }
 
-    /// A leader can report a placeholder as its own address.
+    /// Returns the node's IP address, or `nil` if it has no usable address.
     ///
-    /// Its manager address is reliable.
+    /// A leader can report an address such as `0.0.0.0` in its status, so its manager address is
+    /// the fallback.
     private static func address(of node: Node) -> String? {
         let manager = node.manager?.address.wholeMatch(of: #/\[?(.*?)\]?:\d+/#).map { String($0.1) }
         return [node.status.address, manager].compactMap(\.self).first {

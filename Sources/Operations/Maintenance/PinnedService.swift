@@ -5,11 +5,13 @@ package import SwarmStore
 /// Keeps a service on its nodes, so that a drained task starts on the same node afterwards.
 package enum PinnedService {
     package enum Rejection: Error, Hashable, Sendable {
-        /// Swarm can limit the replicas per node only to one number for all nodes.
+        /// The nodes run different numbers of replicas, but Swarm's limit of replicas per node is
+        /// the same for all nodes.
         case unevenReplicas
-        /// Swarm would not start the task again.
+        /// The restart condition is `none`, so Swarm would not start the task again.
         case neverRestarts
-        /// The service has a marker, an unfinished update or a task that is not running.
+        /// The service has a temporary change (``ServiceMarker``), an unfinished update or a task
+        /// that is not running.
         case notConverged
     }
 
@@ -19,7 +21,7 @@ package enum PinnedService {
 
     /// Whether every task has a node again.
     ///
-    /// Until then, the marker keeps the service on the nodes that have its data.
+    /// Until then, the service must stay pinned to the nodes that have its data.
     static func isBack(_ service: Service, in store: Store) -> Bool {
         !store.tasks(of: service.id).contains { $0.isLive && $0.isWanted && $0.nodeID == nil }
     }

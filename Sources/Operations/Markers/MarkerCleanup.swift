@@ -2,19 +2,21 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// Cancels moves away from one node: restores the service specs, then the node's availability.
+/// Cancels a drain or rebalance of one node: restores the service specs, then the node's
+/// availability.
 struct NodeCleanup: Sendable {
     /// How long a replacement that is already starting may delay the cleanup.
     private static let startTimeout = Duration.seconds(60)
 
-    /// `nil` selects the markers that name no node.
+    /// The node that tasks were moving from, or `nil` to clean up each ``ServiceMarker`` that names
+    /// no node.
     let node: NodeID?
     private var startedAt: Moment?
     private var hasRequestedCancel = false
 
     init(_ node: NodeID?) { self.node = node }
 
-    /// Returns `nil` when the cleanup is complete.
+    /// Returns the next commands to send, or `nil` when the cleanup is complete.
     mutating func next(_ store: Store, now: Moment) -> [ClusterCommand]? {
         let marked = store.servicesMoving(from: node)
         let source = node.flatMap { store.node($0) }
@@ -37,9 +39,10 @@ struct NodeCleanup: Sendable {
     }
 }
 
-/// Removes the markers that interrupted operations or `docker service rollback` left behind.
+/// Reverts the temporary changes (``ServiceMarker``, ``NodeMarker``) that interrupted operations or
+/// `docker service rollback` left behind.
 package struct MarkerCleanup: ClusterOperation {
-    /// The services and nodes that are restored.
+    /// The services whose temporary changes this cleanup reverts.
     package let services: [Service]
     package let nodes: [Node]
     package private(set) var isOver = false
@@ -53,7 +56,7 @@ package struct MarkerCleanup: ClusterOperation {
         cleanups = [NodeCleanup(node.id)]
     }
 
-    /// Removes all leftover markers.
+    /// Reverts the leftover temporary changes on all services and nodes.
     ///
     /// A drain that can still be resumed is not a leftover.
     package init(_ store: Store) {

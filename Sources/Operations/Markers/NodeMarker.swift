@@ -2,14 +2,15 @@ package import SwarmModel
 
 /// A label that records why skep paused a node, and which availability to restore.
 ///
-/// The constraint enforcer skips paused nodes (ENF-1). A node must therefore stay paused for as
-/// long as any service has a marker with a constraint against it.
+/// Swarm's constraint enforcer does not evict tasks from paused nodes (ENF-1). A node must
+/// therefore stay paused while any service has a temporary constraint against it.
 package struct NodeMarker: Hashable, Sendable {
     private static let kinds = [ServiceMarker.Kind.drain, .rebalance]
 
     package let kind: ServiceMarker.Kind
     package let availability: NodeAvailability
-    /// Stops any other skep that is running the same operation from moving more services.
+    /// Whether the operation is being canceled, which stops other skep processes from moving more
+    /// services.
     package var isCanceling = false
 
     fileprivate init?(of spec: NodeSpec) {
@@ -51,7 +52,7 @@ extension Node {
         updating { $0.labels[marker.kind.label] = "\(marker.availability.rawValue),canceling" }
     }
 
-    /// Removes the marker and sets the availability.
+    /// The command that removes the ``NodeMarker`` label and sets the availability.
     func unmarking(as availability: NodeAvailability) -> ClusterCommand {
         updating {
             NodeMarker.remove(from: &$0)

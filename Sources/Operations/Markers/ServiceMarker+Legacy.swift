@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-// Reads the plain-text markers that release 4989208d left in a swarm.
+// Reads the plain-text marker labels that skep's first release (4989208d) left in a swarm.
 extension ServiceMarker {
     init?(legacyLabel label: String, of spec: ServiceSpec) {
         let move = spec.labels[Kind.rebalance.label] ?? ""

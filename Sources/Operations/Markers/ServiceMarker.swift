@@ -10,7 +10,10 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         /// The service is pinned to its nodes while one of them is under maintenance.
         case maintenance
         case pause
-        /// Swarm's automatic rollback is off, because its previous spec is not a good release.
+        /// Swarm's automatic rollback is disabled, because it would restore a spec that is not
+        /// known to work.
+        ///
+        /// ``RolloutSupervisor`` rolls back instead.
         case supervise
         /// The update is a rollback and uses the rollback config.
         case rollback
@@ -34,7 +37,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     package static let pauseDelay = Duration.seconds(30 * 24 * 3_600)
     /// The marker labels in order of precedence.
     ///
-    /// The first release wrote the first two together during a rebalance.
+    /// skep's first release wrote both the rebalance label and the drain label during a rebalance.
     private static let labels = [Kind.rebalance, .drain, .maintenance, .pause].map(\.label)
 
     package let kind: Kind
@@ -46,7 +49,9 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     var savedMaxReplicas: UInt64?
     /// Set if the spec had no placement block before the operation.
     var addedPlacement: Bool?
-    /// Only the first release's rebalance added a replica.
+    /// The replica count to restore.
+    ///
+    /// Only skep's first release added a replica during a rebalance.
     var savedReplicas: UInt64?
 
     init(_ kind: Kind, node: NodeID? = nil, constraints: [String] = []) {
@@ -76,11 +81,13 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         var (marker, marked) = (self, spec)
         var update = spec.update ?? .standard
         change(&update)
-        // Swarm would roll back to the previous spec, which this update overwrites.
+        // Disable automatic rollback. Swarm would roll back to the previous spec, which this update
+        // overwrites.
         if update.failureAction == .rollback { update.failureAction = .pause }
         (marker.savedUpdate, marker.appliedUpdate, marked.update) = (spec.update, update, update)
         marked.task.placement.constraints += constraints
-        // The block stays when the constraints are removed, as it does on a real engine.
+        // Keep an empty placement block in the spec after the constraints are removed, as a real
+        // engine does.
         if marked.task.blocks.contains(.placement) {
             marked.task.emptyBlocks.shown.insert(.placement)
             if !spec.task.blocks.contains(.placement) { marker.addedPlacement = true }
@@ -136,7 +143,8 @@ extension Service {
     package var userSpec: ServiceSpec {
         var spec = spec.withoutMarker
         guard spec.isPausedByOperator, let paused = spec.update else { return spec }
-        // A pause without a marker changed these two fields. Only the previous spec has them.
+        // An update that was paused without a marker has a changed delay and parallelism. Only the
+        // previous spec has the original values.
         let previous = previousSpec.map(\.withoutMarker)
         let saved = previous?.isPausedByOperator == false ? previous?.update : nil
         var applied = saved ?? .standard

@@ -4,9 +4,9 @@ package import SwarmStore
 
 /// The writable data that a service mounts, and what that means for moving its tasks.
 package struct DataUse: Hashable, Sendable {
-    /// A service label.
+    /// The service label that controls whether a replacement may run alongside the old task.
     ///
-    /// `forbid` and `allow` override the order that the mounts imply.
+    /// Its values `forbid` and `allow` override the default, which depends on the service's mounts.
     package static let overlapLabel = "skep.overlap"
 
     /// Volumes on the node's own disk.
@@ -53,7 +53,7 @@ package struct DataUse: Hashable, Sendable {
     ///
     /// An engine lists only its own node's volumes.
     ///
-    /// For the other nodes, the spec decides.
+    /// For volumes on other nodes, the mount's driver and options in the service spec are used.
     private static func isLocal(_ mount: Mount, on node: NodeID, in store: Store) -> Bool {
         guard mount.kind == .volume else { return false }
         let known = store.volume(named: mount.source, on: node)

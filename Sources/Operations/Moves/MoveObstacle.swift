@@ -1,25 +1,26 @@
 /// Why a drain or a rebalance does not move a service.
 package enum MoveObstacle: Hashable, Sendable {
-    // Found before the service is changed.
+    // Obstacles that are found before the service is changed.
     case globalService, job, serviceRemoved
     case missingReplicas
     case localVolume(String)
-    /// The service would have to stop first, and the user did not name it.
+    /// A task would have to stop before its replacement starts, which is allowed only if the user
+    /// names the service.
     case needsDowntime
     case hostPort(UInt32)
     case spreadPreference(String)
     case pausedByOperator, pausedByFailure, updateInProgress, updateStalled
-    /// The service has the marker of another operation.
+    /// Another skep operation has made a temporary change to the service (``ServiceMarker``).
     case otherOperation
     case changedMeanwhile
     /// A stop-first move is not started if the replacement would not fit on any node.
     case noRoom(RoomElsewhere.Limit)
 
-    // Found during the move.
+    // Obstacles that are found during the move.
     case replacementFailed(String)
     case replacementLost
     case noAddress
-    /// The scheduler's own message.
+    /// The replacement cannot be scheduled, with the scheduler's error message.
     case unschedulable(String)
     /// Swarm is replacing tasks on other nodes, as it does after the registry credentials changed.
     case replacesAllTasks

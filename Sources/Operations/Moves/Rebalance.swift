@@ -9,7 +9,8 @@ package struct Rebalance: ClusterOperation {
     package enum Phase: Hashable, Sendable {
         case moving, canceling
         case done, canceled
-        /// A simulated cluster was rewound.
+        /// The rebalance was abandoned because the simulated cluster was rewound to an earlier
+        /// time.
         case left
 
         package var isOver: Bool { self != .moving && self != .canceling }
@@ -29,7 +30,7 @@ package struct Rebalance: ClusterOperation {
     package let plan: RebalancePlan
     package private(set) var phase = Phase.moving
     package private(set) var items: [Item]
-    /// The nodes that must be restored before the next move.
+    /// The cleanups of paused source nodes, which must finish before the next move.
     private var cleanups: [NodeCleanup]
     private var pausedNode: NodeID?
     private var hasSeenPause = false
@@ -91,7 +92,8 @@ package struct Rebalance: ClusterOperation {
             guard command == nil, items[index].state.isOver || phase != .moving else {
                 return command.map { [$0] } ?? []
             }
-            // The node is activated between moves, so that the scheduler sees it as the plan did.
+            // Reactivate the source node between moves, because the plan assumed that the scheduler
+            // can use it.
             (taskMove, changedSince) = (nil, nil)
             release(store)
         }
@@ -99,7 +101,8 @@ package struct Rebalance: ClusterOperation {
 
     private mutating func release(_ store: Store) {
         guard let node = pausedNode else { return }
-        // A drain that has taken over the node also removes the rebalance's service markers.
+        // If a drain has taken over the node, that drain reverts the rebalance's temporary service
+        // changes.
         if store.node(node)?.marker?.kind != .drain { cleanups.append(NodeCleanup(node)) }
         (pausedNode, hasSeenPause) = (nil, false)
     }

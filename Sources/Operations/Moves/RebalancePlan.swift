@@ -34,7 +34,7 @@ package struct RebalancePlan: Hashable, Sendable {
 
     package private(set) var moves: [Move] = []
     package private(set) var refusals: [Refusal] = []
-    /// Services that still have the marker of an earlier rebalance.
+    /// Services that still have a temporary change (``ServiceMarker``) from an earlier rebalance.
     ///
     /// They are restored first.
     package private(set) var leftovers: [ServiceID] = []
@@ -150,7 +150,8 @@ package struct RebalancePlan: Hashable, Sendable {
         return (from, to)
     }
 
-    /// - Returns: Whether the plan had room for the move.
+    /// - Returns: Whether the move was added, which fails once the plan has the maximum number of
+    ///   moves.
     private mutating func add(
         _ share: TaskSpread.Share,
         _ from: Int,
@@ -194,7 +195,7 @@ package struct RebalancePlan: Hashable, Sendable {
         }
     }
 
-    /// A candidate move and its destination.
+    /// A candidate move, as indexes of the service and of the source and destination nodes.
     private struct Departure {
         let share: Int
         let from: Int
@@ -209,8 +210,8 @@ package struct RebalancePlan: Hashable, Sendable {
     ) -> Departure? {
         let nodes = spread.emptiestFirst
         guard let emptiest = nodes.first.map({ spread.tasks(at: $0) }) else { return nil }
-        // Among equally busy nodes, pick the node with the fewest options, which might have none
-        // later.
+        // Among equally busy nodes, pick the node with the fewest possible moves, because it might
+        // have none later.
         var fullest: [Departure] = []
         for from in nodes.reversed() {
             let tasks = spread.tasks(at: from)

@@ -14,7 +14,9 @@ struct ReplacementMonitor: Sendable {
     }
 
     private(set) var hasReplacedOtherTasks = false
-    /// A resumed move cannot tell which tasks are new, so it assumes that there are some.
+    /// Whether Swarm has created replacement tasks.
+    ///
+    /// A resumed move cannot identify new tasks, so it assumes that there are some.
     private(set) var hasReplacements: Bool
     private(set) var destination: NodeID?
     private let template: TaskSpec

@@ -14,10 +14,11 @@ package struct RoomElsewhere: Sendable {
     }
 
     package private(set) var count = 0
-    /// The limit on the first node that meets the constraints and has limited capacity.
+    /// The factor that limits the count on the first node that meets the constraints and has
+    /// limited capacity.
     package private(set) var limit = Limit.constraints
 
-    /// Stops counting at `wanted`.
+    /// Counts how many more tasks of the service fit on the nodes, up to `wanted`.
     package init(for service: Service, on nodes: [Node], in store: Store, wanted: Int) {
         let rules = service.parsedConstraints
         for node in nodes where count < wanted && rules.allMatch(node) {
@@ -30,7 +31,7 @@ package struct RoomElsewhere: Sendable {
         }
     }
 
-    /// Considers all other nodes that accept tasks.
+    /// Counts how many more tasks of the service fit on the active nodes other than `node`.
     init(for service: Service, leaving node: NodeID, in store: Store, wanted: Int) {
         let others = store.nodes.filter { $0.id != node && $0.acceptsNewTasks }
         self.init(for: service, on: others, in: store, wanted: wanted)

@@ -10,7 +10,7 @@ package import SwarmStore
 package struct SafeDrain: ClusterOperation {
     package enum Failure: Hashable, Sendable {
         case nodeGone
-        /// A simulated cluster was rewound.
+        /// The drain was abandoned because the simulated cluster was rewound to an earlier time.
         case otherMoment
     }
 
@@ -39,7 +39,9 @@ package struct SafeDrain: ClusterOperation {
     /// Services whose tasks stop without a replacement: global services and those pinned to the
     /// node.
     package private(set) var stopping: [String] = []
-    /// Swarm does not move the tasks of jobs, so the drain waits until they end.
+    /// The jobs with tasks on the node.
+    ///
+    /// Swarm does not move job tasks, so the drain waits until they end.
     package private(set) var jobs: [String] = []
     /// Whether the node went down before it was empty.
     package private(set) var isLost = false
@@ -136,7 +138,8 @@ package struct SafeDrain: ClusterOperation {
         case .draining: return drain(node, store, now: now)
         case .canceling:
             if let commands = cleanup.next(store, now: now) { return commands }
-            // Draining the node removed its marker, so restore the saved availability.
+            // Draining the node removed the label with its original availability, so restore the
+            // value saved at the start.
             if node.spec.availability == .drain, availability != .drain {
                 return [node.unmarking(as: availability)]
             }
@@ -216,7 +219,8 @@ package struct SafeDrain: ClusterOperation {
             == move.left
     }
 
-    /// Tasks can still arrive between the plan and the pause.
+    /// Adds the services that now have tasks on the node, because tasks can arrive until the node
+    /// is paused.
     private mutating func addServices(in store: Store) {
         let present = store.tasks(on: node).filter { $0.isLive && $0.isWanted }.map(\.serviceID)
         let ids = Set(present + store.servicesMoving(from: node).map(\.id))

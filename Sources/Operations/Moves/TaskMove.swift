@@ -4,17 +4,18 @@ import SwarmStore
 
 /// Moves tasks of one service off a paused node.
 ///
-/// It adds a constraint against the node, which makes Swarm replace only the tasks there (UPD-2).
-/// The replacements keep their slot numbers. Then it restores the spec.
+/// The move adds a constraint against the node, which makes Swarm replace only the tasks there
+/// (UPD-2). The replacements keep their slot numbers. The original spec is then restored.
 package struct TaskMove: Sendable {
     package enum State: Hashable, Sendable {
         case waiting, moving
-        /// The marker is being removed, after a complete move or because of an obstacle.
+        /// The original spec is being restored, after a complete move or because of an obstacle.
         case restoring(MoveObstacle?)
         case moved
         case blocked(MoveObstacle)
 
-        /// The obstacle, which is also reported while the marker is being removed.
+        /// The reason that the tasks cannot move, which is also reported while the original spec is
+        /// being restored.
         package var obstacle: MoveObstacle? {
             switch self {
             case .restoring(let obstacle?), .blocked(let obstacle): obstacle
@@ -32,7 +33,8 @@ package struct TaskMove: Sendable {
 
     /// How long another update or operation may block the move without making progress.
     private static let waitTimeout = Duration.seconds(60)
-    /// An update with this delay replaces one batch and then waits until the marker is removed.
+    /// An update delay so long that Swarm replaces only one batch of tasks before skep restores the
+    /// spec.
     private static let singleBatchDelay = Duration.seconds(24 * 3_600)
 
     package let service: ServiceID
@@ -58,7 +60,8 @@ package struct TaskMove: Sendable {
     private var blockedSince: Moment?
     private var pending = PendingTaskTimer()
 
-    /// A drain moves all tasks on the node, and a rebalance moves one.
+    /// Creates a move of all the service's tasks on the node for a drain, or of one task for a
+    /// rebalance.
     init(
         _ kind: ServiceMarker.Kind,
         of service: Service,
@@ -99,7 +102,8 @@ package struct TaskMove: Sendable {
         if let marker = service.spec.marker, marker.kind == kind, marker.node == node {
             return follow(service, store, now: now)
         }
-        // The marker no longer exists, possibly because another client replaced the spec.
+        // The temporary change is no longer in the spec, possibly because another client replaced
+        // the spec.
         switch state {
         case .restoring(let obstacle?): state = .blocked(obstacle)
         case .restoring(nil), .moving, .moved: state = needsMove ? .waiting : .moved
@@ -161,6 +165,8 @@ package struct TaskMove: Sendable {
         }
     }
 
+    /// Returns why the move cannot start, if there is a reason.
+    ///
     /// A move would take over an unfinished update, so it waits for that update or does not start.
     private mutating func obstacleToStart(
         _ service: Service,
@@ -210,12 +216,13 @@ package struct TaskMove: Sendable {
             case .specChanged: state = .restoring(nil)
             case _ where monitor.hasReplacedOtherTasks && isSensitive(service, store):
                 state = .restoring(.replacesAllTasks)
-            // Without its constraint, which another client may have removed, the move starts again.
+            // If another client has removed the move's constraint, restore the spec so that the
+            // move starts again.
             case .settled where !needsMove || service.spec.task == service.userSpec.task:
                 state = .restoring(nil)
             case .settled where kind == .rebalance && monitor.hasReplacedOtherTasks:
                 state = .restoring(.replacesAllTasks)
-            // The next batch starts with a new marker.
+            // Restore the spec now. The next batch starts with a new temporary change.
             case .settled where isSingleBatch && monitor.hasReplacements: state = .restoring(nil)
             case .settled, .inProgress: return nil
             }
@@ -223,7 +230,8 @@ package struct TaskMove: Sendable {
         return Self.restore(service, in: store, now: now, waitsForStart: false)
     }
 
-    /// The command that removes a move's marker, or `nil` while that could harm the service.
+    /// The command that reverts a move's temporary spec change, or `nil` while that could harm the
+    /// service.
     static func restore(
         _ service: Service,
         in store: Store,
@@ -237,7 +245,8 @@ package struct TaskMove: Sendable {
                 task.state == .running
                     && task.nodeID.flatMap { store.node($0) }?.status.state == .ready
             }
-            // The next updater would replace an unassigned task without waiting for the old one.
+            // Restoring the spec starts a new update, which would replace an unassigned task
+            // without waiting for the old task.
             if newest.nodeID == nil, old.contains(where: { !$0.isWanted }) { return nil }
             // Of two current tasks in a slot, Swarm may keep the one that is not running yet.
             let isStarting = newest.state < .running && !newest.isRefused

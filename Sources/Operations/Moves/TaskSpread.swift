@@ -18,7 +18,8 @@ struct TaskSpread: Sendable {
         let service: Service
         /// The slot numbers on each node in ascending order, keyed by node index.
         fileprivate(set) var slots: [Int: [Int]]
-        /// The nodes that are eligible for the service, or `nil` for all nodes that accept tasks.
+        /// The indexes of the nodes that can run the service, or `nil` for all nodes that accept
+        /// tasks.
         fileprivate let takers: Set<Int>?
         fileprivate let needs: Resources
         /// Whether a task of the service has already been moved.

@@ -5,12 +5,12 @@ package import SwarmModel
 package enum ReleaseOutcome: String, Hashable, Codable, Sendable {
     case inProgress = "in-progress"
     case succeeded, failed
-    /// A later release replaced it before it ran in every slot.
+    /// A later release replaced this release before it ran in every slot.
     case incomplete
-    /// Swarm no longer lists any of its tasks.
+    /// Swarm no longer lists any tasks of the release.
     case unknown
 
-    /// Whether a rollback may choose it.
+    /// Whether a rollback may choose a release with this outcome.
     ///
     /// As with the docker CLI, an unknown outcome does not prevent a rollback.
     package var isGood: Bool { self == .succeeded || self == .unknown }
@@ -25,7 +25,7 @@ package protocol HistoryEntry {
 }
 
 extension Array where Element: HistoryEntry {
-    /// The newest good entry before the last one.
+    /// The newest entry before the last one that a rollback may restore.
     ///
     /// After a rollback, the search starts before the restored entry, so that a second rollback
     /// goes further back.
@@ -43,13 +43,15 @@ extension Array where Element: HistoryEntry {
 /// Scaling, service labels, update settings and forced updates do not make a new release.
 package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     package let number: Int
-    /// The last known spec of this release, without any marker.
+    /// The last known spec of this release, without skep's temporary changes.
     package var spec: ServiceSpec
     package var outcome = ReleaseOutcome.inProgress
     package var restores: Int?
-    /// The settings that the release began with, if skep saw them.
+    /// The labels, replica count and update settings that the release began with, if skep saw them.
     var initialSettings: ServiceSettings?
-    /// Tasks that ended and are older than this belong to an earlier attempt with the same spec.
+    /// The time at which the release began.
+    ///
+    /// Ended tasks that are older belong to an earlier attempt with the same spec.
     var startedAt: Moment?
 }
 
@@ -88,9 +90,10 @@ extension ServiceSpec {
 }
 
 extension TaskSpec {
-    /// Whether both run the same containers.
+    /// Whether two task specs run the same containers.
     ///
-    /// A moved task keeps the placement of its marker.
+    /// Placement is ignored, because a task that was moved by a drain or rebalance keeps the
+    /// temporary constraint.
     func runsSame(as other: TaskSpec) -> Bool {
         var own = self
         (own.forceUpdate, own.placement) = (other.forceUpdate, other.placement)
@@ -100,7 +103,7 @@ extension TaskSpec {
 
 /// Compares many tasks with one template.
 ///
-/// Most of them share one spec, which is compared once.
+/// Most tasks share one spec instance, which is compared only once.
 struct TemplateComparison {
     private let template: TaskSpec
     private var last: (spec: Shared<TaskSpec>, matches: Bool)?

@@ -6,13 +6,13 @@ import SwarmStore
 struct ReleaseHealth {
     /// A task must run this long to disprove a crash loop.
     private static let stableUptime = Duration.seconds(60)
-    /// The equivalent threshold for an ended task whose start time the Engine API no longer
-    /// returns.
+    /// The minimum lifetime that disproves a crash loop, for an ended task whose start time the
+    /// Engine API no longer returns.
     ///
     /// Its lifetime includes the image pull and the health checks.
     private static let stableLifetime = Duration.seconds(300)
 
-    /// Slots that have had a task of the release.
+    /// The number of slots that have had a task of the release.
     private(set) var slots = 0
     private(set) var stableSlots = 0
     private(set) var failingSlots = 0
@@ -79,7 +79,10 @@ struct ReleaseHealth {
 }
 
 extension SwarmTask {
-    /// An unhealthy container that exits with 0 when it is stopped ends as complete.
+    /// Whether the task failed.
+    ///
+    /// A complete task can count as failed, because an unhealthy container may exit with 0 when it
+    /// is stopped.
     var hasFailed: Bool {
         guard state == .complete else { return state == .failed || state == .rejected }
         return jobIteration == nil && (spec.value.restart?.condition ?? .any) == .any

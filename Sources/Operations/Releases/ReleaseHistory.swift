@@ -13,7 +13,7 @@ package struct ReleaseHistory: Sendable {
     let currentHealth: ReleaseHealth
     private let skipsFailedReleases: Bool
 
-    /// Oldest first.
+    /// All releases, oldest first.
     ///
     /// The last one is the current release.
     package var releases: [Release] { earlier + [current] }
@@ -82,7 +82,8 @@ package struct ReleaseHistory: Sendable {
     }
 }
 
-/// Adds the releases since the last record, including those that other clients deployed.
+/// Reconstructs the releases since the last ``ReleaseRecord``, including those that other clients
+/// deployed.
 private struct ReleaseTimeline {
     private(set) var releases: [Release]
     private let service: Service
@@ -155,7 +156,8 @@ private struct ReleaseTimeline {
 
     private mutating func observe(_ spec: ServiceSpec, since: Moment?, isRollback: Bool = false) {
         if let last = releases.indices.last, releases[last].spec.isSameRelease(as: spec) {
-            // A planned spec is older than what the service has now.
+            // Keep only a spec that Swarm reports. The spec that skep recorded before a deployment
+            // may be out of date.
             if spec == current || spec == previous { releases[last].spec = spec }
             return
         }

@@ -7,9 +7,13 @@ package import SwarmStore
 /// It is a config that no service mounts, so it never changes a spec or replaces a task. The data
 /// of a config is immutable, so each write creates a new config and removes the old one.
 package struct ReleaseRecord: Codable, Sendable {
+    /// The label that identifies a history config.
+    ///
     /// Its value is the service ID.
     fileprivate static let label = "skep.releases"
     package static let maximumReleases = 10
+    /// The maximum size of a record.
+    ///
     /// Swarm rejects configs above 500 KiB before Docker 24.
     private static let maximumBytes = 400_000
     private static let currentVersion = 1
@@ -28,7 +32,8 @@ package struct ReleaseRecord: Codable, Sendable {
             record.version == Self.currentVersion
         else { return nil }
         self = record
-        // Moments count from each session's own epoch, so only their differences carry over.
+        // Each skep session measures time from its own starting point, so shift the stored times to
+        // this session's clock.
         let offset = config.meta.createdAt - writtenAt
         for index in releases.indices {
             releases[index].startedAt = releases[index].startedAt.map { $0 + offset }
@@ -69,7 +74,7 @@ package struct ReleaseRecord: Codable, Sendable {
 
     fileprivate var data: [UInt8] { Array(((try? OrderedJSON.compact(self)) ?? "").utf8) }
 
-    /// Oldest first.
+    /// Returns the configs that hold a service's release history, oldest first.
     ///
     /// There is more than one only if skep was interrupted.
     fileprivate static func configs(of service: ServiceID, in store: Store) -> [Config] {
@@ -100,13 +105,16 @@ package struct ReleaseRecord: Codable, Sendable {
     }
 }
 
-/// The commands that keep the release records current around one command.
+/// The extra commands that keep the stored release history up to date when a service is changed or
+/// removed.
 package struct ReleaseBookkeeping: Sendable {
-    /// Send this first.
+    /// The command to send before the service is changed.
     ///
-    /// It stores the history that the command overwrites in Swarm.
+    /// It stores the release history, because the change overwrites Swarm's previous spec.
     package private(set) var write: ClusterCommand?
-    /// Send these afterwards, unless the write failed.
+    /// The commands that remove obsolete history configs.
+    ///
+    /// Send them after the change, unless `write` failed.
     package private(set) var removals: [ClusterCommand] = []
 
     package init(around command: ClusterCommand, in store: Store, now: Moment) {

@@ -18,7 +18,7 @@ package struct Rollback: Sendable {
     package let spec: ServiceSpec
     package let command: ClusterCommand
 
-    /// The config that the tasks are replaced with.
+    /// The update config (parallelism, order and delay) that Swarm uses for this rollback.
     package var config: UpdateConfig {
         guard case .updateService(_, _, let marked) = command else {
             return spec.rollback ?? .standard
@@ -26,7 +26,8 @@ package struct Rollback: Sendable {
         return marked.update ?? .standard
     }
 
-    /// Whether a ``RolloutSupervisor`` must remove a marker when the rollback is complete.
+    /// Whether a ``RolloutSupervisor`` must restore the user's update config when the rollback is
+    /// complete.
     package var needsSupervisor: Bool {
         if case .updateService(_, _, let marked) = command { marked.marker != nil } else { false }
     }
@@ -61,7 +62,8 @@ package struct Rollback: Sendable {
         }
     }
 
-    /// A service with only one release has nothing to undo except its last change of settings.
+    /// Whether the rollback only undoes the last change of settings, such as a scale, because the
+    /// service has only one release.
     private static func undoesSettings(of service: Service, _ history: ReleaseHistory) -> Bool {
         history.releases.count == 1
             && [service.spec, service.previousSpec ?? service.spec].allSatisfy {

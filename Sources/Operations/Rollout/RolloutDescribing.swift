@@ -5,7 +5,7 @@ package import SwarmStore
 
 /// Supplies the text for the states of a ``ServiceWatch``.
 ///
-/// A front end implements it.
+/// The module that shows the states to the user implements it.
 package protocol RolloutDescribing: Sendable {
     /// Swarm's update message, with the failed task's name and error.
     func updateMessage(of service: Service, in snapshot: ClusterSnapshot) -> String

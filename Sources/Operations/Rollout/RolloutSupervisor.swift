@@ -2,7 +2,8 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// Completes the rollouts that have a marker.
+/// Completes the updates and rollbacks whose update config skep has temporarily changed
+/// (``ServiceMarker``).
 ///
 /// It rolls back a failing update when Swarm's automatic rollback is off, and restores the user's
 /// update config when a rollout is complete.
@@ -19,10 +20,12 @@ package struct RolloutSupervisor: ClusterOperation {
         }
     }
 
+    /// The time between checks.
+    ///
     /// A check reads all tasks of a service, which is too slow for every snapshot.
     private static let interval = Duration.milliseconds(200)
 
-    /// The services that had a rollout marker at the last step.
+    /// The services whose update config was still temporarily changed at the last step.
     private var services: Set<ServiceID> = []
     /// Whether no supervised update is making progress.
     ///
@@ -36,7 +39,8 @@ package struct RolloutSupervisor: ClusterOperation {
     package var isEmpty: Bool { services.isEmpty }
     package var lastError: String? { gate.lastError }
 
-    /// Supervises the service if it has a rollout marker.
+    /// Supervises the service if skep has temporarily changed its update config for a pause, an
+    /// update or a rollback.
     package mutating func add(_ service: Service) {
         guard service.spec.marker?.kind.isRollout == true else { return }
         services.insert(service.id)
@@ -75,7 +79,8 @@ package struct RolloutSupervisor: ClusterOperation {
         return .restoreUpdateConfig(service.updating(to: service.userSpec))
     }
 
-    /// The rollback that Swarm would have started by now if a marker had not disabled it.
+    /// The rollback that Swarm would have started by now if skep had not disabled automatic
+    /// rollback.
     package static func automaticRollback(
         of service: Service,
         in store: Store,
@@ -88,7 +93,8 @@ package struct RolloutSupervisor: ClusterOperation {
             rollback.target.number != rollback.history.current.number,
             rollback.history.current.outcome != .succeeded
         else { return nil }
-        // Swarm's new updater does not count the failures of tasks that the old one started.
+        // Count failures here, because Swarm resets its count when a spec change restarts the
+        // update.
         let slots = max(1, store.tally(of: service.id).wanted)
         let ratio = Float(rollback.history.currentHealth.failingSlots) / Float(slots)
         return service.updateStatus?.state == .paused || ratio > config.maxFailureRatio

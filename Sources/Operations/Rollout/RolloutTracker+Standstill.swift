@@ -17,8 +17,8 @@ extension RolloutTracker {
     /// The grace period for an update to be marked as completed in a busy swarm.
     private static let lateness = Duration.seconds(10)
 
-    /// How long the last slot is monitored after it starts: the delay plus one more period
-    /// (UPD-51).
+    /// How long Swarm monitors the last updated task after it starts: the update delay plus a
+    /// monitor period (UPD-51).
     package var watch: Duration {
         let monitor = config.effectiveMonitor
         return config.delay + (config.delay >= monitor ? config.delay + .seconds(1) : monitor)

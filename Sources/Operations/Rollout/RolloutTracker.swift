@@ -21,15 +21,18 @@ package struct RolloutTracker: Sendable {
 
     package private(set) var service: Service
     package private(set) var kind: Kind
-    /// The time of the updater's latest start.
+    /// The time at which Swarm last started or restarted this update.
     ///
     /// Each start resets the failure count (UPD-67).
     package private(set) var startedAt: Moment?
-    /// The time of the updater's first start.
+    /// The time at which Swarm first started this update.
     private var beganAt: Moment?
     /// The image before the rollout, if known.
     package private(set) var oldImage: String?
-    /// A persistent tree, because the history keeps a copy of the tracker for each moment.
+    /// The progress of each slot.
+    ///
+    /// A persistent tree is cheap to copy, and the history keeps a copy of the tracker for each
+    /// moment.
     private var slots: TreeDictionary<TaskSlot, SlotProgress> = [:]
     /// All slots, sorted.
     package private(set) var places: [TaskSlot] = []
@@ -109,8 +112,10 @@ package struct RolloutTracker: Sendable {
         )
     }
 
-    /// A pause or a scale overwrites the previous spec, so prefer the image of the tasks being
-    /// replaced.
+    /// Returns the image before the rollout.
+    ///
+    /// A pause or a scale overwrites the previous spec, so the image of the tasks being replaced is
+    /// preferred.
     private static func oldImage(of service: Service, _ tasks: [SwarmTask]) -> String? {
         let previous = service.previousSpec?.task
         guard previous?.runsSame(as: service.spec.task) == true else {
@@ -188,7 +193,6 @@ package struct RolloutTracker: Sendable {
             .sorted { $0.id < $1.id }
     }
     package func name(of node: NodeID) -> String { nodeNames[node]?.string ?? node.short }
-    /// The number of slots.
     package var count: Int { slots.count }
     /// The number of slots that need an update, which determines the batches and the failure ratio.
     package var dirtyCount: Int { max(0, count - keptCount) }
@@ -229,7 +233,7 @@ package struct RolloutTracker: Sendable {
 
     /// Updates the set of down nodes.
     ///
-    /// O(slots).
+    /// The cost is proportional to the number of slots.
     package mutating func record(downNodes nodes: Set<NodeID>) {
         guard nodes != downNodes else { return }
         downNodes = nodes
@@ -373,6 +377,6 @@ package struct RolloutTracker: Sendable {
 }
 
 extension Store {
-    /// O(nodes).
+    /// The IDs of the nodes that are down, found by scanning all nodes.
     package var downNodes: Set<NodeID> { Set(nodes { $0.status.state == .down }.map(\.id)) }
 }

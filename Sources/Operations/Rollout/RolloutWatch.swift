@@ -15,7 +15,8 @@ package struct RolloutWatch: Sendable {
 
     package init(_ services: [ServiceWatch]) { self.services = services }
 
-    /// Supervises the watched services that have a rollout marker.
+    /// Returns the commands that complete or roll back the watched updates (see
+    /// ``RolloutSupervisor``).
     ///
     /// Call this before each ``look(at:)``.
     package mutating func supervise(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {

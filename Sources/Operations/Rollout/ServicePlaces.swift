@@ -62,7 +62,8 @@ struct ServicePlaces: Sendable {
             up += 1
             lastUp = max(lastUp ?? .zero, task.milestones.running ?? task.status.timestamp)
         }
-        // Every new task waits briefly for its addresses.
+        // Ignore tasks that were just created, because every new task waits briefly for its
+        // addresses.
         waiting += tasks.filter { $0.isRefused || now - $0.meta.createdAt > .seconds(2) }
             .filter { !running.contains($0) }
     }

@@ -5,7 +5,7 @@ import SwarmStore
 
 /// Watches a service until it converges or can no longer converge.
 ///
-/// The watch is bound to the revision that it starts with. A later revision supersedes it.
+/// The watch is bound to the service spec that it starts with. A later spec change supersedes it.
 package struct ServiceWatch: Sendable {
     package enum State: Hashable, Sendable {
         /// In progress, with the number of up-to-date slots and what may be blocking the rest.
@@ -54,7 +54,8 @@ package struct ServiceWatch: Sendable {
         case lastUpdate
     }
 
-    /// How long after a change a manager's own writes may still advance the service's update time.
+    /// How long after a change the manager's own writes may still advance the service's `UpdatedAt`
+    /// time.
     private static let lateness = Duration.seconds(5)
     /// How long a failure must persist before it is reported, because an engine's service and task
     /// lists are not loaded atomically.
@@ -74,7 +75,7 @@ package struct ServiceWatch: Sendable {
     package private(set) var isPaused = false
 
     private let text: any RolloutDescribing
-    /// Set when skep has rolled the update back.
+    /// The reason that skep rolled the update back, or `nil` if it has not.
     private var rollbackReason: String?
     private let revision: Shared<TaskSpec>
     private let endpoint: EndpointSpec?
@@ -83,7 +84,9 @@ package struct ServiceWatch: Sendable {
     /// A different count ends the wait, and `nil` accepts any count.
     private let replicas: UInt64?
     private let occasion: Occasion
-    /// Older tasks are not reported.
+    /// The start of the watched period.
+    ///
+    /// Tasks that are older are not reported.
     ///
     /// The time uses the managers' clock, like task timestamps.
     private let beganAt: Moment
@@ -322,7 +325,7 @@ extension ServiceWatch {
         }
     }
 
-    /// Returns the state after a later change.
+    /// Returns the final state when a later change supersedes the watched update.
     ///
     /// An update that was rolling back still counts as failed.
     private func end(_ next: State) -> State {

@@ -9,7 +9,8 @@ package enum UpdatePause {
         service.spec.isPausedByOperator || service.updateStatus?.state.isPaused == true
     }
 
-    /// A pause after a failure takes precedence in every status text.
+    /// Whether an operator paused the update and no failure has paused it, because status texts
+    /// report the failure first.
     package static func isPausedByOperatorOnly(_ service: Service) -> Bool {
         service.spec.isPausedByOperator && service.updateStatus?.state.isPaused != true
     }
@@ -19,7 +20,9 @@ package enum UpdatePause {
             && [nil, .supervise].contains(service.spec.marker?.kind)
     }
 
-    /// Swarm starts a new updater for this change, which replaces one more task before it waits.
+    /// The command that pauses an update.
+    ///
+    /// The spec change restarts the update, so Swarm replaces one more task before it waits.
     package static func pause(_ service: Service) -> ClusterCommand {
         let spec = ServiceMarker(.pause).applied(to: service.userSpec) {
             $0.delay = ServiceMarker.pauseDelay
@@ -28,7 +31,8 @@ package enum UpdatePause {
         return service.updating(to: spec)
     }
 
-    /// Continues with the user's update config, or rolls back if that config requires it by now.
+    /// The command that resumes an update with the user's update config, or that rolls back if the
+    /// failures so far require it.
     package static func resume(_ service: Service, in store: Store, now: Moment) -> ClusterCommand {
         if let rollback = RolloutSupervisor.automaticRollback(of: service, in: store, now: now) {
             return rollback.command
@@ -41,9 +45,11 @@ package enum UpdatePause {
         return service.updating(to: supervised(spec, of: service, in: store, now: now))
     }
 
-    /// Prepares a spec that is sent while the current release is not proven yet.
+    /// Disables Swarm's automatic rollback in a spec that is sent before the current release has
+    /// succeeded.
     ///
-    /// That release becomes Swarm's previous spec, so Swarm must not roll back automatically.
+    /// The current release becomes Swarm's previous spec, so an automatic rollback would restore a
+    /// release that may be broken.
     package static func supervised(
         _ spec: ServiceSpec,
         of service: Service,

@@ -3,8 +3,8 @@ package import Console
 
 /// Tracks a watched cluster's problems, when they began and whether they have been reported.
 ///
-/// This value turns findings into notices. It is saved between runs, so that no problem is reported
-/// twice and every resolution is reported.
+/// The tracker turns the cluster's current problems (`ClusterFinding`) into notifications. It is
+/// saved between runs, so that no problem is reported twice and every resolution is reported.
 package struct HealthMemory: Hashable, Codable, Sendable {
     /// The delays before problems and resolutions are reported.
     package struct Patience: Hashable, Sendable {
@@ -26,7 +26,6 @@ package struct HealthMemory: Hashable, Codable, Sendable {
         }
     }
 
-    /// A tracked problem.
     package struct Trouble: Hashable, Codable, Sendable {
         package var kind: String
         package var id: String
@@ -59,7 +58,8 @@ package struct HealthMemory: Hashable, Codable, Sendable {
         _ patience: Patience,
         isThere: (String) -> Bool = { _ in true }
     ) -> HealthNotice? {
-        // While the cluster is unreachable, its other findings are stale.
+        // While the cluster is unreachable, every problem other than the lost connection is based
+        // on stale data.
         let isBlind = findings.contains { $0.kind == .contact }
         for finding in findings where !isBlind || finding.kind == .contact {
             note(finding, at: now)

@@ -1,6 +1,7 @@
 package import Basics
 
-/// A queue that keeps each notice until every receiver has accepted it.
+/// A queue that keeps each notification until every receiver (the webhook and the command) has
+/// accepted it.
 package struct NoticeQueue: Hashable, Codable, Sendable {
     /// A notice and the receivers that have not accepted it yet.
     package struct Letter: Hashable, Codable, Sendable {

@@ -64,8 +64,8 @@ struct AttachCommand: AsyncParsableCommand {
 
     /// The root command's options, of which only the view options apply here.
     ///
-    /// Replay also uses the speed. The other options are declared so that they can be rejected,
-    /// because the root command would otherwise consume them silently.
+    /// `skep replay` also uses `--speed`. The other options are declared so that they can be
+    /// rejected, because the root command would otherwise consume them silently.
     struct Options: ParsableArguments {
         @OptionGroup var view: ViewOptions
         @OptionGroup(visibility: .hidden) var cluster: ClusterOptions

@@ -13,7 +13,8 @@ struct ReadOnlyOption: ParsableArguments {
 
     /// Returns the session with read-only mode enforced.
     func restrict(_ session: any ClusterSession) async -> any ClusterSession {
-        // The name changes after a failover, so it is read only once.
+        // Read the cluster's name only once, because it changes after a failover to another
+        // manager.
         await session.restricted(by: gate(for: await session.snapshot().source.name))
     }
 

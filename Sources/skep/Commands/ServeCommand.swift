@@ -61,7 +61,8 @@ struct ServeCommand: AsyncParsableCommand {
     func run() async throws {
         let address = try ServeAddress.parse(serving.listen, isSecured: serving.tlsverify)
         let folder = try cluster.stateFolder(below: nil)
-        // Backdate a new cluster, so that it has converged before the first client connects.
+        // Start a new cluster's clock in the past, so that the cluster has converged before the
+        // first client connects.
         let age = folder.holdsCluster || fresh ? Duration.zero : Self.settlingTime
         let host = try await cluster.openHost(in: folder, name: "local", age: age)
         let session = HostSession(host)
@@ -106,8 +107,8 @@ struct Serving {
     ///   - addresses: the addresses that serve the engine of `options.node`.
     ///   - options: the node to serve, and the directory for per-node sockets.
     ///   - fresh: the nodes that have not joined a swarm yet.
-    ///   - onlookers: an extra listener, which is left out of the returned addresses if it is
-    ///     read-only.
+    ///   - onlookers: an extra listener for a class trainer. It is left out of the returned
+    ///     addresses if it is read-only.
     /// - Returns: the server and its addresses.
     /// - Throws: an error with a user-facing message.
     static func start(

@@ -79,7 +79,7 @@ struct ThemeListCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep theme template`: prints a theme template that documents every slot.
+/// `skep theme template`: prints a theme template that documents every style.
 struct ThemeTemplateCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "template",

@@ -101,7 +101,6 @@ struct ClusterSetup: Sendable {
         }
     }
 
-    /// Sets a node label.
     func label(_ hostname: String, _ key: String, _ value: String) async throws {
         let nodes = await session.snapshot().store.nodes
         guard let node = nodes.first(where: { $0.description.hostname == hostname }) else { return }

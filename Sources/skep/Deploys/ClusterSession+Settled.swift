@@ -44,13 +44,15 @@ extension ClusterSession {
         telling progress: ProgressLine?
     ) async throws -> UInt64? {
         var misses = 0
-        // Require two misses, because a single miss can coincide with the engine coming back.
+        // Treat the service as removed only after two failed lookups, because one can fail while
+        // the engine is reconnecting.
         while misses < 2 {
             if let text = await json(of: .service(id)) {
                 let object = try? JSONValue(bytes: Array(text.utf8))
                 return object?["Version"]?["Index"]?.integer.map { UInt64(clamping: $0) }
             }
-            // An embedded cluster is always reachable.
+            // A cluster that runs in this process is always reachable, so the service no longer
+            // exists.
             let snapshot = await snapshot()
             if snapshot.source.isEmbedded { return nil }
             progress?.tellSilence(of: snapshot)

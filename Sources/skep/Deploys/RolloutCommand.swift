@@ -68,7 +68,7 @@ struct RolloutStatusCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep rollout pause NAME…`.
+/// `skep rollout pause NAME…`: pauses updates that are in progress.
 struct RolloutPauseCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "pause",
@@ -98,7 +98,7 @@ struct RolloutPauseCommand: AsyncParsableCommand {
     }
 }
 
-/// `skep rollout resume NAME…`.
+/// `skep rollout resume NAME…`: resumes updates that an operator or a failure has paused.
 struct RolloutResumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume",

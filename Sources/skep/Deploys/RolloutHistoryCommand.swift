@@ -6,7 +6,7 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// `skep rollout history NAME`.
+/// `skep rollout history NAME`: lists the releases of a service or the deployments of a stack.
 struct RolloutHistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",

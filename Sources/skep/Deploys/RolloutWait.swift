@@ -58,7 +58,7 @@ struct RolloutWait: Sendable {
         }
     }
 
-    /// Whether a service has a marker that only a running skep can remove.
+    /// Whether a service has a temporary update config, which skep must stay running to restore.
     func needsSupervision(_ watch: RolloutWatch) async -> Bool {
         let store = await session.snapshot().store
         return watch.services.contains {

@@ -5,7 +5,7 @@ import Console
 import Operations
 import SwarmModel
 
-/// `skep scale SERVICE=N…`.
+/// `skep scale SERVICE=N…`: sets the replica counts of services.
 struct ScaleCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "scale",

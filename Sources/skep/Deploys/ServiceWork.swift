@@ -61,7 +61,7 @@ struct ServiceWork: Sendable {
     /// - Parameters:
     ///   - services: the services before the change.
     ///   - replicas: the desired replica counts, when waiting for a scale operation.
-    /// - Returns: a watch on the current versions of the services.
+    /// - Returns: a tracker for the rollout of the services' current specs.
     /// - Throws: `CancellationError` if the task is canceled.
     func watch(
         _ services: [Service],

@@ -38,7 +38,7 @@ struct StackWork: Sendable {
     /// - Parameters:
     ///   - request: the stack, with its images resolved.
     ///   - message: the message to record in the history.
-    /// - Returns: the outcome, with a watch for each service.
+    /// - Returns: the outcome, with a rollout tracker for each service.
     /// - Throws: the first error, or an error if the deployment was interrupted.
     func deploy(_ request: StackRequest, message: String) async throws -> Outcome {
         let before = await session.snapshot().store

@@ -10,16 +10,17 @@ final class KeptTerminal: Sendable {
         var recent: [UInt8] = []
         var isSeen = false
         var hasEnded = false
-        /// The write end of a pipe that the attached relay polls.
+        /// The write end of a pipe that ``TerminalRelay`` polls while the user is attached.
         ///
         /// It is closed when the command exits.
         var bell: Int32 = -1
     }
 
     private static let memory = 64 << 10
-    /// `clear` clears the screen.
+    /// The escape sequence that clears the screen.
     ///
-    /// `reset` disables terminal modes that the container's program may have enabled.
+    /// The `reset` sequence below disables terminal modes that the container's program may have
+    /// enabled.
     private static let clear = Array("\u{1B}[2J\u{1B}[H".utf8)
     private static let reset = Array(
         "\u{1B}[?1049l\u{1B}[?1000l\u{1B}[?1002l\u{1B}[?1003l\u{1B}[?1006l\u{1B}[?2004l\u{1B}[?25h\u{1B}[0m\r\n"

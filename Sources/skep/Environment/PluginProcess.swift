@@ -118,7 +118,8 @@ struct PluginProcess {
         return error == 0 ? process : nil
     }
 
-    /// skep's environment, overridden by the fields of the selected object.
+    /// skep's environment variables, plus variables that describe the object selected in the
+    /// console.
     private var environment: [String] {
         var all = ProcessInfo.processInfo.environment
         for field in call.fields {

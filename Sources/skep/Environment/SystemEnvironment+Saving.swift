@@ -61,7 +61,7 @@ extension SystemEnvironment {
         return EngineError(status: 400, message: "\(path): \(String(cString: strerror(error)))")
     }
 
-    /// `skep-nodes.csv`, `skep-nodes-2.csv` and so on.
+    /// Numbers a file name to make it unique: `skep-nodes.csv`, `skep-nodes-2.csv` and so on.
     private static func name(_ name: String, _ number: Int) -> String {
         guard number > 1 else { return name }
         guard let dot = name.lastIndex(of: ".") else { return "\(name)-\(number)" }

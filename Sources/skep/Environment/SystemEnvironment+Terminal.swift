@@ -76,7 +76,7 @@ extension SystemEnvironment {
         }
     }
 
-    /// A command that exits within this time has not received any input from the user.
+    /// A command that exits within this time is assumed to have ended before the user could type.
     private static let blink = Duration.milliseconds(700)
 
     private static func noShell(_ name: String) -> EngineError {

@@ -1,7 +1,8 @@
 import FoundationEssentials
 import Hosting
 
-/// Records in the state directory whether the user has completed all beginner hints.
+/// Records in the state directory whether the user has completed all of the console's tips for new
+/// users.
 enum HintMemory {
     private static var folder: String? { (try? StateFolder.standard())?.path }
 
@@ -9,9 +10,9 @@ enum HintMemory {
 
     static var isSet: Bool { path.map { FileManager.default.fileExists(atPath: $0) } ?? false }
 
-    /// Records that the hints are complete.
+    /// Records that the user has completed the tips.
     ///
-    /// If the write fails, the hints are shown again.
+    /// If the write fails, the tips are shown again.
     static func remember() {
         guard let folder, let path else { return }
         let files = FileManager.default

@@ -26,7 +26,7 @@ struct UserConfig {
         return read(path)
     }
 
-    /// Reads one file.
+    /// Reads and parses the configuration file at `path`.
     static func read(_ path: String) -> UserConfig {
         guard let data = FileManager.default.contents(atPath: path) else {
             let problem = ConfigProblem(file: path, line: 1, message: "cannot read the file")

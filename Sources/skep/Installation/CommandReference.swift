@@ -24,10 +24,10 @@ struct CommandReference: Decodable {
         private let allValues: [String]?
         fileprivate let shouldDisplay: Bool
 
-        /// The short name comes first.
+        /// The option's flags, with the short flag first.
         var flags: [String] { (names ?? []).map(\.text).sorted { $0.count < $1.count } }
 
-        /// The abstract, the allowed values and the default.
+        /// The option's help text, followed by its allowed values and its default.
         var summary: String {
             var notes: [String] = []
             if kind != "flag", let allValues, !allValues.isEmpty {
@@ -68,7 +68,9 @@ struct CommandReference: Decodable {
         children.first { $0.commandName == name || $0.aliases?.contains(name) == true }
     }
 
-    /// The subcommands by group, of which only the root command has several.
+    /// The subcommands under their headings.
+    ///
+    /// Only the root command has more than one heading.
     var commandGroups: [(title: String, commands: [CommandReference])] {
         guard path.count == 1 else { return children.isEmpty ? [] : [("Commands", children)] }
         return Skep.configuration.groupedSubcommands.map { group in
@@ -102,7 +104,8 @@ struct CommandReference: Decodable {
 
     /// Options that the command rejects or ignores.
     ///
-    /// It must still declare them, because they are in a group that the root command parses.
+    /// The command must still declare these options, because they are in a group that the root
+    /// command parses.
     private var inapplicableOptions: Set<String> {
         let server: Set = ["--node", "--listen-all", "--publish"]
         let tls: Set = ["--tlsverify", "--tlscacert", "--tlscert", "--tlskey"]

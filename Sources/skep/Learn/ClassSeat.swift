@@ -18,12 +18,13 @@ struct ClassSeat: Sendable {
         self.folder = folder
         self.name = name
         self.link = link
-        // A private directory does not need the learner's name, and socket paths must be short.
+        // Omit the learner's name for a remote class, whose directory is private, because socket
+        // paths must be short.
         let owner = link == nil ? name : "lesson"
         socket = "\(owner)-\(WallTime.current.nanoseconds / 1_000_000 % 1_000_000).sock"
     }
 
-    /// A new seat for the next lesson.
+    /// The same class membership with a new socket name, for the next lesson.
     var next: ClassSeat { ClassSeat(folder: folder, name: name, link: link) }
 
     /// Returns the listener that the trainer connects to.

@@ -54,7 +54,7 @@ extension ConsoleRun {
     ) async throws -> ClassBoard.Learner? {
         let screen = try openScreen(theme: try loadTheme(for: "class"))
         defer { screen.close() }
-        // Learners are represented by files, so refresh the board on a timer.
+        // Learners report progress by writing files, so refresh the board on a timer.
         let (events, sink) = AsyncStream.makeStream(of: InputEvent?.self)
         let keys = Task { for await event in screen.events { sink.yield(event) } }
         let clock = Task {

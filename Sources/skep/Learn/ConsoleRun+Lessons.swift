@@ -80,7 +80,8 @@ extension ConsoleRun {
                 "cannot change to \(folder): relative paths use the previous directory"
             )
         }
-        // A lesson has its own hints and always starts on the dashboard.
+        // A lesson shows its own guidance instead of the tips for new users, and always starts on
+        // the dashboard.
         start.settings.showsHints = false
         start.settings.startScreen = "deck"
         start.settings.lessons = LessonProgress.entries(of: library.lessons)

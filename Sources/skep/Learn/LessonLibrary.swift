@@ -70,7 +70,7 @@ struct LessonLibrary {
         return begun.count == 1 ? begun[0] : nil
     }
 
-    /// Returns the course lessons that precede `lesson`.
+    /// Returns the tutorial lessons that precede `lesson`, excluding troubleshooting challenges.
     func lessons(before lesson: Lesson) -> [Lesson] {
         guard let number = lesson.number else { return [] }
         return lessons.filter { $0.kind == .course && ($0.number ?? .max) < number }

@@ -47,7 +47,7 @@ final class LessonStage: Sendable {
     ///   - folder: the directory for the lesson's files.
     ///   - isUnseen: whether the lesson runs headless.
     ///   - seat: the learner's membership in a class.
-    /// - Returns: the stage, with its cluster running.
+    /// - Returns: the prepared lesson, with its cluster running.
     /// - Throws: an error with a user-facing message.
     static func open(
         _ lesson: Lesson,

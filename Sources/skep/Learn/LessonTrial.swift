@@ -8,8 +8,8 @@ import Hosting
 import LessonFile
 import Lessons
 
-/// Tests a lesson by running each step's wrong turns and its solution, both as docker commands and
-/// as key presses.
+/// Tests a lesson by running each step's common mistakes and its solution, both as docker commands
+/// and as key presses.
 struct LessonTrial {
     /// The time limit for reaching a goal, in cluster time.
     private static let patience = Duration.seconds(600)
@@ -82,7 +82,7 @@ struct LessonTrial {
             complain(docker, "the solution's docker commands do not reach the goal: \(missing)")
         }
         await startAgain()
-        // Run the solution's keys through the console's own demonstration.
+        // Run the solution's keys through the console feature that shows a learner the solution.
         let known = console.model.lessonWords.count
         await console.press(.function(2), .character("s"))
         await passUntil { !$0.isLessonAtWork }
@@ -100,7 +100,7 @@ struct LessonTrial {
 
     private mutating func take(_ turn: WrongTurn, number: Int, of step: LessonStep) async {
         let name = "\(step.name): wrong turn \(number + 1)"
-        // A wrong turn is allowed to end in an error.
+        // The commands of a common mistake are allowed to fail.
         var trouble = ""
         do {
             try await stage.run(turn.lines)

@@ -9,7 +9,7 @@ import Synchronization
 /// Runs a command in a container, connected to skep's standard streams.
 struct ExecRun: Sendable {
     let wish: ExecWish
-    /// The detach keys.
+    /// The key sequence that detaches from the command, as in `docker exec --detach-keys`.
     let keys: DetachKeys
 
     /// - Returns: the command's exit code.

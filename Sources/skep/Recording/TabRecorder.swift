@@ -10,7 +10,6 @@ import Synchronization
 
 /// Records the cluster changes and keystrokes of one tab.
 final class TabRecorder: ConsoleWatcher {
-    /// The path of the recording.
     let path: String
     private let clerk: BackgroundWriter<RecordingEncoder>
     private let keys = Mutex(KeystrokeRecorder())

@@ -230,7 +230,7 @@ struct ConsoleRun {
             await serving?.server.stop()
         }
         if !host.isNew {
-            // The demo's clock is backdated, so add its age to get the real start time.
+            // The demo's clock starts in the past, so add that offset to get the real start time.
             let age = isForgotten ? DemoScript.age : .zero
             start.settings.resumedSince = host.identity.epoch + age
         }
@@ -441,9 +441,9 @@ struct Failure: Error, CustomStringConvertible {
     init(_ description: String) { self.description = description }
 }
 
-/// A clock that backdates a new cluster.
+/// A clock that starts a new cluster `age` in the past.
 ///
-/// After its first minutes are skipped, the cluster's time matches real time.
+/// Once the simulation has skipped ahead by `age`, the cluster's time matches real time.
 struct ShiftedClock: HostClock {
     var system: any HostClock = SystemHostClock()
     let age: Duration

@@ -9,7 +9,8 @@ enum MemoryRelease {
     /// The delay from startup to the first release.
     private static let start = Duration.milliseconds(700)
     private static let interval = Duration.seconds(5)
-    /// The minimum growth and maximum CPU share that trigger a release.
+    /// The thresholds that trigger a release: a minimum growth in bytes, and a maximum fraction of
+    /// time spent on the CPU.
     ///
     /// Waiting for idle time avoids latency, and the second threshold covers a process that is
     /// never idle.

@@ -8,7 +8,6 @@ import SwarmModel
 ///
 /// Keys follow Docker's JSON style, such as `Name` and `ID`.
 struct Answer {
-    /// A cell of the table.
     struct Cell {
         var text: SafeText
         var color: Ink.Color?

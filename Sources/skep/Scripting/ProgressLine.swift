@@ -22,7 +22,6 @@ final class ProgressLine: Sendable {
         self.terminal = terminal
     }
 
-    /// The latest progress text.
     var last: SafeText { state.withLock { $0.status } }
 
     /// Updates the progress text.

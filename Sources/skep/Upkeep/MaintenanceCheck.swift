@@ -6,7 +6,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// The risks of maintaining one node, in the cluster as it is now.
+/// The risks of running `skep maintenance` on one node, given the cluster's current state.
 struct MaintenanceCheck {
     let name: String
     /// The command for this node; `nil` if it cannot be built.

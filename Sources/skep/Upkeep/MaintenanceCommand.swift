@@ -162,7 +162,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
             )
             let local = try file.read(version: MaintenancePlan.currentVersion)
             let record = MaintenanceRecord(in: snapshot.store)
-            // This process holds the file's lock, so a run that began on this machine has ended.
+            // This process holds the lock on the local plan file, so a run that began on this
+            // machine is no longer active.
             if let record, record.isActive(at: snapshot.now),
                 record.plan.startedAt != local?.startedAt
             {
@@ -184,7 +185,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             }
             let plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
             if !plan.hasStarted, try await check(plan, nodes) != .done {
-                // This lets --resume --accept RISK start the same plan.
+                // Save the plan, so that `--resume --accept RISK` can start it later.
                 try file.write(plan)
                 progress.warn("skep: maintenance did not start, and no node was changed")
                 return .failed
@@ -242,7 +243,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
             )
         }
         plan.resume(isCommandDone: skipsCommand)
-        // Add the options that an earlier rejection may have suggested.
+        // Merge in options such as `--accept`, which the error from the previous attempt may have
+        // suggested.
         plan.manner.accepted += manner.accept.map(\.description)
         plan.manner.stoppedInPlace =
             (plan.manner.stoppedInPlace ?? []) + (try await stoppedServices(nodes))

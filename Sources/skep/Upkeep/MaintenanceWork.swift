@@ -90,9 +90,10 @@ struct MaintenanceWork {
         }
     }
 
-    /// Marks the record as interrupted.
+    /// Marks the maintenance record in the cluster as interrupted, so that another run can resume
+    /// it.
     ///
-    /// If that fails, its heartbeat expires instead.
+    /// If that write fails, the record counts as interrupted once its heartbeat expires.
     private mutating func release() async {
         for _ in 0..<6 where !maintenance.isOver {
             try? await step()

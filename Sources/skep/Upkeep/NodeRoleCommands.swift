@@ -37,7 +37,8 @@ struct ActivateCommand: AsyncParsableCommand {
             var found: [Node] = []
             for name in names { found.append(try await nodes.node(called: name)) }
             for node in found {
-                // Activating the node first would let the constraint enforcer stop tasks.
+                // Remove temporary constraints first. Otherwise Swarm would evict the tasks that
+                // violate them once the node is active.
                 var cleanup = MarkerCleanup(of: node, in: await session.snapshot().store)
                 try await nodes.follow(&cleanup, named: node.displayName) { _ in
                     "removing temporary changes"

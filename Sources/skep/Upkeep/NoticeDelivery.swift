@@ -4,7 +4,8 @@ import ConsoleLoop
 import SwarmModel
 import Upkeep
 
-/// Turns findings into notifications, prints them and delivers them to the receivers.
+/// Turns the cluster's current problems into notifications, prints them and delivers them to the
+/// webhook and command.
 struct NoticeDelivery {
     let record: StateRecord<WatchState>
     private(set) var state: WatchState
@@ -38,7 +39,7 @@ struct NoticeDelivery {
         state.memory.nextWake(patience).map { $0 <= now } ?? false
     }
 
-    /// Processes the current findings and queues any resulting notification.
+    /// Processes the cluster's current problems and queues any resulting notification.
     mutating func read(
         _ findings: [ClusterFinding],
         at now: WallTime,
@@ -55,7 +56,8 @@ struct NoticeDelivery {
         if state != before { try record.write(state) }
     }
 
-    /// Sends the oldest notification to its remaining receivers if an attempt is due.
+    /// Sends the oldest notification to the receivers that have not accepted it yet, if an attempt
+    /// is due.
     mutating func deliver(at now: WallTime) async throws {
         guard let letter = state.queue.due(at: now) else { return }
         let (taken, troubles) = try await receivers.tell(letter)

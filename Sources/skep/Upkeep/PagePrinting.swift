@@ -3,7 +3,7 @@ import Cells
 import Console
 import SwarmModel
 
-/// Prints console pages for non-interactive commands.
+/// Prints the console's text pages to stdout for non-interactive commands.
 struct PagePrinting {
     let output: OutputOptions
     let progress: ProgressLine

@@ -48,7 +48,8 @@ struct RebalanceCommand: AsyncParsableCommand {
             let nodes = NodeWork(session: session, progress: progress)
             let work = try await plan(in: session)
             let end = try await carryOut(work, nodes)
-            // The restored services can be moved now.
+            // If this pass restored services from an interrupted rebalance, plan again, because
+            // those services can move now.
             guard work.takesBack, end == .done, !isDryRun else { return end }
             return try await carryOut(try await plan(in: session), nodes)
         }
