@@ -10,7 +10,8 @@ struct DueTimer: Codable, Sendable {
 enum AgentTimer: Codable, Sendable {
     /// The next step of a container.
     ///
-    /// The timer is stale if the container's `wake` count differs.
+    /// The timer is stale if `wake` differs from the container's current timer ID,
+    /// ``Container/wake``.
     case container(slot: Int32, wake: UInt32)
     /// Sends pending assignment changes to a node (DIS-31).
     case delivery(session: Int32)

@@ -75,9 +75,9 @@ extension Agents {
         }
     }
 
-    /// Applies a higher desired state.
+    /// Advances a container's desired state, and starts or stops the container to match.
     ///
-    /// A lower desired state is ignored (LIF-3).
+    /// A desired state that is earlier in the task lifecycle is ignored (LIF-3).
     private mutating func follow(_ desired: TaskState, _ slot: Int32, at now: Moment) {
         guard let container = containers[slot], desired > container.desired else { return }
         containers[slot]?.desired = desired
@@ -116,8 +116,8 @@ extension Agents {
         }
     }
 
-    /// Adopts a container that existed before the agents knew about it, in its task's current
-    /// state.
+    /// Creates the simulated container of a task that was already in the store, to match the task's
+    /// current state.
     package mutating func adopt(_ task: SwarmTask, _ store: Store, now: Moment) {
         guard task.isLive, task.state >= .assigned, let node = task.nodeID,
             let session = sessionSlot(of: node), sessions[session]?.isPowered == true,
@@ -156,7 +156,7 @@ extension Agents {
         var acceptedAt = now + .nanoseconds(DurationRange.answer.draw(using: &chance))
         var preparingAt = acceptedAt + .nanoseconds(DurationRange.answer.draw(using: &chance))
         let replica = replicaLife(of: task)
-        // A real runtime may be faster than the random delays.
+        // Skip the simulated delays, because a real runtime may be faster than they are.
         if replica != nil { (acceptedAt, preparingAt) = (now, now) }
         return Container(
             task: task.id,
@@ -260,6 +260,7 @@ extension TaskSpec {
 }
 
 extension DurationRange {
-    /// How long an agent takes to accept a task, and then to start preparing it.
+    /// The simulated delay before an agent accepts a task, and again before it starts preparing the
+    /// task.
     fileprivate static let answer = DurationRange(.milliseconds(2), .milliseconds(15))
 }

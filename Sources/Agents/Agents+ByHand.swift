@@ -61,7 +61,8 @@ extension Agents {
             return false
         }
         if container.replica != nil {
-            // The real process handles any other signal itself, and the runtime reports the result.
+            // The real process handles any signal other than SIGKILL itself, and the runtime
+            // reports the result.
             return signal != StopSignal.kill || stopReplica(slot, by: signal, grace: 0, at: now)
         }
         if signal == StopSignal.kill {

@@ -1,7 +1,7 @@
 import Basics
 import SwarmModel
 
-// The container lifecycle on a node's engine. It runs without access to the store.
+// The container lifecycle on a node's engine. These methods do not access the managers' store.
 extension Agents {
     private static let laneTime = Duration.milliseconds(40)
     static let killed: Int32 = 137
@@ -82,7 +82,8 @@ extension Agents {
 
     /// Starts a created container.
     ///
-    /// If a file is missing, the container fails before its process runs.
+    /// If the container has a start error, such as a missing secret, it fails before its process
+    /// runs.
     mutating func start(_ slot: Int32, at now: Moment) {
         guard let container = containers[slot], container.image >= 0 else { return }
         let isReal = container.replica != nil
@@ -212,7 +213,8 @@ extension Agents {
 
     /// Stops the process.
     ///
-    /// A simulated command runs until it exits. Otherwise, the image profile determines the result.
+    /// A command in the simulated shell runs until it exits. For any other process, the
+    /// ``ImageProfile`` determines the stop time and exit code.
     mutating func stop(_ slot: Int32, at moment: Moment) -> (time: Duration, code: Int32)? {
         let signal = containers[slot]?.stopSignal ?? StopSignal.terminate
         if let stop = stopCommand(slot, by: signal, at: moment) { return stop }

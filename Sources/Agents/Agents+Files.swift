@@ -19,7 +19,7 @@ extension Agents {
 
     /// The IDs of the configs that a node holds.
     ///
-    /// The same rules apply as for secrets.
+    /// A removed config stays on the node until the last task that uses it there terminates.
     package func configs(on node: NodeID, in store: Store) -> [ConfigID] {
         let used = users(on: sessionSlot(of: node), store).flatMap(\.configs).map(\.id)
         return Set(used).sorted()
@@ -27,8 +27,8 @@ extension Agents {
 
     /// Returns the start error for a missing secret or config, or an empty string.
     ///
-    /// A file is missing if it was removed before the task was sent and no other task brought it to
-    /// the node (DIS-34, DIS-35).
+    /// A secret or config is missing if it was removed before the task reached the node, and no
+    /// other task on the node uses it (DIS-34, DIS-35).
     func missingFile(_ spec: ContainerSpec, on session: Int32, _ store: Store) -> String {
         let text = "starting container failed: unable to get"
         for secret in spec.secrets where store.secret(secret.id) == nil {
@@ -48,7 +48,8 @@ extension Agents {
 
     /// Returns the start error for a config with an invalid template, or an empty string.
     ///
-    /// Secrets are encrypted here, so a template that references a secret gets placeholder text.
+    /// The agents cannot decrypt secrets, so a template that references a secret gets placeholder
+    /// text.
     ///
     /// - Source: LIF-52.
     func faultyFile(_ task: SwarmTask, _ store: Store) -> String {

@@ -3,7 +3,7 @@ import SwarmStore
 
 // Ports that containers bind on their nodes.
 extension Agents {
-    /// A port and protocol on a node.
+    /// A port number and protocol that only one container per node can bind.
     private struct Binding: Hashable {
         let transport: PortConfig.TransportProtocol
         let port: UInt32
@@ -21,7 +21,7 @@ extension Agents {
     ///
     /// An unspecified port gets the next free ephemeral port.
     ///
-    /// O(tasks on the node) if a port is unspecified.
+    /// The cost is O(tasks on the node) if a port is unspecified.
     ///
     /// - Source: AGT-31.
     func boundHostPorts(of task: SwarmTask, seed: UInt64, _ store: Store) -> [PortConfig] {

@@ -16,7 +16,7 @@ extension Agents {
     ///
     /// Its agent registers immediately.
     ///
-    /// Nodes whose creation is observed in the store join automatically.
+    /// A node that is created in the store joins automatically, without this call.
     package mutating func join(_ node: NodeID, now: Moment) {
         guard sessionSlot(of: node) == nil else { return }
         addSession(for: node, standing: .unknown, now: now)
@@ -157,8 +157,8 @@ extension Agents {
 
     /// Stops a node's heartbeats.
     ///
-    /// Individual heartbeats are not simulated. The timeout is computed instead, as three of the
-    /// node's assigned periods after its last heartbeat (DIS-1, DIS-2, DIS-10).
+    /// Individual heartbeats are not simulated. Instead, the node times out three heartbeat periods
+    /// after the time of its last heartbeat (DIS-1, DIS-2, DIS-10).
     private mutating func loseContact(_ slot: Int32, now: Moment) {
         guard let session = sessions[slot] else { return }
         let wasConnected = session.isConnected
@@ -180,7 +180,10 @@ extension Agents {
         )
     }
 
-    /// Invalidates a node's pending timers, including for any session that later reuses its slot.
+    /// Invalidates a node's pending timers, and returns the epoch number that new timers must
+    /// carry.
+    ///
+    /// Epochs are unique across sessions, because a session's index in `sessions` can be reused.
     private mutating func startEpoch(_ slot: Int32) -> UInt32 {
         epochCount &+= 1
         sessions[slot]?.epoch = epochCount

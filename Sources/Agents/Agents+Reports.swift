@@ -8,8 +8,9 @@ extension Agents {
     ///
     /// Only the latest status is sent (AGT-6).
     ///
-    /// Updates are written on the next tick. The dispatcher's other limit, 10,000 updates, is never
-    /// reached first, because all events within a tick happen at the same instant.
+    /// Updates are written in batches every 100 ms. SwarmKit also writes a batch when it reaches
+    /// 10,000 updates. That limit is not simulated, because all events between two batches are
+    /// processed at the same instant.
     mutating func queueReport(_ slot: Int32, at now: Moment) {
         guard containers[slot]?.isReportQueued == false else { return }
         containers[slot]?.isReportQueued = true

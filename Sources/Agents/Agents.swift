@@ -34,7 +34,7 @@ package struct Agents: Codable, Sendable {
     var deadlines = TimerQueue()
     /// Fired timers that need the dispatcher and the store, in firing order.
     var due: [DueTimer] = []
-    /// The slots of containers that have a queued status update.
+    /// The indexes in `containers` of the containers that have a queued status update.
     var outbox: [Int32] = []
     var isFlushDue = false
     var isDispatching = true
@@ -44,26 +44,30 @@ package struct Agents: Codable, Sendable {
     ///
     /// This value is derived and not saved.
     var hasSkewedClocks = false
-    /// The commands that containers run, with their output.
+    /// The container commands that run in the simulated shell, with their output.
     var runs = SlotTable<CommandLife>()
     /// The heartbeat period from the cluster spec, in nanoseconds (DIS-1).
     var heartbeatPeriod: Int64 = 5_000_000_000
 
-    // Derived from the other properties and not saved.
+    // The following lookup tables and caches are derived from the other properties and are not
+    // saved.
     var sessionSlots = ObjectIndex()
     var containerSlots = ObjectIndex()
     var images = ImageTable()
     var newestRecipe: ContainerTemplate?
     var runSlots = ObjectIndex()
-    /// Containers whose commands have a pending query.
+    /// The indexes of containers whose commands are waiting for a response from the cluster, such
+    /// as a DNS lookup.
     ///
-    /// Each query is answered before the current input finishes.
+    /// The cluster responds before it finishes processing its current input.
     var asked: [Int32] = []
-    /// The timestamp for new output.
+    /// The earliest timestamp that new command output can get.
     ///
-    /// Steps that fall between two ticks run at the later tick.
+    /// Commands advance only on the 100 ms status ticks, so their output must not be dated before
+    /// the current tick.
     var writingAt = Moment.zero
-    /// Incremented whenever the instructions for a real runtime may have changed.
+    /// Incremented whenever the desired containers of a real runtime (``ReplicaOrder``) may have
+    /// changed.
     package internal(set) var orderEdition: UInt64 = 0
 
     package init(catalog: ImageCatalog, seed: UInt64) {
@@ -71,12 +75,13 @@ package struct Agents: Codable, Sendable {
         self.seed = seed
     }
 
-    /// The next time that ``timePassed(now:)`` has a visible effect, rounded up to a tick.
+    /// The next time that ``timePassed(now:)`` has a visible effect, rounded up to the 100 ms tick
+    /// on which status updates are written.
     ///
     /// Work that falls between two ticks runs at the later tick but keeps its own timestamps.
     package var nextDeadline: Moment? { deadlines.next.map { Self.beat(notBefore: $0) } }
 
-    /// The interval between the ticks on which status updates are written (DIS-6).
+    /// The interval in nanoseconds between the ticks on which status updates are written (DIS-6).
     static let beatLength: Int64 = 100_000_000
 
     static func beat(notBefore moment: Moment) -> Moment {
@@ -168,13 +173,13 @@ package struct Agents: Codable, Sendable {
 // MARK: - Lookup
 
 extension Agents {
-    /// The slot of a node's session, or `nil` if the node has no session.
+    /// The index of a node's session in `sessions`, or `nil` if the node has no session.
     func sessionSlot(of node: NodeID) -> Int32? {
         sessionSlots.place(of: node.digits) { sessions[Int32($0)]?.node == node }
             .map { Int32($0) }
     }
 
-    /// The slot of a task's container, or `nil` if the task has no container.
+    /// The index of a task's container in `containers`, or `nil` if the task has no container.
     func containerSlot(of task: TaskID) -> Int32? {
         containerSlots.place(of: task.digits) { containers[Int32($0)]?.task == task }
             .map { Int32($0) }

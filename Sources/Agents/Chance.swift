@@ -1,6 +1,7 @@
 import Basics
 
-/// Random values that depend on the object and the purpose, but never on earlier draws.
+/// Random values that depend only on the seed, an object's ID and a ``Purpose``, and never on
+/// earlier random values.
 ///
 /// A container therefore behaves the same regardless of other activity, and its log can be
 /// regenerated instead of stored.

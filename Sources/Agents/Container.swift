@@ -38,7 +38,7 @@ struct Container: Codable, Sendable {
     let session: Int32
     /// The index of the image profile, or a negative number if the image does not exist.
     let image: Int32
-    /// The index in the session's container list.
+    /// The container's index in its node's ``NodeSession/containers`` list.
     var place: Int32
     var phase = Phase.preparing
     var desired: TaskState
@@ -61,9 +61,11 @@ struct Container: Codable, Sendable {
     /// How the process exits on its own, or `nil` if it keeps running.
     var exit: PlannedExit?
     @Boxed var health: HealthWatch?
-    /// The number of requests that were sent explicitly.
+    /// The number of requests sent with ``Agents/sendRequests(_:to:now:)``, excluding probes and
+    /// background traffic.
     var extraRequests: Int64 = 0
-    /// The slot of the simulated command, or `nil` if the image profile determines the behavior.
+    /// The index of the container's shell command in `Agents.runs`, or `nil` if the image profile
+    /// determines the behavior.
     var run: Int32?
     var isReportQueued = false
     /// Whether the status update is held until the node reconnects.
@@ -94,7 +96,8 @@ struct ContainerReport {
     var error = ""
     var exitCode: Int32 = 0
     var hasContainer = true
-    /// Whether a later transition is already known but is still in the future.
+    /// Whether the container already has a later state change scheduled, so that another report
+    /// must follow.
     var isPartial = false
 }
 
@@ -123,7 +126,8 @@ extension Container {
         return report
     }
 
-    /// The time of the latest transition that is reported without a timer of its own.
+    /// The time of the latest transition to preparing, ready or starting, which may be in the
+    /// future.
     private var newestMoment: Moment { startingAt ?? readyAt ?? preparingAt }
 
     private func report(of ending: Ending) -> ContainerReport {

@@ -16,7 +16,8 @@ struct ImageTable: Codable, Sendable {
         return position
     }
 
-    /// Returns the index of the placeholder profile for containers that the swarm did not start.
+    /// Returns the index of a placeholder profile, for network attachments and for containers that
+    /// a real runtime runs.
     mutating func positionOfAttachment() -> Int32 {
         if let known = positions[""] { return known }
         let position = Int32(profiles.count)
@@ -34,7 +35,7 @@ struct ImageTable: Codable, Sendable {
     mutating func forgetNames() { positions = [:] }
 }
 
-/// The settings that all containers of a task spec share.
+/// The container settings that are derived once from a task spec and reused for all of its tasks.
 struct ContainerTemplate: Sendable {
     let spec: Shared<TaskSpec>
     /// The index of the image profile, or a negative number if the image does not exist.
@@ -76,14 +77,14 @@ struct HealthSettings: Sendable {
     /// Whether the application can fail, which is true unless an environment variable prevents it.
     let isBreakable: Bool
 
-    /// Returns `nil` if there is no health check.
+    /// Resolves the health check of a container spec, or returns `nil` if there is no health check.
     init?(of container: ContainerSpec, _ profile: ImageProfile) {
         guard let check = container.effectiveHealthCheck(of: profile) else { return nil }
         self.check = check
         isBreakable = !profile.health.failsUnless.contains { $0.holds(for: profile, in: container) }
     }
 
-    /// Returns the health timeline of one container.
+    /// Returns the precomputed health check results for one container.
     func watch(_ profile: ImageProfile, _ seed: UInt64, _ id: UInt64) -> HealthWatch {
         HealthWatch(
             check,

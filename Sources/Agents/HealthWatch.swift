@@ -19,13 +19,15 @@ struct HealthWatch: Hashable, Codable, Sendable {
 
     private(set) var schedule: ProbeSchedule
     private let retries: Int64
-    /// The first probe whose failure counts toward the retries, if no probe has succeeded yet.
+    /// The number of the first probe after the start period.
+    ///
+    /// Earlier failures do not count toward the retries until a probe has succeeded.
     private var firstCounting: Int64 = 1
-    /// The first probe that succeeds, or ``never``.
+    /// The number of the first probe that succeeds, or ``never``.
     private let firstHealthy: Int64
     private let failure: HealthBehavior.Failure?
     private let requestsPerSecond: Double
-    /// The first probe after the application fails permanently, or ``never``.
+    /// The number of the first probe after the application fails permanently, or ``never``.
     private(set) var firstFailing: Int64
 
     /// - Parameters:
@@ -53,7 +55,8 @@ struct HealthWatch: Hashable, Codable, Sendable {
         firstCounting = schedule.first(from: config.startPeriod.nanoseconds)
     }
 
-    /// The number of requests served by `time`, including `extra` requests.
+    /// The number of requests served by `time`: health probes, background traffic and `extra`
+    /// client requests.
     func requests(by time: Int64, extra: Int64) -> Int64 {
         schedule.startedCount(by: time) + Self.background(requestsPerSecond, time) + extra
     }
@@ -139,7 +142,7 @@ struct HealthWatch: Hashable, Codable, Sendable {
         return max(0, ended - first + 1)
     }
 
-    /// Whether a probe succeeds.
+    /// Whether the probe with this number succeeds.
     func isWell(_ probe: Int64) -> Bool { probe >= firstHealthy && probe < firstFailing }
 }
 

@@ -1,8 +1,8 @@
 import SwarmModel
 
-/// A command that exists in no image.
+/// Simulates the start failure of a container whose command does not exist.
 ///
-/// By convention, this is `/nonexistent` or any path under it.
+/// By convention, the command `/nonexistent` and any path under it are missing from every image.
 enum MissingCommand {
     private static let path = "/nonexistent"
     private static let start =

@@ -11,7 +11,7 @@ struct NodeSession: Codable, Sendable {
     let node: NodeID
     /// The number of nodes added before this node.
     ///
-    /// Its address is derived from this number.
+    /// The node's IP address is derived from this number.
     let number: UInt32
     var standing: Standing
     /// Whether the agent is reachable and registered with the current leader.
@@ -28,15 +28,18 @@ struct NodeSession: Codable, Sendable {
     var registeredAt: Moment?
     /// The number of re-registrations without an eight-second pause, or `nil` if there were none.
     var attempts: UInt8?
-    /// Changes whenever the node's pending timers become stale.
+    /// A number that changes to invalidate the node's pending timers.
+    ///
+    /// A timer with a different number is ignored.
     var epoch: UInt32 = 0
-    /// The tasks to send, in the order in which they changed.
+    /// The tasks whose assignment changes have not been sent to the node yet, in the order in which
+    /// they changed.
     var pending: [TaskID] = []
     var lastPendingAt = Moment.zero
     var isDeliveryDue = false
-    /// The slots of the node's containers.
+    /// The indexes of the node's containers in `Agents.containers`.
     var containers: [Int32] = []
-    /// The status updates that are held until the node reconnects.
+    /// The indexes of the containers whose status updates are waiting for the node to reconnect.
     var held: [Int32] = []
     /// When the engine can create the next container.
     var laneFreeAt = Moment.zero

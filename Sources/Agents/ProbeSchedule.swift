@@ -8,7 +8,7 @@ struct ProbeSchedule: Hashable, Codable, Sendable {
     static let never = Int64.max / 4
 
     var interval: Int64
-    /// The duration of one probe.
+    /// The duration of one probe, in nanoseconds.
     var length: Int64
     /// The number of initial probes that use ``startInterval``.
     var earlyProbes: Int64

@@ -1,8 +1,10 @@
 import Basics
 
-/// Stores values under small stable indexes, in chunks that copies share.
+/// Stores values under small, stable indexes called slots, which are unrelated to a service's task
+/// slots.
 ///
-/// The first write after a copy duplicates one chunk instead of the whole table.
+/// Copies of the table share chunks of values, so the first write after a copy duplicates one chunk
+/// instead of the whole table.
 struct SlotTable<Value: Sendable>: Sendable {
     private static var chunkLength: Int { 64 }
 

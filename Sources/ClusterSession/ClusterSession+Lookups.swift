@@ -3,9 +3,9 @@ package import SwarmModel
 
 /// A network that was looked up by name.
 package struct FoundNetwork: Hashable, Sendable {
-    /// `nil` for a network that is local to an engine.
+    /// The swarm network's ID, or `nil` for a network that is local to an engine.
     package var id: NetworkID?
-    /// `swarm` or `local`.
+    /// The network's scope: `swarm` or `local`.
     package var scope: String
 
     package init(id: NetworkID?, scope: String = "swarm") {
@@ -15,7 +15,8 @@ package struct FoundNetwork: Hashable, Sendable {
 }
 
 extension ClusterSession {
-    /// By default, the snapshot lists every network.
+    /// The default implementation returns `nil`, because most sessions list every network in their
+    /// snapshots.
     package func network(called name: String) async throws(EngineError) -> FoundNetwork? { nil }
 
     package func holds(_ data: [UInt8], in secret: Secret) async -> Bool? { nil }

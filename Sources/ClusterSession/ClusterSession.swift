@@ -18,7 +18,7 @@ package protocol ClusterSession: Sendable {
 
     /// Runs a command with additional request options.
     ///
-    /// A cluster without registries ignores them.
+    /// A cluster that does not use registries ignores the options.
     func perform(
         _ command: ClusterCommand,
         options: RequestOptions
@@ -150,10 +150,12 @@ package protocol ClusterSession: Sendable {
     /// - Throws: an error if this session is not a recording.
     func seek(_ target: ReplaySeek) async throws(EngineError)
 
-    /// The gate that every write to this cluster and its nodes passes through.
+    /// The check that allows or rejects every write to this cluster and its nodes.
     var writeGate: WriteGate { get async }
 
-    /// Returns the session to use from now on, whose writes pass through `gate`.
+    /// Returns a session whose writes `gate` must allow.
+    ///
+    /// Use that session instead of this one.
     func restricted(by gate: WriteGate) async -> any ClusterSession
 
     /// Ends the session.
@@ -165,7 +167,8 @@ package protocol ClusterSession: Sendable {
 extension ClusterSession {
     package var writeGate: WriteGate { .open }
 
-    /// The default suits sessions that cannot write, such as recordings.
+    /// The default implementation ignores `gate`, which suits sessions that cannot write, such as
+    /// recordings.
     package func restricted(by gate: WriteGate) async -> any ClusterSession { self }
 
     package func perform(
@@ -201,12 +204,14 @@ extension ClusterSession {
         throw EngineError(status: 501, message: "this cluster does not support editing specs")
     }
 
-    /// In a simulated cluster, the manager to unlock must be named.
+    /// The default implementation fails, because in a simulated cluster the user must name the
+    /// manager to unlock.
     package func unlock(key: String) async throws(EngineError) {
         throw EngineError(status: 501, message: "specify the manager to unlock: unlock NODE KEY")
     }
 
-    /// A real engine answers DNS queries only from its own containers.
+    /// The default implementation fails, because a real engine answers DNS queries only from its
+    /// own containers.
     package func resolve(_ query: NameQuery) async throws(EngineError) -> NameAnswer {
         throw EngineError(
             status: 501,

@@ -24,13 +24,14 @@ package struct ClusterSnapshot: Sendable {
     ///
     /// This text is shown to the user.
     package var readOnlyReason: String?
-    /// Identifies the timeline.
+    /// A number that distinguishes snapshots taken before and after a rewind of a simulated
+    /// cluster.
     ///
-    /// The number changes when the cluster is rewound.
+    /// The number changes with each rewind.
     package var era: UInt64 = 0
     /// The earliest time that the cluster can be rewound to, or `nil` if it cannot be rewound.
     package var earliest: Moment?
-    /// The basis of this cluster's forecasts, or `nil` if it does not support forecasts.
+    /// How exact this cluster's forecasts are, or `nil` if it does not support forecasts.
     package var forecasts: Forecast.Basis?
     /// When and why the cluster became unreachable, or `nil` while it is reachable.
     package var lostContact: LostContact?
@@ -68,7 +69,7 @@ package struct ClusterSnapshot: Sendable {
     /// Converts a cluster time to wall-clock time.
     package func wallTime(of moment: Moment) -> WallTime { epoch + (moment - .zero) }
 
-    /// The warning that skep's engine includes in its info.
+    /// The warning that skep's simulated engine shows in `docker info`.
     package var simulationWarning: String {
         hasRealReplicas
             ? "WARNING: this is skep: its nodes are simulated, and their replicas run for real"
@@ -125,7 +126,7 @@ package enum ClusterSource: Hashable, Codable, Sendable {
         return false
     }
 
-    /// The cluster's name.
+    /// The name of a simulated cluster, or the context name or address of an attached engine.
     package var name: String {
         switch self {
         case .simulated(let name), .served(let name), .live(let name): name

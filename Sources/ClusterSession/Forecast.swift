@@ -5,15 +5,17 @@ package import SwarmModel
 package struct Forecast: Hashable, Sendable {
     /// The data that a forecast is based on.
     package enum Basis: String, Hashable, Sendable {
-        /// The cluster itself, including its random state.
+        /// The forecast ran on an exact copy of the simulated cluster, including its random
+        /// generator.
         ///
         /// The forecast is exact if the commands run immediately and no other change intervenes.
         case exact
-        /// The cluster itself, for commands that skep sends one after another.
+        /// The forecast ran on an exact copy of the simulated cluster, but skep sends the commands
+        /// one after another.
         ///
-        /// Their timing does not come from the cluster's random state, so it can differ.
+        /// The real commands may be sent at different times, so the result can differ.
         case rehearsal
-        /// The known state of an external cluster, combined with Swarm's rules.
+        /// The forecast applied Swarm's rules to the last known state of an external cluster.
         case estimate
     }
 
@@ -27,7 +29,8 @@ package struct Forecast: Hashable, Sendable {
             ///
             /// The value is its error or status message.
             case waiting(String)
-            /// The task was healthy but still in progress when the forecast ended.
+            /// The task had not failed, but had not reached its desired state when the forecast
+            /// ended.
             case underWay(TaskState)
             /// The task keeps exiting.
             ///
@@ -38,7 +41,8 @@ package struct Forecast: Hashable, Sendable {
             /// The task completed successfully.
             case complete
 
-            /// The task stays in the `new` state.
+            /// The outcome of a task that stays in the `new` state because no address or port was
+            /// allocated.
             ///
             /// The allocator handles a task immediately or not at all, and records no reason.
             package static let unallocated = Outcome.waiting("no address or port is available")
@@ -46,14 +50,15 @@ package struct Forecast: Hashable, Sendable {
 
         package var service: ServiceID
         package var place: TaskSlot
-        /// `web.3`, or `agent on` followed by a node name.
+        /// The replica's display name, such as `web.3`, or `agent on node2` for a global service.
         package var name: String
-        /// The node that it ran on before, or `nil` if it was not running.
+        /// The node that the replica ran on before the commands, or `nil` if it was not running.
         package var from: NodeID?
-        /// The node that it ends up on, or `nil` if it has none.
+        /// The node that the replica ends up on, or `nil` if it has none.
         package var to: NodeID?
         package var outcome: Outcome
-        /// The time from the commands until its last task was running, or `nil` if no task ran.
+        /// The time from the commands until the replica's last task was running, or `nil` if no
+        /// task ran.
         package var after: Duration?
 
         package init(
@@ -83,7 +88,7 @@ package struct Forecast: Hashable, Sendable {
         package var before: Int
         package var lowest: Int
         package var after: Int
-        /// How long the service ran fewer replicas than both before the commands and at the end.
+        /// How long the number of running replicas was below both `before` and `after`.
         package var below: Duration
         /// The final state of the service's update, which may still be in progress, or `nil` if no
         /// update is involved.
@@ -188,9 +193,10 @@ package struct ForecastRequest: Hashable, Sendable {
     package var commands: [ClusterCommand]
     /// The maximum time to simulate.
     package var horizon: Duration
-    /// Whether skep records releases before these commands.
+    /// Whether the forecast includes the writes with which skep updates a service's release
+    /// history.
     ///
-    /// Docker command lines do not.
+    /// This is `false` for docker CLI commands, which do not update that history.
     package var recordsReleases = true
 
     /// The default limit for a cluster that never converges.

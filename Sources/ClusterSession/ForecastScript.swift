@@ -5,8 +5,8 @@ package import SwarmStore
 /// An operation made of several commands, each of which depends on the results of the previous
 /// ones.
 ///
-/// A script is a value driven by stores and responses, so a forecast can run it on a copy of the
-/// cluster exactly as it would run on the cluster itself.
+/// A script only reads cluster state and responses, and returns commands. A forecast can therefore
+/// run it on a copy of the cluster exactly as it would run on the cluster itself.
 package protocol ForecastScript: Sendable {
     /// Returns the commands to send now.
     ///

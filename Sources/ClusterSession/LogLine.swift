@@ -1,6 +1,6 @@
 package import Basics
 
-/// Selects log lines.
+/// A request for the log lines of a task or service.
 package struct LogRequest: Hashable, Sendable {
     package enum Target: Hashable, Sendable {
         case task(TaskID)

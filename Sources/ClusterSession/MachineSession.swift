@@ -6,7 +6,7 @@ package import SwarmModel
 ///
 /// A cluster session may also conform to this protocol.
 package protocol MachineSession: Sendable {
-    /// Returns whether a node's machine is running and is still that node, in O(1).
+    /// Returns whether a node's machine is on, is off or has left the swarm, in O(1).
     func standing(of node: NodeID) async -> MachineStanding
 
     /// Returns the error that a node's engine gives for a read of the swarm's state, or `nil` if
@@ -40,7 +40,9 @@ package protocol MachineSession: Sendable {
     func beginAnew() async throws(EngineError)
 }
 
-/// The responses of a ``MachineSession`` at one point in time.
+/// Looks up each machine's power state and read error, as of one point in time.
+///
+/// See ``MachineSession``.
 package struct MachineStandings {
     package let standing: (NodeID) -> MachineStanding
     package let readingRefusal: (NodeID?) -> EngineError?
@@ -92,7 +94,7 @@ package struct ContainerInfo: Hashable, Sendable {
     package var failingStreak: Int
     /// The number of requests served, including health probes.
     package var requestsServed: Int
-    /// The size of the container's image.
+    /// The size of the container's image, in bytes.
     package var imageBytes: Int64
 
     package init(
@@ -114,12 +116,12 @@ package struct ContainerInfo: Hashable, Sendable {
 
 /// The details that an engine reports about an image.
 package struct ImageInfo: Hashable, Sendable {
-    /// Repository and tag.
+    /// The image's repository and tag, such as `web:1`.
     package var reference: String
     package var sizeBytes: Int64
-    /// `KEY=value`.
+    /// The image's environment variables, as `KEY=value`.
     package var environment: [String]
-    /// `80/tcp`.
+    /// The ports that the image exposes, such as `80/tcp`.
     package var exposedPorts: [String]
     package var volumes: [String]
     /// `CMD` or `CMD-SHELL` followed by its arguments.

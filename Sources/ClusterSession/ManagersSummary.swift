@@ -9,7 +9,7 @@ package struct ManagersSummary: Hashable, Codable, Sendable {
     package var total: Int
     package var reachable: Int
     package var leader: NodeID?
-    /// The latest term that any manager knows, or 0 if unknown.
+    /// The latest Raft term that any manager knows, or 0 if it is unknown.
     package var term: UInt64
     /// The managers' Raft state, in join order.
     ///

@@ -27,7 +27,7 @@ package struct NetworkTopology: Hashable, Codable, Sendable {
         }
     }
 
-    /// Sorted by name.
+    /// The zones, sorted by name.
     package var zones: [Zone]
     /// The quality of links that have no injected faults.
     package var defaults: LinkDefaults

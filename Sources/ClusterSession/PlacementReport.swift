@@ -7,7 +7,7 @@ package enum PlacementFilter: UInt8, Hashable, Sendable, CaseIterable {
     case ready, resources, plugins, constraints, platform, hostPorts, maxReplicas
 }
 
-/// The placement to explain.
+/// The subject of a request to explain the scheduler's placement decision.
 package enum PlacementQuestion: Hashable, Sendable {
     /// Why a task is pending, or why it was placed on its node.
     case task(TaskID)
@@ -25,7 +25,7 @@ package struct PlacementReport: Hashable, Sendable {
         package var reason: String
         /// The maximum time until the requirement is met, if the tasks that block it are stopping.
         package var freeWithin: Duration?
-        /// The node's values for the spread preferences, in preference order.
+        /// The node's label value for each `--placement-pref spread=…` option, in preference order.
         package var branch: [String]
         /// The failures of this service version on the node in the last five minutes (RNK-2).
         package var recentFailures: Int
@@ -83,6 +83,7 @@ package struct PlacementReport: Hashable, Sendable {
         self.isEstimate = isEstimate
     }
 
-    /// From this many failures on, the failure count outranks every other criterion (RNK-2).
+    /// The number of recent failures on a node from which the failure count outranks every other
+    /// ranking criterion (RNK-2).
     package static let countedFailures = 5
 }

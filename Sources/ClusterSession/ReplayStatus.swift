@@ -2,11 +2,11 @@ package import Basics
 
 /// The playback state of the recording that a snapshot comes from.
 package struct ReplayStatus: Hashable, Sendable {
-    /// An event in the recording.
+    /// A cluster event that is marked on the recording's timeline.
     package struct Event: Hashable, Sendable {
         /// The real time since the start of the recording.
         package var time: Duration
-        /// Whether the event is a problem.
+        /// Whether the event reports a problem, which the timeline highlights.
         package var isBad: Bool
 
         package init(time: Duration, isBad: Bool) {
@@ -15,7 +15,7 @@ package struct ReplayStatus: Hashable, Sendable {
         }
     }
 
-    /// The file's name.
+    /// The name of the recording file.
     package var name: String
     /// When the recording started.
     package var startedAt: WallTime

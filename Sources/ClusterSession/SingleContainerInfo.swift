@@ -18,9 +18,9 @@ package struct SingleContainerInfo: Hashable, Sendable {
     package var createdAt: Moment
     /// When the container entered its state, or `nil` if unknown.
     package var since: Moment?
-    /// `NETWORK ADDRESS`.
+    /// The container's addresses, each formatted as `NETWORK ADDRESS`.
     package var addresses: [String]
-    /// `8080→80/tcp`.
+    /// The published ports, such as `8080→80/tcp`.
     package var ports: [String]
 
     package init(

@@ -2,7 +2,7 @@ package import SwarmModel
 
 /// A spec as Engine API JSON, before and after the user's edit.
 package struct SpecEdit: Hashable, Sendable {
-    /// Indented JSON.
+    /// The spec before the edit, as indented JSON.
     package var before: String
     /// The user's text, which may be invalid.
     package var after: String

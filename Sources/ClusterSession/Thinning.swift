@@ -1,18 +1,19 @@
 package import Basics
 package import SwarmStore
 
-/// Chooses the entries to drop from a history.
+/// Chooses which saved cluster states to drop from a history, to bound its memory use.
 ///
-/// Older entries may be further apart. A day of history therefore has the same resolution for the
-/// last few seconds as a minute of history, and a coarse resolution for its first hours.
+/// Older entries are kept further apart. The last few seconds therefore keep the same resolution
+/// however long the history is.
 package enum Thinning {
-    /// A cluster with more tasks than this is huge.
+    /// The task count above which a cluster counts as huge.
     ///
-    /// Few entries are kept for it, and the cost of dropping an entry is proportional to the
-    /// changes since then.
+    /// A huge cluster's history keeps few entries. The cost of dropping an entry is proportional to
+    /// the changes made since that entry.
     package static let hugeCount = 20_000
     private static let fewest = 4
-    /// The maximum number of tasks across all entries, assuming that none are shared.
+    /// The maximum number of tasks across all history entries, counted as if the entries shared no
+    /// storage.
     ///
     /// This bounds memory use.
     private static let tasksKept = 400_000
@@ -45,7 +46,8 @@ package enum Thinning {
         }
     }
 
-    /// Returns the entry whose neighbors are closest together relative to its age.
+    /// Returns the history entry that is least useful to keep: the one whose neighbors are closest
+    /// together relative to its age.
     ///
     /// - Parameter moments: the entries' times, in order. The first and last are never chosen,
     ///   because they mark the start of the history and the present.

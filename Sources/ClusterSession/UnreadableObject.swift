@@ -2,12 +2,13 @@ package import SwarmModel
 
 /// An object of a live cluster that skep cannot decode and therefore does not modify.
 package struct UnreadableObject: Hashable, Sendable {
-    /// `nil` for the swarm itself and for objects without an ID that skep recognizes.
+    /// The object's reference, or `nil` for the swarm itself and for objects without an ID that
+    /// skep recognizes.
     package var reference: ObjectReference?
     /// Docker's name for the object type, such as `service`.
     package var kind: String
     package var name: String
-    /// The reason, shown to the user.
+    /// The reason why the object cannot be decoded, shown to the user.
     package var reason: String
 
     package init(reference: ObjectReference?, kind: String, name: String, reason: String) {

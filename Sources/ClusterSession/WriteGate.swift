@@ -2,8 +2,8 @@ package import SwarmModel
 
 /// Decides whether a cluster may be changed.
 ///
-/// The transports consult the gate, so a new command is covered without a check of its own. It is
-/// consulted for every write because the configuration can change while skep runs.
+/// The code that sends requests checks the gate, so a new command needs no check of its own. The
+/// gate is checked for every write, because the configuration can change while skep runs.
 package struct WriteGate: Sendable {
     package static let open = WriteGate { nil }
 

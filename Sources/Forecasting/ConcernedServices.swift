@@ -61,8 +61,8 @@ struct ConcernedServices {
         for task in store.tasks(on: id) where task.isLive { ids.insert(task.serviceID) }
     }
 
-    /// Adds the services that another node could help: global services and those with pending
-    /// tasks.
+    /// Adds the services that could start tasks on a newly available node: global services and
+    /// services that lack replicas.
     private mutating func addThoseThatMayGain() {
         for service in store.services {
             let tally = store.tally(of: service.id)

@@ -5,14 +5,15 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Tracks the pending work and the running replicas of a World during a forecast.
+/// Tracks the pending work and the running replicas of the simulated cluster during a forecast.
 ///
-/// It examines only differences, so its cost is proportional to the changes.
+/// This type examines only the differences between stores, so its cost is proportional to the
+/// changes.
 struct ForecastRecord {
     /// The number of failures after which a slot is considered permanently failing.
     private static let failuresMaximum = 3
 
-    /// A slot of a service.
+    /// Identifies a task slot across all services.
     private struct Place: Hashable {
         let service: ServiceID
         let place: TaskSlot
@@ -64,7 +65,8 @@ struct ForecastRecord {
     /// Starts tracking a service that a command created.
     mutating func record(_ outcome: CommandOutcome) {
         guard let id = outcome.createdID.flatMap({ ServiceID($0) }) else { return }
-        // The service is not in the last store yet, and none of its tasks can run before it is.
+        // Defer tracking until the new service appears in the store. None of its tasks can run
+        // before then.
         if last.service(id) == nil { made.insert(id) }
     }
 
@@ -287,7 +289,8 @@ struct ForecastRecord {
         }
     }
 
-    /// Returns the failure of a slot that keeps its old task because no replacement task started.
+    /// Returns the failure to report for a slot whose old task keeps running because its
+    /// replacement tasks failed.
     private func failure(
         beside task: SwarmTask,
         _ all: [SwarmTask],

@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 package import SwarmWorld
 
-/// Forecasts the result of commands by running a copy of a World.
+/// Forecasts the result of commands by running a copy of the simulated cluster (`World`).
 ///
 /// The copy shares the World's storage and random state, so it behaves exactly as the World would.
 /// It jumps from deadline to deadline until all affected objects have converged, so the cost
@@ -17,11 +17,12 @@ package struct Forecaster {
     private static let calm = Duration.seconds(2)
     /// The maximum time to wait when no leader can be elected.
     private static let patience = Duration.seconds(30)
-    /// The time without changes after which the cluster counts as stalled.
+    /// The time without changes after which a cluster that has not converged counts as stalled.
     private static let standstill = Duration.seconds(60)
     /// The number of steps between cancellation checks.
     private static let stepsBetweenQuestions = 32
-    /// The start of a range of request IDs that the World itself never uses.
+    /// The first of the request IDs that forecasts use, which never collide with the cluster's own
+    /// requests.
     private static let firstRequest: RequestID = 1 << 62
 
     private var world: World
@@ -218,7 +219,8 @@ package struct Forecaster {
 }
 
 extension ClusterCommand {
-    /// The command with a secret's data replaced by its size, so that no World copy holds the data.
+    /// The command with a secret's data replaced by its size, so that the forecast's copy of the
+    /// cluster never holds the data.
     fileprivate var withoutSecrets: ClusterCommand {
         guard case .createSecret(var spec) = self, case .plain(let bytes) = spec.data else {
             return self

@@ -1,11 +1,11 @@
 package import ClusterSession
 package import SwarmModel
 
-/// Computes estimated forecasts, one at a time, for clusters that are known only from their
-/// objects.
+/// Computes estimated forecasts for external clusters, one at a time, from the objects in a
+/// snapshot.
 ///
-/// Building a World cannot be interrupted, so a canceled forecast still finishes its current phase.
-/// Queued forecasts can be canceled at no cost.
+/// Building the simulated cluster cannot be interrupted, so a canceled forecast still finishes its
+/// current phase. Queued forecasts can be canceled at no cost.
 package actor MirrorForecaster {
     private let clock: @Sendable () -> Duration
 
@@ -28,7 +28,8 @@ package actor MirrorForecaster {
         }
     }
 
-    /// Computes a forecast for an operation with several commands, with the same limits.
+    /// Computes a forecast for an operation with several commands, until it is complete, canceled
+    /// or timed out.
     ///
     /// - Parameters:
     ///   - script: produces the commands from the state that it observes.
@@ -47,10 +48,10 @@ package actor MirrorForecaster {
     /// Explains which nodes can run a task, without waiting for queued forecasts.
     ///
     /// - Parameters:
-    ///   - question: the task to explain.
+    ///   - question: the task or service whose placement to explain.
     ///   - snapshot: the last known state of the cluster.
     /// - Returns: the scheduler's verdict for each node.
-    /// - Throws: an error if the task does not exist.
+    /// - Throws: an error if the task or service does not exist.
     @concurrent
     package nonisolated func placement(
         of question: PlacementQuestion,

@@ -4,9 +4,11 @@ package import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Builds a World from the known state of an external cluster in order to forecast it.
+/// Builds a simulated cluster (`World`) from the known state of an external cluster, in order to
+/// forecast it.
 package enum MirroredWorld {
-    /// The value is arbitrary, because the external cluster's randomness is unknown.
+    /// The simulation's random seed, which is arbitrary because the external cluster's random
+    /// choices are unknown.
     private static let seed: UInt64 = 0x5345_4544
 
     /// Returns an error if the state of the managers makes a forecast impossible.
@@ -76,7 +78,7 @@ package enum MirroredWorld {
         }
     }
 
-    /// Builds a World from the store and runs it.
+    /// Builds a simulated cluster from the snapshot and passes it to `run`.
     ///
     /// Updates in progress continue, except for those of the services in `asked`.
     private static func estimate(
@@ -101,7 +103,8 @@ package enum MirroredWorld {
         )
         resumeUpdates(of: store, but: asked, in: &world)
         var forecast = run(world)
-        // Unreachable managers are not part of the World but still count toward the total.
+        // Unreachable managers are left out of the simulated cluster but still count toward the
+        // total.
         let lost = managers.total - forecast.managersBefore.total
         forecast.managersBefore = managers
         forecast.managersAfter.total += max(0, lost)
@@ -149,7 +152,7 @@ package enum MirroredWorld {
 
     /// Whether the update is stalled waiting for a node (UPD-25).
     ///
-    /// Restarting it would stop the next task.
+    /// Resuming such an update would stop one more of the service's tasks.
     private static func stands(_ service: Service, in store: Store) -> Bool {
         let coming = store.tasks(of: service.id).filter {
             $0.desiredState <= .running && $0.state < .running && $0.spec == service.taskSpec

@@ -6,13 +6,19 @@ import SwarmStore
 /// The observed behavior of each image's containers in an external cluster: how long they take to
 /// start, and whether they exit by themselves.
 struct ObservedStarts {
+    /// The longest container start time that counts.
+    ///
     /// Longer starts are treated as outliers with a one-time cause.
     private static let longest = Duration.seconds(120)
-    /// Only this many recent starts of an image count, because machine load changes.
+    /// The number of recent starts of an image that count.
+    ///
+    /// Older starts are ignored because machine load changes.
     private static let mostCounted = 15
     /// The assumed run time of a container for which only the exit was observed.
     private static let unseenRun = Duration.milliseconds(500)
-    /// The time that managers and agents take to dispatch a task, which a World simulates itself.
+    /// The time that managers and agents take to dispatch a task.
+    ///
+    /// It is subtracted from observed start times, because the simulation adds its own.
     private static let passing = Duration.milliseconds(200)
     /// Exit codes caused by SIGTERM or a machine shutdown, which reveal nothing about the image.
     private static let endsFromOutside: Set<Int32> = [143, 255]
@@ -141,7 +147,8 @@ struct ObservedStarts {
             profile.create = DurationRange(own / 2)
             profile.start = DurationRange(own / 2)
         } else if let time = Self.usual(held[repository]) {
-            // These tasks were created while they waited, so their creation time was not observed.
+            // These containers were created during the restart delay, so the time to create them
+            // was not observed. Assume that it equals the start time.
             profile.create = DurationRange(time)
             profile.start = DurationRange(time)
         }

@@ -76,14 +76,15 @@ package struct PlacementReader {
         }
     }
 
-    /// Returns the nodes that already run their task of a global service, which does not block
-    /// itself.
+    /// Returns the nodes that already run a global service's task, which must not be reported as a
+    /// conflict with itself.
     private func nodesServed(_ question: PlacementQuestion) -> Set<NodeID> {
         guard case .next(let id) = question, let service = store.service(id),
             service.spec.mode == .global || service.spec.mode == .globalJob
         else { return [] }
         let tasks = store.tasks(of: id).filter { $0.isLive && $0.desiredState <= .complete }
-        // The task does block a replacement task that is pending on the same node.
+        // Exclude nodes with a pending replacement task, because the existing task does block that
+        // task.
         return Set(tasks.filter { $0.state >= .assigned }.compactMap(\.nodeID))
             .subtracting(tasks.filter(\.isRefused).compactMap(\.nodeID))
     }

@@ -1,14 +1,16 @@
 import Basics
 import SwarmModel
 
-/// Holds new tasks in desired state READY until their delay has elapsed and the old task has
+/// Keeps new tasks in desired state READY until their delay has elapsed and the old task has
 /// stopped.
+///
+/// Each such wait is called a hold.
 ///
 /// - Source: RST-20, RST-21, RST-23.
 struct DelayedStarts: Codable, Sendable {
     private struct Hold: Codable, Sendable {
         let delayEnd: Moment
-        /// When the wait for the old task times out, measured from the start of the hold.
+        /// The time at which the wait for the old task times out.
         let patienceEnd: Moment
         /// The old task that must stop first, or `nil` if only the delay remains.
         var predecessor: TaskID?
@@ -18,7 +20,7 @@ struct DelayedStarts: Codable, Sendable {
         var end: Moment { predecessor == nil ? delayEnd : max(delayEnd, patienceEnd) }
     }
 
-    /// A hold that has ended.
+    /// A task whose delayed start is no longer waiting.
     struct Ended: Codable, Sendable {
         let task: TaskID
         let restartsAfterwards: Bool
@@ -35,17 +37,17 @@ struct DelayedStarts: Codable, Sendable {
     private var deadlines = DeadlineQueue<TaskID>()
     private var ended: [Ended] = []
 
-    /// When the next hold ends, or `nil` if no task is held.
+    /// When the next delayed start is due, or `nil` if no task is waiting.
     var nextDeadline: Moment? { deadlines.next }
 
-    /// Whether ``takeEnded(at:)`` may return any holds.
+    /// Whether ``takeEnded(at:)`` may return any tasks.
     func hasEnded(at now: Moment) -> Bool {
         !ended.isEmpty || deadlines.next.map { $0 <= now } == true
     }
 
     func isHeld(_ task: TaskID) -> Bool { holds[task] != nil }
 
-    /// Holds a task, replacing any existing hold.
+    /// Delays a task's start, replacing any existing delay.
     ///
     /// `predecessor` is a live task that must stop first, if there is one.
     mutating func hold(
@@ -72,7 +74,8 @@ struct DelayedStarts: Codable, Sendable {
     /// - Source: RST-2.
     mutating func restartAfterwards(_ task: TaskID) { holds[task]?.restartsAfterwards = true }
 
-    /// Ends all waits for a task, because it stopped or its node went down.
+    /// Unblocks the tasks that are waiting for `predecessor`, because it stopped or its node went
+    /// down.
     mutating func noteStop(of predecessor: TaskID) {
         guard let tasks = successors.removeValue(forKey: predecessor) else { return }
         for task in tasks {
@@ -81,12 +84,12 @@ struct DelayedStarts: Codable, Sendable {
         }
     }
 
-    /// Ends the hold of a task that was deleted from the store, without a restart.
+    /// Cancels the delayed start of a task that was deleted from the store, without a restart.
     mutating func noteRemoval(of task: TaskID) {
         if remove(task) != nil { ended.append(Ended(task: task, restartsAfterwards: false)) }
     }
 
-    /// Removes and returns the holds that have ended by `now`, in order of end time.
+    /// Removes and returns the tasks whose delayed start is due by `now`, earliest first.
     mutating func takeEnded(at now: Moment) -> [Ended] {
         while let (moment, task) = deadlines.popDue(at: now) {
             guard let hold = holds[task], hold.end == moment else { continue }

@@ -6,7 +6,7 @@ import SwarmStore
 ///
 /// - Source: GLB-1 to GLB-12.
 struct GlobalReconciler: Codable, Sendable {
-    /// All global services.
+    /// The IDs of the global services that this reconciler manages.
     @SavedSorted private var services: Set<ServiceID> = []
     private var reconciles = UniqueQueue<ServiceID>()
     private var restarts = UniqueQueue<TaskID>()

@@ -24,7 +24,7 @@ extension Orchestrator {
         work(in: &store, turn: &turn)
     }
 
-    /// Drains all queues.
+    /// Processes all queued restarts, reconciliations and updates.
     mutating func work(in store: inout Store, turn: inout ReconcileContext) {
         for id in supervisor.startEnded(in: &store, turn: &turn) {
             guard let task = store.task(id) else { continue }

@@ -17,7 +17,8 @@ enum OrchestratorEvent: Codable, Sendable {
 extension SwarmTask {
     /// Whether the orchestrator must handle this change to a task.
     ///
-    /// A transition to running matters only if `isFollowed` is true.
+    /// A transition to running matters only if `isFollowed` is true, which means that the task's
+    /// service is being updated.
     func isOfInterest(since before: SwarmTask, isFollowed: Bool) -> Bool {
         if isDead {
             let hasMoved = state != before.state || desiredState != before.desiredState

@@ -91,7 +91,7 @@ struct RestartSupervisor: Codable, Sendable {
         store.raiseDesired(of: id, to: task.jobIteration == nil ? .running : .complete)
     }
 
-    /// Starts the tasks whose hold has ended.
+    /// Starts the tasks that have finished waiting for their restart delay and for the old task.
     ///
     /// - Returns: the started tasks, in order.
     mutating func startEnded(in store: inout Store, turn: inout ReconcileContext) -> [TaskID] {

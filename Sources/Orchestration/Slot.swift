@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// A slot of a service, with its relevant tasks.
+/// A slot of a service, with the tasks that ``SlotSurvey`` selected from it.
 ///
 /// - Source: OBJ-23.
 struct Slot: Sendable {

@@ -7,7 +7,7 @@ import SwarmStore
 ///
 /// - Source: LIF-30 to LIF-39.
 struct TaskReaper: Codable, Sendable {
-    /// A slot of a service.
+    /// Identifies a task slot across all services.
     struct Place: Hashable, Comparable, Codable, Sendable {
         let service: ServiceID
         let place: TaskSlot
@@ -25,11 +25,11 @@ struct TaskReaper: Codable, Sendable {
     private static let batching = Duration.milliseconds(250)
     private static let batchMaximum = 1_000
 
-    /// The slots to inspect on the next tick.
+    /// The slots to check against the task history limit in the next batch.
     private var places = UniqueQueue<Place>()
     /// Slots with more than one live task.
     ///
-    /// They are inspected again when one of those tasks becomes history.
+    /// Each is checked again when one of its tasks terminates or can no longer run.
     @SavedSorted private var crowded: Set<Place> = []
     private var doomed = UniqueQueue<TaskID>()
     private(set) var nextDeadline: Moment?
@@ -68,7 +68,8 @@ struct TaskReaper: Codable, Sendable {
         if nextDeadline == nil { nextDeadline = now + Self.batching }
     }
 
-    /// Processes the batch when it is full or its deadline has passed.
+    /// Deletes the queued tasks and excess history once the batch is full or its deadline has
+    /// passed.
     ///
     /// - Source: LIF-37.
     mutating func run(_ store: inout Store, now: Moment) {

@@ -9,7 +9,8 @@ struct UpdatePlan: Codable, Sendable {
     ///
     /// Later changes to the stored status do not affect this value.
     let isRollback: Bool
-    /// The number of dirty slots at the start, which is the denominator of the failure ratio.
+    /// The number of slots that needed updating at the start, which is the denominator of the
+    /// failure ratio.
     let slotCount: Int
     /// The number of slots to update at a time, which is at least one.
     let parallelism: Int

@@ -2,7 +2,9 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// How a worker updates one slot.
+/// How the updater replaces the tasks of one slot.
+///
+/// A worker is one unit of the update's parallelism.
 ///
 /// - Source: UPD-21 to UPD-29.
 extension Updater {
@@ -87,14 +89,15 @@ extension Updater {
         return true
     }
 
-    /// The slot's tasks that were meant to run when the update started and still are.
+    /// The slot's tasks whose desired state was running or earlier when the update started, and
+    /// still is.
     private func wanted(of members: [PlannedSlot.Member], in store: Store) -> [SwarmTask] {
         members.filter { $0.desired <= .running }
             .compactMap { store.task($0.id) }
             .filter { $0.desiredState <= .running }
     }
 
-    /// - Returns: the last task, which is the task to wait for.
+    /// - Returns: the last of `tasks`, which the replacement task must wait for.
     private func shutDown(_ tasks: [SwarmTask], in store: inout Store) -> SwarmTask? {
         for task in tasks { store.raiseDesired(of: task.id, to: .shutdown) }
         return tasks.last

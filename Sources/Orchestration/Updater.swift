@@ -2,7 +2,8 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Replaces the dirty slots of one service, a few at a time.
+/// Performs a rolling update of one service, replacing the tasks that do not match its spec a few
+/// slots at a time.
 ///
 /// The updater works on at most `plan.parallelism` slots at once, waits `plan.delay` after each
 /// slot, and monitors the tasks that it created. It never blocks. ``touch(_:in:restarts:now:)``
@@ -11,7 +12,9 @@ import SwarmStore
 ///
 /// - Source: UPD-16 to UPD-52.
 struct Updater: Sendable {
-    /// A snapshot of a slot from the start of the update (see UPD-29 and the races that it causes).
+    /// A slot's tasks as they were when the update started.
+    ///
+    /// They may have been replaced by the time the updater reaches the slot (UPD-29).
     struct PlannedSlot: Codable, Sendable {
         struct Member: Codable, Sendable {
             let id: TaskID
@@ -26,7 +29,7 @@ struct Updater: Sendable {
         }
     }
 
-    /// The step that a worker is waiting on, keyed by the task that completes it.
+    /// What the update of one slot is waiting for.
     enum Step: Codable, Sendable {
         /// Waiting for a new task to start.
         ///
@@ -37,15 +40,15 @@ struct Updater: Sendable {
     }
 
     enum Phase: Codable, Sendable {
-        /// Slots are assigned to workers, and failures are checked.
+        /// The updater is starting to update more slots, and checks for failures.
         case feeding
-        /// The workers finish their current slots, and failure checks are deferred.
+        /// The updater is finishing the slots in progress, and defers failure checks.
         case draining
         /// All slots are updated, and failures are checked until the given time.
         case monitoring(until: Moment)
     }
 
-    /// A task that this run created.
+    /// A replacement task that this updater created.
     struct Made: Codable, Sendable {
         /// When the task was observed to start or to fail to start, or `nil` before that.
         var startedAt: Moment?
@@ -54,10 +57,10 @@ struct Updater: Sendable {
     /// The mutable state of a run.
     struct Progress: Codable, Sendable {
         var phase = Phase.feeding
-        /// The number of slots assigned to workers so far.
+        /// The number of slots whose update has started.
         var fed = 0
         @SavedInOrder var working: [TaskID: Step] = [:]
-        /// When each delayed worker can take another slot, earliest first.
+        /// When the update delay after each finished slot ends, earliest first.
         var resting: [Moment] = []
         @SavedInOrder var made: [TaskID: Made] = [:]
         /// The terminated tasks that have not been checked yet, in order.
@@ -118,7 +121,8 @@ struct Updater: Sendable {
         return progress.resting.first
     }
 
-    /// The number of workers that are updating a slot or waiting out the delay.
+    /// The number of slots that count against the parallelism: those being updated, and those whose
+    /// update delay has not ended.
     var busyWorkers: Int { progress.working.count + progress.resting.count }
 
     /// Does all the work that is currently possible.
@@ -149,7 +153,8 @@ struct Updater: Sendable {
         if over > 0 { progress.resting.removeFirst(over) }
     }
 
-    /// Assigns slots to free workers, unless the maximum failure ratio is exceeded.
+    /// Starts updating more slots up to the parallelism, unless the maximum failure ratio is
+    /// exceeded.
     ///
     /// - Source: UPD-17, UPD-18.
     private mutating func feed(
@@ -175,7 +180,7 @@ struct Updater: Sendable {
         if progress.fed == slots.count { progress.phase = .draining }
     }
 
-    /// Starts the update delay for a worker that has finished its slot.
+    /// Starts the update delay after a slot has been updated.
     ///
     /// - Source: UPD-27.
     mutating func rest(from now: Moment) {

@@ -1,9 +1,9 @@
 extension RaftPeer {
     /// A peer's persistent state.
     ///
-    /// It can simulate a disk or be loaded from a real one.
+    /// This value can serve as a simulated disk, or be loaded from a real disk.
     ///
-    /// It shares its entries with the peer's log.
+    /// The entries share memory with the peer's log.
     package struct Disk: Sendable {
         package private(set) var hardState = RaftHardState()
         private(set) var rawSnapshot: RawSnapshot?
@@ -27,9 +27,11 @@ extension RaftPeer {
         /// Whether the disk has never been written to.
         package var isEmpty: Bool { hardState == RaftHardState() && log.isEmpty }
 
-        /// Creates the disk of a peer whose host has processed every Ready immediately.
+        /// Creates a disk from a peer's current state, assuming that every ``RaftPeer/Ready`` was
+        /// written immediately.
         ///
-        /// Such a host does not need to maintain a disk while the peer is running.
+        /// A caller that writes immediately therefore does not need to maintain a disk while the
+        /// peer is running.
         package init(of peer: RaftPeer) {
             self.init(
                 hardState: peer.core.hardState,

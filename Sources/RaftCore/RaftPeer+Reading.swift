@@ -11,13 +11,13 @@ extension RaftPeer {
     package var membership: RaftMembership { core.membership }
     /// The highest index that this peer knows to be committed.
     package var commitIndex: UInt64 { core.commit }
-    /// The last index delivered to the host for applying.
+    /// The last log index that the peer has output for applying to the state machine.
     package var appliedIndex: UInt64 { core.applied }
     /// The position of the last log entry.
     package var lastPosition: RaftPosition { core.log.last }
     /// The position before the first entry that is still in the log.
     package var basePosition: RaftPosition { core.log.base }
-    /// The target of the current leadership transfer.
+    /// The peer that is taking over leadership, or `nil` if no transfer is in progress.
     package var transferee: RaftID? { core.transferee }
 
     /// Whether this leader has committed an entry in its own term, which means that its state is
@@ -34,7 +34,7 @@ extension RaftPeer {
     /// Whether a membership change is in progress, which blocks further changes.
     package var hasPendingMembershipChange: Bool { core.commit < core.pendingMembershipIndex }
 
-    /// The latest snapshot.
+    /// The latest snapshot, or `nil` if the peer has not created or received one.
     package var snapshot: Snapshot? { core.snapshot.map(Snapshot.init(raw:)) }
 
     /// The number of ticks until a tick has an effect, or `nil` if no tick will.

@@ -1,7 +1,8 @@
 package import Basics
 
-/// One peer of a Raft group, as a value that consumes ticks and messages and outputs work for its
-/// host.
+/// One peer of a Raft group, as a value that consumes ticks and messages.
+///
+/// It outputs work for its host, the code that owns it.
 ///
 /// The host provides the clock, disk and network. It calls ``tick()`` once per second and
 /// ``step(_:)`` for every incoming message. After each call, while ``hasReady`` is true, it takes a
@@ -15,7 +16,8 @@ package import Basics
 ///
 /// - Source: RFT-1 to RFT-8, RFT-20 to RFT-22, ROL-8.
 package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
-    /// The core, stored in a one-element array so that passing a peer copies only a reference.
+    /// The protocol state, stored in a one-element array so that passing a peer copies only a
+    /// reference.
     private var cell: [PeerCore]
 
     var core: PeerCore {
@@ -131,7 +133,8 @@ package struct RaftPeer<Payload: Sendable, State: Sendable>: Sendable {
         try core.readIndex(token: token)
     }
 
-    /// Reports that a peer is unreachable.
+    /// Reports that a message to a peer could not be sent, so that the leader stops pipelining
+    /// entries to it.
     package mutating func reportUnreachable(_ peer: RaftID) { core.reportUnreachable(peer) }
 
     /// Reports whether a ``Message`` with a snapshot was delivered.

@@ -22,7 +22,7 @@ extension RaftPeer {
         /// They replace all entries on disk at or after the first entry's index.
         package var entries: Entries { Entries(raw: raw.entries) }
         package var messages: Messages { Messages(raw: raw.messages) }
-        /// The entries to apply.
+        /// The newly committed entries, which the caller must apply to its state machine.
         package var committed: Entries { Entries(raw: raw.committed) }
         package var reads: [RaftRead] { raw.reads }
 
@@ -82,7 +82,6 @@ extension RaftPeer {
         }
     }
 
-    /// A log entry.
     package struct Entry: Sendable {
         let raw: RawEntry
 
@@ -136,7 +135,9 @@ extension RaftPeer {
         package var isRejected: Bool { raw.isRejected }
         /// The index before the entries, or the acknowledged index.
         package var index: UInt64 { raw.index }
-        /// The leader's commit index, up to the point that the receiver may adopt.
+        /// The leader's commit index.
+        ///
+        /// In a heartbeat, it is capped at the last entry that the receiver is known to have.
         package var commit: UInt64 { raw.commit }
         package var entries: Entries { Entries(raw: raw.entries) }
         package var snapshot: Snapshot? { raw.snapshot.map(Snapshot.init(raw:)) }

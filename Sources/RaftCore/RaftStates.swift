@@ -56,7 +56,9 @@ package struct RaftRead: Hashable, Codable, Sendable {
 
 /// The reason why a peer rejects a request.
 package enum RaftRefusal: Error, Hashable, Codable, Sendable {
-    /// Only the leader can handle the request, and requests are never forwarded (RFT-3).
+    /// Only the leader can handle the request.
+    ///
+    /// Followers do not forward proposals (RFT-3).
     case notLeader(leader: RaftID?)
     /// A leadership transfer is in progress.
     case transferring

@@ -4,7 +4,7 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// A `World` for benchmarks, advanced from one deadline to the next.
+/// A simulated cluster for benchmarks, whose clock jumps from one timer to the next.
 struct ClusterFixture {
     private(set) var world: World
     private var requests: RequestID = 0
@@ -43,7 +43,7 @@ struct ClusterFixture {
         }
     }
 
-    /// Advances from deadline to deadline until the condition is true.
+    /// Advances simulated time until the condition is true, and throws if `limit` passes first.
     mutating func run(
         _ what: String,
         within limit: Duration = .seconds(600),
@@ -63,7 +63,7 @@ struct ClusterFixture {
         }
     }
 
-    /// Advances from deadline to deadline for the given duration.
+    /// Advances simulated time by the given duration, firing every timer that is due.
     mutating func pass(_ duration: Duration) {
         let end = world.now + duration
         while let next = world.nextDeadline, next <= end {

@@ -1,11 +1,11 @@
-/// The time that a piece of work took.
+/// The CPU time and real time that a closure took to run.
 struct Cost: Sendable {
     /// CPU seconds of all threads.
     var cpu: Double
     /// Elapsed real time in seconds.
     var wall: Double
 
-    /// Measures `body`.
+    /// Runs `body` and records its CPU time and real time.
     init(of body: () throws -> Void) rethrows {
         let began = nanosecondsNow()
         let start = ProcessUsage.cpu

@@ -26,7 +26,7 @@ final class Crowd: Sendable {
 
     private struct State {
         var counts = Counts()
-        /// The open connections.
+        /// The file descriptors of the open connections.
         var handles: Set<Int32> = []
         var isOver = false
     }

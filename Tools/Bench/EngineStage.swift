@@ -54,7 +54,7 @@ struct EngineStage: Sendable {
         return EngineStage(session: session, server: server, path: path, services: ids)
     }
 
-    /// Scales a service up or down by one replica and returns its ID and new version.
+    /// Scales a service up or down by one replica, and returns its ID and new version.
     func touch(_ index: Int) async throws -> (ServiceID, UInt64) {
         let id = services[index]
         guard let service = await session.snapshot().store.service(id) else {

@@ -1,4 +1,4 @@
-/// One measured figure.
+/// One result of a benchmark: a name, a value and a unit.
 struct Figure: Sendable {
     var name: String
     var value: Double

@@ -12,7 +12,7 @@ extension Measurement {
 
     private static let rounds = Extent.few(200)
 
-    /// Measures the pure part: handling messages and drawing into a grid.
+    /// Measures handling messages and drawing into an in-memory grid, without terminal output.
     private static func viewFigures() throws -> [Figure] {
         var figures: [Figure] = []
         for screen in ["deck", "nodes", "tasks"] {
@@ -32,7 +32,7 @@ extension Measurement {
                 Figure("view-\(screen)", draw, "us"),
                 Figure("view-\(screen)-key", key, "us"),
                 Figure("view-\(screen)-snapshot", changes.median, "us"),
-                // The baselines for the bytes per frame.
+                // The lower bounds against which the real bytes per frame are compared.
                 Figure("view-\(screen)-key-cells", Double(cells), "cells"),
                 Figure("view-\(screen)-key-least", Double(least), "B"),
             ]
@@ -53,7 +53,7 @@ extension Measurement {
         return (cells, leastBytes(from: before, to: after))
     }
 
-    /// Returns the median CPU time of `body`.
+    /// Returns the median CPU time of `body`, in microseconds.
     private static func microseconds(_ body: () -> Void) -> Double {
         (0..<rounds).map { _ in cpuSeconds(of: body) * 1e6 }.median
     }
@@ -140,8 +140,9 @@ private struct Stage {
         return (cpu.median, bytes.median)
     }
 
-    /// Returns the medians as figures, minus the cost of waiting, along with the minimum byte
-    /// count.
+    /// Returns the median CPU time and bytes per round, minus the `idle` baseline.
+    ///
+    /// `least` is the minimum possible byte count, reported for comparison.
     func figures(
         _ name: String,
         _ rounds: Int,

@@ -78,7 +78,8 @@ extension Measurement {
 
     /// Measures key latency with 1,000 nodes and 100,000 tasks.
     ///
-    /// It measures an idle cluster and an update that changes about 1,000 objects per second.
+    /// Latency is measured on an idle cluster, and during an update that changes about 1,000
+    /// objects per second.
     static func hugeFigures(_ subject: BenchSubject) throws -> [Figure] {
         let fixture = try ProgramFixture(subject)
         let file = fixture.folder.appending(path: "huge.yml")
@@ -114,7 +115,7 @@ extension Measurement {
 
     private static let hugeCount = Extent.many(100_000)
 
-    /// The subnet is large enough for all tasks.
+    /// A stack with one huge service and a subnet that is large enough for all of its tasks.
     ///
     /// A default network has only 252 addresses.
     private static let hugeStack = """

@@ -6,7 +6,8 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Measures a lesson's cost per cluster change, with five nodes, forty tasks and a four-part goal.
+/// Measures the CPU time to check a `skep learn` goal after a cluster change, with five nodes,
+/// forty tasks and four conditions.
 extension Measurement {
     static let lessons = [Measurement("lesson") { _ in try goalFigures() }]
 

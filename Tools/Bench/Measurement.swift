@@ -31,9 +31,9 @@ struct Measurement: Sendable {
         + program + day + server + balancing + reach + local + lessons
 }
 
-/// The program under test.
+/// The skep binary to benchmark.
 struct BenchSubject: Sendable {
-    /// The path of the program.
+    /// The binary's absolute path.
     var program: String
 }
 

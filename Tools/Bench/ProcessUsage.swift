@@ -1,7 +1,7 @@
 import CMeasure
 import Glibc
 
-/// The resource usage of this process so far.
+/// Reads the CPU time and memory usage of this process or another process.
 enum ProcessUsage {
     /// CPU seconds of all threads.
     static var cpu: Double { Double(cm_process_cpu()) / 1e9 }

@@ -26,7 +26,8 @@ extension Measurement {
         try session.see("tasks \(tasks)/\(tasks) running", within: .seconds(300))
         try session.type(":tasks<enter>g")
         try session.see("┌─ tasks", " 1/")
-        // Container shims are never fully idle, so alternate between the two measurements.
+        // The engine's containerd shims are never fully idle, so alternate between measuring with
+        // and without the usage columns.
         var plain: [Double] = []
         var measured: [Double] = []
         for _ in 0..<Extent.runs(3) {

@@ -4,7 +4,8 @@ import Foundation
 import JourneyKit
 import TerminalKit
 
-/// Plays journey scripts and records the screen for the documentation.
+/// Plays journeys, which are scripted console sessions, and records the screen for the
+/// documentation.
 @main
 struct JourneyCasts: ParsableCommand {
     static let configuration = CommandConfiguration(

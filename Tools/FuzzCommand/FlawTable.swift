@@ -2,11 +2,11 @@ import ClusterFuzzer
 import Foundation
 import SwarmStore
 
-/// Reports the number of seeds needed to find each planted bug.
+/// Reports the number of seeds that the fuzzer needs to find each deliberately injected bug.
 struct FlawTable {
     let steps: Int
     let seeds: ClosedRange<UInt64>
-    /// The bug to plant, or `nil` to plant each bug in turn.
+    /// The bug to inject, or `nil` to inject each bug in turn.
     let only: Flaw?
 
     /// Prints one table row for each bug.
@@ -34,7 +34,8 @@ struct FlawTable {
 }
 
 extension Flaw {
-    /// Whether the bug appears only when managers fail repeatedly, so finding it requires storms.
+    /// Whether the bug appears only when managers fail repeatedly, so finding it requires
+    /// `--storms`.
     fileprivate var isOfManagers: Bool {
         switch self {
         case .actsBeforeSync, .votesTwice, .forgetsVotes, .votesForOlderLogs,

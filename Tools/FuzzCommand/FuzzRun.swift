@@ -89,7 +89,9 @@ struct FuzzRun {
     }
 }
 
-/// Each seed has one scenario of each family.
+/// The kinds of scenario: Swarm requests and faults only, or with skep's own operations.
+///
+/// Each seed generates one of each.
 enum ScenarioFamily: String, CaseIterable, ExpressibleByArgument {
     case swarm, operations
 
@@ -101,9 +103,8 @@ enum ScenarioFamily: String, CaseIterable, ExpressibleByArgument {
     }
 }
 
-/// The CPU time of this process.
 enum CPUTime {
-    /// The CPU time in seconds.
+    /// The CPU time that this process has used, in seconds.
     static var now: Double { Double(clock()) / Double(CLOCKS_PER_SEC) }
 }
 

@@ -4,7 +4,8 @@ import Foundation
 import ProgramKit
 import Theming
 
-/// Shows changes to the golden screens, rendered in an HTML page and as rows in the terminal.
+/// Shows changes to the tests' expected screens (golden files), in an HTML page and as rows in the
+/// terminal.
 @main
 enum ScreenReview {
     private static let folder = "Tests/ConsoleTests/Screens"

@@ -12,7 +12,7 @@ package struct DurationRange: Hashable, Codable, Sendable {
         self.high = max(self.low, high.nanoseconds)
     }
 
-    /// Creates a range that contains a single duration.
+    /// Creates a range that always yields the same duration.
     package init(_ fixed: Duration) { self.init(fixed, fixed) }
 
     package static let zero = DurationRange(.zero)

@@ -63,10 +63,10 @@ package struct ImageCatalog: Hashable, Codable, Sendable {
     }
 }
 
-/// A repository and its tags.
+/// An image repository in the catalog, with the simulated behavior of each of its tags.
 package struct ImageEntry: Hashable, Codable, Sendable {
     package var repository: String
-    /// Alternative names for the repository.
+    /// Other repository names that resolve to this entry.
     package var aliases: [String]
     /// A human-readable description.
     package var note: String
@@ -89,7 +89,7 @@ package struct ImageEntry: Hashable, Codable, Sendable {
     }
 }
 
-/// A tag or tag pattern and its profile.
+/// An image tag or tag pattern, and the simulated behavior of the images that match it.
 ///
 /// In a pattern, `*` matches any sequence of characters.
 package struct TaggedImage: Hashable, Codable, Sendable {

@@ -28,7 +28,7 @@ package struct ImageProfile: Hashable, Codable, Sendable {
     ///
     /// The first matching rule applies. If no rule matches, the process keeps running.
     package var exits: [ExitRule] = []
-    /// The background requests per second that each container receives.
+    /// The simulated client traffic that each container receives, in requests per second.
     package var requestsPerSecond = 0.0
     package var answers: [HTTPAnswer] = []
     /// The `os/architecture` of a single-platform image, or empty if the image runs on any

@@ -1,4 +1,4 @@
-/// Derives the behavior of an image that is not in the catalog from its tag.
+/// Derives simulated behavior from an image's tag, for images that are not in the catalog.
 package enum UnknownImage {
     /// Tags that are treated as missing in every repository that is not in the catalog.
     package static let missingTags = ["bad", "missing", "nope", "nonexistent", "does-not-exist"]

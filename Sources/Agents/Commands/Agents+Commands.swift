@@ -6,11 +6,15 @@ import SwarmStore
 // Runs container commands that the simulated shell supports. The command's behavior determines the
 // task's status.
 extension Agents {
-    /// The maximum number of steps that a command may take without pausing before it is stopped.
+    /// The maximum number of shell steps that a command may run without sleeping or blocking.
+    ///
+    /// A command that exceeds this limit is stopped.
     private static let patience = 20_000
     /// The minimum sleep time, because shorter sleeps would produce too many steps to simulate.
     private static let shortestPause = Duration.milliseconds(10)
-    /// The maximum number of turns that a command gets to exit after a stop request.
+    /// The maximum number of shell steps to simulate after a stop signal.
+    ///
+    /// A command that is still running is then treated as killed.
     private static let lastTurnsMaximum = 2_000
 
     /// Whether the simulated shell can run the command of a container spec.
@@ -22,7 +26,8 @@ extension Agents {
         }
     }
 
-    /// Sets up the command that a container will run.
+    /// Creates the simulated shell process and file system for a container's command, if the shell
+    /// supports the command.
     mutating func prepareCommand(
         _ container: inout Container,
         _ task: SwarmTask,
@@ -182,7 +187,8 @@ extension Agents {
         Array("(simulated) \(name) now behaves as described in the image catalog\n".utf8)
     }
 
-    /// Replaces the command with the image's own program.
+    /// Ends the shell command, and lets the ``ImageProfile`` determine the container's exit and
+    /// health from now on.
     private mutating func succeed(_ slot: Int32, _ run: CommandLife, at moment: Moment) {
         endCommand(slot, at: moment)
         containers[slot]?.run = nil
@@ -195,10 +201,11 @@ extension Agents {
 
     /// Runs a command until it exits after a stop request.
     ///
-    /// Its queries fail from this point, because the container has left its networks.
+    /// The command's network requests fail from this point, because the container has left its
+    /// networks.
     ///
     /// - Parameters:
-    ///   - slot: the slot of the command's container.
+    ///   - slot: the index of the command's container in `containers`.
     ///   - signal: the signal to send.
     ///   - moment: the time at which the signal is sent.
     /// - Returns: the time until the exit and the exit code, or `nil` if the image profile
@@ -250,7 +257,8 @@ extension Agents {
 
     // MARK: - Queries to the cluster
 
-    /// A query from a container's command or health check.
+    /// A request, such as a DNS lookup, that a container's command or health check sends to the
+    /// cluster.
     package struct CommandQuestion: Sendable {
         package let task: TaskID
         package let question: ShellQuestion
@@ -258,7 +266,7 @@ extension Agents {
         let isProbe: Bool
     }
 
-    /// Removes and returns the pending queries in order.
+    /// Removes and returns the requests that container commands have sent to the cluster, in order.
     package mutating func takeQuestions() -> [CommandQuestion] {
         if asked.isEmpty { return [] }
         var seen: Set<Int32> = []
@@ -316,7 +324,8 @@ extension Agents {
         return run.files
     }
 
-    /// Applies the file changes that another command made in a container.
+    /// Applies file changes to a container's simulated file system, after a command other than its
+    /// main command made them.
     ///
     /// - Returns: whether the container is running a simulated command.
     package mutating func changeFiles(of task: TaskID, _ edits: FileTree.Edits) -> Bool {

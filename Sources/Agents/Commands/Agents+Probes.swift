@@ -37,7 +37,8 @@ extension Agents {
             isOver = true
             switch process.step(event, &run.files, now: epoch + (moment - .zero)) {
             case .notFound where run.successor != nil:
-                // The image provides its own health check and includes the program.
+                // The simulated shell lacks this program, but the image is assumed to include it,
+                // so the check passes.
                 code = 0
             case .wrote, .notFound:
                 event = .woke

@@ -12,7 +12,7 @@ struct CommandLife: Codable, Sendable {
     var files: FileTree
     var output = CommandOutput()
     @CompactMoment var wakeAt: Moment?
-    /// The pending query to the cluster.
+    /// The request to the cluster, such as a DNS lookup, that the command is waiting on.
     var question: ShellQuestion?
     var probe: HealthProbe?
     /// Whether stdin stays open even though no input arrives.
@@ -51,7 +51,8 @@ struct HealthProbe: Codable, Sendable {
     var streak = 0
     var health = ContainerHealth.starting
 
-    /// The maximum delay, which keeps time arithmetic from overflowing.
+    /// The maximum interval or timeout in nanoseconds, which keeps time arithmetic from
+    /// overflowing.
     private static let longest: Int64 = 1 << 60
 
     init(_ check: HealthConfig) {
@@ -71,7 +72,7 @@ struct HealthProbe: Codable, Sendable {
         nextAt = moment + .nanoseconds(pause(at: moment, since: moment))
     }
 
-    /// The delay before the next probe.
+    /// The delay before the next probe, in nanoseconds.
     private func pause(at moment: Moment, since start: Moment) -> Int64 {
         let isStarting = health == .starting && (moment - start).nanoseconds < startPeriod
         return isStarting && startInterval > 0 ? startInterval : interval

@@ -74,6 +74,6 @@ struct CommandOutput: Codable, Sendable {
         }
     }
 
-    /// The time of the first known line after `moment`.
+    /// The time of the first stored line after `moment`, or `nil` if there is none.
     func next(after moment: Moment) -> Moment? { lines.first { $0.moment > moment }?.moment }
 }

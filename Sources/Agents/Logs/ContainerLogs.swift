@@ -19,14 +19,14 @@ package struct ContainerLogs: Sendable {
     /// Returns a task's lines written after `from`, up to and including `to`, oldest first.
     ///
     /// - Parameters:
-    ///   - task: the task, whose milestones determine when its process ran.
+    ///   - task: the task, whose state transition times determine when its process ran.
     ///   - node: the task's node, for lines that mention it.
     ///   - from: the time up to which the caller already has the lines.
     ///   - to: the latest time to include.
     ///   - limit: the maximum number of most recent lines, or `nil` for ``linesMaximum``.
     ///   - silentFrom: when the process exited or the machine lost power, if the managers have not
     ///     detected it yet.
-    /// - Returns: the raw lines.
+    /// - Returns: the lines, which are not sanitized for display.
     /// - Complexity: O(rules · limit).
     package func lines(
         of task: SwarmTask,
@@ -56,7 +56,7 @@ package struct ContainerLogs: Sendable {
 
     /// Returns the time of the next line after `moment`, or `nil` if no further line is expected.
     ///
-    /// A container that has not started has no lines until its milestones are recorded.
+    /// A container has no lines until its task records a start time.
     package func nextMoment(
         of task: SwarmTask,
         after moment: Moment,
@@ -96,7 +96,7 @@ package struct ContainerLogs: Sendable {
         )
     }
 
-    /// The sort position of a line.
+    /// A log line's sort key: its time, then its stream, then its number in that stream.
     private struct Place: Comparable {
         let time: Int64
         let stream: Int
@@ -108,7 +108,7 @@ package struct ContainerLogs: Sendable {
     }
 }
 
-/// The lifetime of a process and its log streams.
+/// The time span during which a container's process ran, and the log streams that it wrote.
 private struct ContainerLife {
     let profile: ImageProfile
     let health: HealthWatch?
@@ -197,7 +197,8 @@ extension ContainerLogs {
 }
 
 extension ContainerLife {
-    /// Health probes and background requests.
+    /// The times and paths of the requests that the container receives: health probes and
+    /// background traffic.
     fileprivate var requests: [(LogTicks, String)] {
         var requests: [(LogTicks, String)] = []
         if let health { requests.append((.probes(health.schedule), probedPath)) }
@@ -250,7 +251,7 @@ extension SeededGenerator {
 }
 
 extension Agents {
-    /// A snapshot from which callers can read the logs of all containers.
+    /// A copy of the data needed to generate the logs of all containers.
     package var logs: ContainerLogs {
         ContainerLogs(catalog: catalog, images: images, epoch: epoch, seed: seed)
     }
@@ -275,7 +276,8 @@ extension Agents {
         else {
             return lines
         }
-        // All of the image's lines, from its start, are placed after the command's output.
+        // The image's own program took over from the shell command, so its lines all go after the
+        // command's output.
         let since = from < handedOver ? .zero : from
         lines += imageLines(of: task, node: node, from: since, to: to, limit: limit).map { line in
             var line = line

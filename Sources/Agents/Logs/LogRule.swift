@@ -21,7 +21,6 @@ package struct LogRule: Hashable, Codable, Sendable {
     package var burst: Int
     /// The delay between two lines of the same trigger.
     package var gap: Duration
-    /// Whether the lines go to stderr.
     package var isError: Bool
 
     package init(

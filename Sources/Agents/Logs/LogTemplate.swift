@@ -9,7 +9,7 @@ package struct LogTemplate: Hashable, Sendable, ExpressibleByStringLiteral {
         case field(Field)
     }
 
-    /// The original template text.
+    /// The template text before parsing, which is the form that is encoded.
     package let source: String
     package let parts: [Part]
 
@@ -66,7 +66,7 @@ extension LogTemplate: Codable {
 // MARK: - Fields
 
 extension LogTemplate {
-    /// A placeholder.
+    /// A `{{…}}` placeholder in a log template.
     package enum Field: Hashable, Sendable {
         case taskID, taskName, taskSlot, serviceID, serviceName, nodeID, nodeHostname
         case container, image, tag

@@ -33,7 +33,7 @@ struct LogTemplateValues {
         return text
     }
 
-    /// The container spec with its templates expanded.
+    /// The task's container spec with its Go templates expanded.
     ///
     /// A task with an invalid template has no logs.
     private var container: ContainerSpec {

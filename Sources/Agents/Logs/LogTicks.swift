@@ -1,12 +1,12 @@
 import Basics
 
-/// The times at which a rule fires, as a random-access sequence.
+/// The times, called ticks, at which a ``LogRule`` writes its lines.
 ///
 /// Times are in nanoseconds since the process started. Each sequence computes its nth tick, and the
 /// number of ticks before a given time, without iterating.
 enum LogTicks: Sendable {
     case once(at: Int64)
-    /// One tick every `mean`, with up to `spread` of jitter in either direction.
+    /// One tick every `mean` nanoseconds, with up to `spread` of jitter in either direction.
     case periodic(after: Int64, mean: Int64, spread: Int64, seed: UInt64)
     case probes(ProbeSchedule)
     /// Background requests at a fixed rate.
@@ -37,7 +37,8 @@ enum LogTicks: Sendable {
         }
     }
 
-    /// Corrects an estimate that is off by at most a few ticks.
+    /// Returns the exact number of ticks by `moment`, given a `guess` that is off by at most a few
+    /// ticks.
     private func exact(near guess: Int64, by moment: Int64) -> Int64 {
         var count = max(0, guess + 2)
         while count > 0, time(count - 1) > moment { count -= 1 }
@@ -45,7 +46,7 @@ enum LogTicks: Sendable {
     }
 }
 
-/// The lines of one rule over a container's lifetime.
+/// The log lines that one ``LogRule`` produces over a container's lifetime.
 struct LogStream: Sendable {
     let rule: LogRule
     let ticks: LogTicks

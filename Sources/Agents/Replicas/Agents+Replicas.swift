@@ -1,8 +1,8 @@
 package import Basics
 package import SwarmModel
 
-// Containers in a real runtime. The runtime's reports replace the random timing, and all other
-// rules stay the same.
+// Containers that a real runtime runs, as with `skep local`. The runtime's reports replace the
+// simulated delays, and all other rules stay the same.
 extension Agents {
     /// The time that a forecast assumes for each step of a real runtime.
     private static let usualStep = Duration.milliseconds(300)
@@ -26,7 +26,7 @@ extension Agents {
         return ReplicaLife(number: wakeCount, health: check == nil ? .none : .starting)
     }
 
-    /// Records that the instructions for the runtime may have changed.
+    /// Records that the runtime's desired containers (``ReplicaOrder``) may have changed.
     mutating func noteOrders() { orderEdition &+= 1 }
 
     // MARK: - Reports

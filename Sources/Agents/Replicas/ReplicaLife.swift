@@ -2,7 +2,7 @@ import SwarmModel
 
 /// The known state of a container in a real runtime.
 struct ReplicaLife: Codable, Sendable {
-    /// A stop request from any source.
+    /// A request to stop the container, from the swarm, a user or a failed health check.
     struct Stop: Codable, Sendable {
         enum Reason: UInt8, Codable, Sendable {
             case shutdown, byHand, unhealthy

@@ -8,7 +8,7 @@ package struct ReplicaOrder: Hashable, Sendable {
     package let task: TaskID
     /// Changes when the task gets a new container.
     ///
-    /// `nil` matches any existing container.
+    /// `nil` means that any existing container of the task is acceptable.
     package let number: UInt32?
     package let goal: ReplicaGoal
     /// Whether the runtime has reported that the process is running.
@@ -65,8 +65,8 @@ extension Agents {
         }
     }
 
-    /// The local endpoints for a task's ports, or an empty list if the task is not accepting
-    /// connections.
+    /// The local addresses at which a task's real container listens, or an empty list if the task
+    /// is not accepting connections.
     package func endpoints(of task: TaskID) -> [ReplicaReport.Endpoint] {
         guard let slot = containerSlot(of: task), let container = containers[slot],
             container.phase == .started, container.runningAt != nil
@@ -76,6 +76,6 @@ extension Agents {
 }
 
 extension ReplicaGoal {
-    /// The container must be stopped immediately.
+    /// The goal for a terminated task: kill its container immediately if it is still running.
     fileprivate static let over = ReplicaGoal.stopped(signal: StopSignal.kill, grace: .zero)
 }

@@ -6,7 +6,8 @@ package enum ReplicaSource: UInt8, Codable, Sendable {
     case simulation
     /// An external runtime runs the containers and reports their state.
     case runtime
-    /// The cluster is a copy of a cluster with a runtime, and is run forward without the runtime to
-    /// make a forecast.
+    /// The cluster is a copy made for a forecast.
+    ///
+    /// Simulated behavior replaces the original cluster's real runtime.
     case forecast
 }

@@ -6,7 +6,7 @@ package import SwarmModel
 /// - Source: LIF-60, LIF-61.
 package struct TaskRow: Hashable, Sendable {
     package let task: SwarmTask
-    /// `SERVICE.SLOT`, or `SERVICE.NODEID`.
+    /// The task's name: `SERVICE.SLOT`, or `SERVICE.NODEID` for a global service.
     package let name: String
     /// Whether the row above shows a newer task of the same slot.
     package let isHistory: Bool

@@ -9,9 +9,9 @@ struct EntryLog: Sendable {
     /// The position before the first entry, which is the last compacted entry.
     private(set) var base = RaftPosition(index: 0, term: 0)
     private(set) var last = RaftPosition(index: 0, term: 0)
-    /// Each block covers the indexes that share their upper bits.
+    /// The entries in blocks of 64, aligned to multiples of 64 of the log index.
     ///
-    /// The first block starts after the base.
+    /// The first block starts after `base`, so it may be shorter.
     private var blocks: [[RawEntry]] = []
 
     init() {}

@@ -67,7 +67,8 @@ extension PeerCore {
         }
     }
 
-    /// Whether the leader's lease is valid, in which case vote requests are ignored.
+    /// Whether this peer has heard from a leader within the election timeout, in which case it
+    /// ignores vote requests.
     var isInLease: Bool {
         configuration.checksQuorum && leader != nil
             && electionElapsed < configuration.electionTicks
@@ -98,9 +99,9 @@ extension PeerCore {
 
     /// Rejects a vote request, and includes this peer's commit index in the response.
     ///
-    /// The candidate's membership may still include a removed voter. If the leader of two peers
-    /// removes itself and the other peer never learns of the commit, that peer needs a vote that it
-    /// will never get.
+    /// The commit index lets the candidate learn of a committed removal. Otherwise, if the leader
+    /// of two peers removed itself, the other peer could wait forever for the removed leader's
+    /// vote.
     mutating func refuseVote(_ kind: RaftMessageKind, of candidate: RaftID) {
         var answer = RawMessage(kind, from: id, to: candidate, term: term)
         answer.isRejected = true

@@ -20,7 +20,9 @@ extension PeerCore {
         send(.appendResponse, to: message.from, index: end)
     }
 
-    /// Rejects entries that do not match the log, with a hint of where the logs may match.
+    /// Rejects entries that do not match the log.
+    ///
+    /// The response includes the highest index at which the two logs may match.
     private mutating func refuse(_ previous: RaftPosition, from sender: RaftID) {
         let hint = log.lastPosition(notAfter: previous.index, term: previous.term)
         var answer = RawMessage(.appendResponse, from: id, to: sender, term: term)

@@ -63,6 +63,7 @@ extension PeerCore {
 }
 
 extension RaftRead {
-    /// Whether the next Ready delivers all the entries that this read depends on.
+    /// Whether the commit index covers all the entries that this read depends on, so that its
+    /// result can be delivered.
     fileprivate func isDue(at commit: UInt64) -> Bool { index ?? 0 <= commit }
 }

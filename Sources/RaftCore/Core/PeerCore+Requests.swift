@@ -1,4 +1,4 @@
-/// Requests from the host to a peer.
+/// Requests to a peer from its host, which is the code that provides its clock, disk and network.
 extension PeerCore {
     /// Appends an entry to the leader's log and replicates it.
     mutating func propose(_ kind: RawEntry.Kind, body: SharedBody?) throws(RaftRefusal)
@@ -20,7 +20,8 @@ extension PeerCore {
         guard commit >= pendingMembershipIndex else { throw .membershipPending }
         if let refusal = membership.refusal(of: change) { throw refusal }
         let pending = pendingMembershipIndex
-        // Set this first, because a sole voter commits during the proposal.
+        // Set the pending index before proposing, because a sole voter commits the entry during the
+        // proposal.
         pendingMembershipIndex = log.last.index + 1
         do throws(RaftRefusal) {
             return try propose(.membership, body: MembershipBox(change))
@@ -167,7 +168,7 @@ extension PeerCore {
         progress[position].isPaused = true
     }
 
-    /// Replaces all applied entries with a snapshot.
+    /// Takes a snapshot, and discards the applied entries except for the last `kept`.
     ///
     /// - Returns: the snapshot, or `nil` if there are no new entries or some committed entries have
     ///   not been delivered for applying.

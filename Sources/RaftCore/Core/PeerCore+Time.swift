@@ -78,7 +78,7 @@ extension PeerCore {
         }
     }
 
-    /// Skips ticks that have no effect.
+    /// Advances the timers by a number of ticks during which no timer expires.
     private mutating func passIdle(_ ticks: Int) {
         if role == .leader {
             heartbeatElapsed += ticks

@@ -60,9 +60,9 @@ struct PeerCore: Codable, Sendable {
 
     // Pending output.
     var messages: [RawMessage] = []
-    /// The last index delivered to the host for writing to disk.
+    /// The last log index that the peer has output for writing to disk.
     var stable: UInt64 = 0
-    /// The last index delivered to the host for applying.
+    /// The last log index that the peer has output for applying to the state machine.
     var applied: UInt64 = 0
     /// Whether the snapshot came from a leader and has not been delivered to the host yet.
     var isInstalling = false
@@ -72,7 +72,10 @@ struct PeerCore: Codable, Sendable {
     /// follower and to the state machine.
     var recentEntries: [RawEntry] = []
 
-    /// Excludes the log, the snapshot and the messages, which need the generic types.
+    /// The encoded properties.
+    ///
+    /// The log, the snapshot and the messages are excluded, because encoding them needs the payload
+    /// types.
     enum CodingKeys: String, CodingKey {
         case id, configuration, random, term, vote, commit, role, leader, membership, progress
         case lastMembershipIndex, pendingMembershipIndex, transferee, transferElapsed

@@ -33,7 +33,8 @@ struct RawMessage: Sendable {
     var commit: UInt64 = 0
     /// In a rejection, the highest index at which the logs may match.
     var hint: UInt64 = 0
-    /// The requested read, or the latest read that a heartbeat confirms.
+    /// Identifies a linearizable read: the caller's token, or in a heartbeat, the sequence number
+    /// of the latest pending read.
     var context: UInt64 = 0
     private var cargo: Cargo?
     var kind: RaftMessageKind
@@ -76,7 +77,7 @@ struct RawMessage: Sendable {
     }
 }
 
-/// Excludes the entries and the snapshot, which need the generic types.
+/// Encoding omits the entries and the snapshot, because encoding them needs the payload types.
 extension RawMessage: Codable {
     enum CodingKeys: String, CodingKey {
         case from, to, term, index, logTerm, commit, hint, context, kind, isRejected, isForced

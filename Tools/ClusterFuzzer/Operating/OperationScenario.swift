@@ -2,7 +2,8 @@ import SwarmModel
 package import SwarmStore
 
 extension Flaw {
-    /// The bugs that only a scenario with operations can find.
+    /// The injectable bugs that only scenarios with skep's own operations, such as drain and
+    /// rollback, can find.
     package static let ofOperations = allCases.drop { $0 != .rollsBackToPreviousSpec }
 }
 
@@ -11,7 +12,7 @@ extension Scenario {
     package init(operationsSeed seed: UInt64, steps: Int) {
         var writer = OperationScenarioWriter(seed: seed)
         self.init(seed: seed, nodes: writer.machines, steps: writer.setup())
-        // An episode takes minutes of simulated time, so these scenarios have fewer steps.
+        // Each operation takes minutes of simulated time, so these scenarios have fewer steps.
         while self.steps.count < steps / 2 { self.steps += writer.episode() }
     }
 }
@@ -23,6 +24,8 @@ private struct OperationScenarioWriter {
     private var faults: ScenarioWriter
     private var services: [ServicePlan] = []
     private var imageCount = 0
+    /// Whether the scenario injects faults.
+    ///
     /// Without faults, stricter invariants apply.
     private let hasFaults: Bool
 

@@ -3,7 +3,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-// Checks the effects of a move on running tasks.
+// Checks how running tasks are affected when a drain or rebalance moves a service off a node.
 extension OperationWatch {
     mutating func checkTasks(_ changes: StepChanges, _ findings: inout Findings) {
         for change in changes.differences.tasks {
@@ -36,7 +36,8 @@ extension OperationWatch {
             )
             guard task.nodeID != source, Self.hasData(model.spec), others.isEmpty else { continue }
             models[service.id]?.stoppedElsewhere += 1
-            // The first one is how skep finds out that the registry credentials changed.
+            // One such stop is allowed, because skep can detect changed registry credentials only
+            // by observing it.
             findings.expect(
                 model.stoppedElsewhere == 0,
                 .operationsKeepReplicas,

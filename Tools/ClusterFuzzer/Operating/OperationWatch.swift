@@ -6,7 +6,8 @@ import SwarmStore
 
 /// Checks the invariants of skep's operations.
 ///
-/// It keeps its own model of each user's spec, independent of how the operations restore one.
+/// This type keeps its own model of the spec that the user intended for each service, independent
+/// of how the operations restore that spec.
 struct OperationWatch {
     /// The sender and the reason of a request.
     enum Purpose {
@@ -24,18 +25,23 @@ struct OperationWatch {
         var previous: ServiceSpec?
         var lastClientWrite: Moment?
         var lastWriteWasSkeps = false
-        /// `docker service rollback` can restore a marker at any time.
+        /// Whether a client ran `docker service rollback`, which can bring back skep's temporary
+        /// changes to the spec.
         var wasRolledBackByClient = false
-        /// A rollback also reverts the settings that such a deploy changed.
+        /// Whether a client replaced the spec with `docker stack deploy`.
+        ///
+        /// A rollback by skep then also reverts the settings that the deploy changed.
         var wasRedeployed = false
         /// The image that ran in every slot before skep deployed the current one.
         var lastGoodImage: String?
         var rollback: (from: String, atLeast: String?)?
-        /// Tasks on other nodes that were stopped during the current operation.
+        /// The number of tasks that the current operation stopped on nodes other than the node
+        /// being emptied.
         var stoppedElsewhere = 0
     }
 
-    /// After this long, the effects of a fault or of another client's update are over.
+    /// The time after which the effects of a fault or of another client's update are considered
+    /// over.
     static let calmAfter = Duration.seconds(75)
 
     var models: [ServiceID: Model] = [:]
@@ -67,7 +73,7 @@ struct OperationWatch {
         case .maintain(_, let stopped): pinned = stopped
         // A drain moves the services even if an earlier maintenance pinned them.
         case .drain: pinned = []
-        // A new skep has to find out about changed registry credentials again.
+        // A restarted skep process has to detect changed registry credentials again.
         case .recover: for id in models.keys { models[id]?.stoppedElsewhere = 0 }
         default: break
         }
@@ -82,7 +88,7 @@ struct OperationWatch {
 
     mutating func check(_ changes: StepChanges, _ findings: inout Findings) {
         if changes.leaderChanged, !models.isEmpty { lastDisturbance = changes.now }
-        // Each operation starts by marking its node.
+        // Every operation starts by labeling its node, so a node change resets the count.
         if !changes.differences.nodes.isEmpty {
             for id in models.keys { models[id]?.stoppedElsewhere = 0 }
         }
@@ -258,7 +264,7 @@ struct OperationWatch {
         image.split(separator: "v").last.flatMap { Int($0) } ?? 0
     }
 
-    /// The objects that still have a marker.
+    /// The names of the services and nodes that still have a `skep.` label from an operation.
     static func markers(in store: Store) -> [String] {
         store.services.filter(\.hasMarkerLabel).map(\.name)
             + store.nodes.filter(\.hasMarkerLabel).map(\.displayName)

@@ -24,7 +24,7 @@ package enum SpecChange: Hashable, Codable, Sendable {
     case scale(UInt64)
     case label(String)
     case updateDelay(seconds: Int)
-    /// `docker stack deploy` replaces the whole spec, including any marker.
+    /// `docker stack deploy`, which replaces the whole spec, including skep's temporary changes.
     case redeploy(ServiceSpec)
 
     func applied(to old: ServiceSpec) -> ServiceSpec {

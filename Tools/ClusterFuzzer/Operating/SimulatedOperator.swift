@@ -4,7 +4,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// A skep process.
+/// Simulates a skep process that a user runs operations with.
 ///
 /// It drives the `Operations` target as the console and the subcommands do.
 struct SimulatedOperator {
@@ -12,7 +12,8 @@ struct SimulatedOperator {
     struct Request {
         let command: ClusterCommand
         var purpose = OperationWatch.Purpose.operation
-        /// The job that gets the response.
+        /// The ID of the operation in `jobs` that receives the response, or `nil` if no operation
+        /// is waiting for it.
         var job: Int?
     }
 
@@ -35,9 +36,9 @@ struct SimulatedOperator {
     }
 
     static let interval = Duration.milliseconds(500)
-    /// The user's `--timeout`.
+    /// The simulated user's `--timeout` value.
     ///
-    /// A job that takes longer is interrupted.
+    /// An operation that takes longer is interrupted.
     private static let timeout = Duration.seconds(200)
 
     var reports: [Report] = []
@@ -179,7 +180,8 @@ struct SimulatedOperator {
         return recorded(request, snapshot)
     }
 
-    /// Adds the release bookkeeping, and drops the requests that come after a crash.
+    /// Adds the requests that update the service's release history, and drops the requests that
+    /// come after a simulated crash.
     private mutating func recorded(_ request: Request, _ snapshot: ClusterSnapshot) -> [Request] {
         let books = ReleaseBookkeeping(
             around: request.command,
@@ -243,7 +245,7 @@ struct SimulatedOperator {
         return requests
     }
 
-    /// Returns `nil` when the job is over.
+    /// Advances an operation by one step and returns its new state, or `nil` when it has finished.
     private mutating func advance(
         _ job: Job,
         _ snapshot: ClusterSnapshot,
@@ -286,7 +288,7 @@ struct SimulatedOperator {
         }
     }
 
-    /// The maintenance command is a reboot.
+    /// Advances a maintenance run, simulating its per-node command as a reboot.
     private mutating func advance(
         _ maintenance: Maintenance,
         rebootEnds: Moment?,

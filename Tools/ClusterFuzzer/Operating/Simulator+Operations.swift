@@ -29,7 +29,7 @@ extension Simulator {
         return snapshot
     }
 
-    /// Takes a step that involves skep or another client.
+    /// Runs a scenario step that involves skep or another client.
     ///
     /// Returns `false` for any other step.
     mutating func takeOperationStep(_ action: ScenarioAction) -> Bool {
@@ -75,7 +75,8 @@ extension Simulator {
         nextOperationStep = user.isIdle ? nil : world.now + SimulatedOperator.interval
     }
 
-    /// Lets the user finish every operation, and checks that no markers remain.
+    /// Lets the simulated user finish every operation, and checks that none of skep's temporary
+    /// labels remain.
     mutating func finishOperations() {
         guard hasOperations else { return }
         pass(.seconds(30))
@@ -105,7 +106,8 @@ extension Simulator {
         }
         pass(.seconds(2))
         for service in world.store.services where service.hasMarkerLabel {
-            // Replacing every task also places those that the scheduler has stopped trying.
+            // A new image replaces every task, including pending tasks that the scheduler no longer
+            // retries.
             let image = "\(SimulatedImages.steady):v\(1_000 + requestCount)"
             _ = takeOperationStep(.edit(service: service.name, .image(image)))
             pass(.seconds(2))

@@ -4,14 +4,14 @@ import SwarmWorld
 
 /// The result of running one scenario and checking its invariants.
 package struct ScenarioRun: Sendable {
-    /// One in this many scenarios runs twice.
+    /// One in this many scenarios runs twice, to check that the simulation is deterministic.
     private static let repeatInterval: UInt64 = 8
 
     package let scenario: Scenario
     package let violation: Violation?
     /// The cluster time that the scenario took, including the second run.
     package let virtualTime: Duration
-    /// The number of instants at which something happened.
+    /// The number of points in simulated time at which a request arrived or a timer fired.
     package let instants: Int
 
     /// Runs the scenario of a seed.

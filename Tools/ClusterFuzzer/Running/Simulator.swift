@@ -3,12 +3,14 @@ import SwarmModel
 package import SwarmStore
 package import SwarmWorld
 
-/// Runs a scenario on a `World` and checks the invariants at every instant.
+/// Runs a scenario on a simulated cluster, and checks the invariants at every instant, that is,
+/// after each request or timer.
 package struct Simulator {
     /// The cluster time allowed for convergence after the scenario ends.
     private static let healingMaximum = Duration.seconds(2_400)
     private static let healingStep = Duration.seconds(20)
-    /// The number of instants between audits, which compare indexes and mirrors with their sources.
+    /// The number of requests and timers between checks that the store's indexes and the
+    /// controllers' caches match the store.
     private static let auditInterval = 40
 
     package let scenario: Scenario
@@ -17,7 +19,7 @@ package struct Simulator {
     ///
     /// It is empty unless tracing is enabled.
     package private(set) var trace: [String] = []
-    /// The number of instants so far.
+    /// The number of requests and timers processed so far.
     package private(set) var instants = 0
     let isTracing: Bool
     let hasOperations: Bool
@@ -32,7 +34,8 @@ package struct Simulator {
     var user = SimulatedOperator()
     var operationWatch = OperationWatch()
     var nextOperationStep: Moment?
-    /// The job of ``user`` that waits for each request.
+    /// For each pending request, the ID of the operation of ``user`` that is waiting for the
+    /// response.
     private var jobs: [RequestNumber: Int] = [:]
 
     package init(_ scenario: Scenario, flaw: Flaw? = nil, isTracing: Bool = false) {
@@ -80,7 +83,9 @@ package struct Simulator {
 
     // MARK: - Steps
 
-    /// Returns false if the action names something that does not exist.
+    /// Sends the request for a scenario action.
+    ///
+    /// Returns `false` if the action names an object that does not exist.
     mutating func takeStep(_ action: ScenarioAction, via node: NodeID? = nil) -> Bool {
         guard let command = cast.request(for: action, in: world.store) else { return false }
         take(command, via: node)
@@ -121,7 +126,7 @@ package struct Simulator {
         }
     }
 
-    /// Advances time one instant at a time.
+    /// Advances simulated time, and checks the invariants after each timer.
     mutating func pass(_ time: Duration) {
         let end = world.now + time
         while violation == nil, let step = nextOperationStep, step <= end {

@@ -19,9 +19,9 @@ enum StackPart {
         return commands.map(sealed)
     }
 
-    /// The core expects encrypted secrets.
+    /// Marks a new secret's data as encrypted, which the simulated cluster requires.
     ///
-    /// The fuzzer marks them as sealed without encrypting them.
+    /// The fuzzer does not actually encrypt the data.
     private static func sealed(_ command: ClusterCommand) -> ClusterCommand {
         guard case .createSecret(var spec) = command, case .plain(let bytes) = spec.data else {
             return command

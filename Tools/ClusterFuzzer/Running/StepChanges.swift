@@ -3,12 +3,12 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// The changes made in one instant of cluster time, which are the input of the watches.
+/// The changes that one request or timer caused at one instant, which are the input of the
+/// invariant checks.
 struct StepChanges {
     let before: Store
     let after: Store
     let differences: StoreDifferences
-    /// The time of the instant.
     let now: Moment
     /// The request that arrived at this instant, or `nil` if only time passed.
     let request: SentRequest?
@@ -30,7 +30,7 @@ struct StepChanges {
     }
 }
 
-/// A request that was sent, with its command.
+/// A command that was sent to the cluster, with the ID that matches it to its response.
 struct SentRequest {
     let id: RequestNumber
     let command: ClusterCommand
@@ -44,7 +44,7 @@ struct Answered {
     let result: Result<CommandOutcome, EngineError>
 }
 
-/// The leader before and after an instant.
+/// The Raft leader before and after one request or timer was processed.
 struct Leadership {
     struct LeaderTerm: Equatable {
         let leader: NodeID?

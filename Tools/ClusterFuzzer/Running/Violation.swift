@@ -14,7 +14,7 @@ package struct Violation: Hashable, Sendable {
     }
 }
 
-/// Collects the violations that the watches find.
+/// Collects the violations that the invariant checks find.
 struct Findings {
     private(set) var list: [(rule: Invariant, text: String)] = []
 

@@ -24,7 +24,7 @@ package struct Scenario: Hashable, Codable, Sendable {
     }
 }
 
-/// A machine in a scenario.
+/// The description of a simulated machine that joins the swarm in a scenario.
 package struct MachinePlan: Hashable, Codable, Sendable {
     package var name: String
     package var role: NodeRole
@@ -33,7 +33,7 @@ package struct MachinePlan: Hashable, Codable, Sendable {
     package var labels: [String: String]
     /// The machine's data center.
     package var zone: String
-    /// The machine's generic resources.
+    /// The generic resources that the machine advertises, such as GPUs.
     package var generic: [GenericResource]
 
     package init(
@@ -84,14 +84,14 @@ package struct ScenarioStep: Hashable, Codable, Sendable {
     }
 }
 
-/// An action in a scenario.
+/// A client request, skep operation or injected fault in a scenario.
 package enum ScenarioAction: Hashable, Codable, Sendable {
     case createService(ServicePlan)
     case updateService(ServicePlan)
     /// An update with an outdated or nonexistent version.
     case updateStale(ServicePlan)
     case scale(service: String, replicas: UInt64)
-    /// A forced update: the spec is unchanged, but every task becomes dirty.
+    /// A forced update (`--force`), which replaces every task although the settings are unchanged.
     case force(service: String)
     /// `docker stack deploy` with the text of a Compose file.
     case deploy(stack: String, text: String)

@@ -7,9 +7,9 @@ extension Scenario {
     /// - Parameters:
     ///   - seed: Determines the whole scenario.
     ///   - steps: The number of steps. A shorter scenario is a prefix of a longer one.
-    ///   - isStormy: Whether to force a storm: every other step is a machine or link fault, any
-    ///     manager may fail, and links are slow. Otherwise, one scenario in twelve is nearly a
-    ///     storm.
+    ///   - isStormy: Whether to force a fault storm: every other step is a machine or link fault,
+    ///     any manager may fail, and links are slow. Otherwise, one scenario in twelve has the same
+    ///     faults without the slow links.
     package init(seed: UInt64, steps: Int, isStormy: Bool = false) {
         var writer = ScenarioWriter(seed: seed, isStormy: isStormy)
         self.init(seed: seed, nodes: writer.machines(), steps: [])
@@ -26,8 +26,8 @@ struct ScenarioWriter {
     private let isRough: Bool
     /// Whether every other step is a machine or link fault.
     private let isStormy: Bool
-    /// Whether the storm was requested explicitly, which makes links so slow that elections
-    /// overlap.
+    /// Whether the caller explicitly requested a fault storm, which also makes links so slow that
+    /// elections overlap.
     private let isWild: Bool
     /// Steps that must come next, in reverse order.
     private var followUps: [ScenarioStep] = []
@@ -39,7 +39,7 @@ struct ScenarioWriter {
         self.isStormy = draw.oneIn(4) || isStormy
     }
 
-    /// A source of faults for these nodes.
+    /// Creates a writer that is used only to generate faults for these nodes.
     init(seed: UInt64, nodes: [String]) {
         self.init(seed: seed, isStormy: false)
         names.nodes = nodes

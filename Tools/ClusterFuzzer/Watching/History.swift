@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// An object that clients read and write, identified by kind and name.
+/// Identifies a swarm object by kind and name, as a register for the linearizability check.
 struct Register: Hashable, Comparable {
     enum Kind: Int { case service, node, network, secret, config, cluster }
 
@@ -94,7 +94,8 @@ struct RegisterWrite {
     let kind: Kind
     /// The content to write.
     ///
-    /// `nil` allows any earlier content of the object, or content that the cluster derives.
+    /// `nil` means that the content is not known in advance: it may be any earlier content of the
+    /// object, or content that the cluster derives.
     var content: RegisterContent?
     /// The object's ID, if the client knows it.
     var id: String?
@@ -108,7 +109,8 @@ struct RegisterWrite {
 }
 
 extension RegisterWrite {
-    /// Creates the write for a command, or returns `nil` if the command writes no watched object.
+    /// Creates the write for a command, or returns `nil` if the command writes no object that the
+    /// linearizability check tracks.
     ///
     /// - Parameters:
     ///   - command: The requested command.

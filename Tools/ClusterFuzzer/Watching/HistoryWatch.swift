@@ -15,14 +15,15 @@ struct HistoryWatch {
     private struct Known {
         /// The latest read or accepted write, or `nil` if the object does not exist.
         var reading: RegisterReading?
-        /// No later read may show a lower version.
+        /// The lowest version that a later read may return.
         var floor: UInt64 = 0
         /// The contents that the next read may return, while an accepted update has not been read
         /// yet.
         var expected: [RegisterContent]?
         /// Every content that the object has had or that a request tried to write.
         var contents: [RegisterContent] = []
-        /// The base versions of accepted updates.
+        /// The versions that accepted updates have replaced, which no other update may replace
+        /// again.
         var spent: Set<UInt64> = []
         /// The IDs of removed objects with this name.
         var removed: Set<String> = []
@@ -33,7 +34,7 @@ struct HistoryWatch {
     /// Requests that may still take effect, with or without a response.
     private var open: [RequestNumber: RegisterWrite] = [:]
 
-    /// Checks one instant.
+    /// Checks the request, responses and read that occurred at one point in simulated time.
     ///
     /// - Parameters:
     ///   - sight: The requests and responses of the instant.
@@ -114,7 +115,8 @@ struct HistoryWatch {
                 "an update of \(write.register.name) from version \(base) was accepted after "
                     + "\(write.floor) was known"
             )
-            // Otherwise, a client has already read the result.
+            // Skip the rest if a client has already read the result of this update, or the object
+            // no longer exists.
             guard base >= state.floor, state.reading != nil else { return }
             state.floor = base + 1
             state.expected = write.content.map { [$0] } ?? state.contents

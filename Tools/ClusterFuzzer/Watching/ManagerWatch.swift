@@ -15,7 +15,7 @@ struct ManagerWatch {
     mutating func check(_ sight: StepChanges, _ findings: inout Findings) {
         if let leader = sight.leadership.after.leader {
             let known = leaders.updateValue(leader, forKey: sight.leadership.after.term)
-            // In this implementation, a leadership transfer happens within the leader's term.
+            // A leadership transfer also starts a new term, so it needs no exception here.
             findings.expect(
                 known == nil || known == leader,
                 .oneLeaderPerTerm,

@@ -4,7 +4,7 @@ import SwarmStore
 
 /// Checks the cluster's changes against the clients' requests.
 ///
-/// Each object is a register that only requests write, using compare-and-swap on its version.
+/// Only client requests may change a spec, and an update must name the object's current version.
 ///
 /// - Source: OBJ-3, OBJ-4, UPD-35, VAL-40, VAL-41.
 struct RequestWatch {
@@ -160,7 +160,7 @@ struct RequestWatch {
         }
     }
 
-    /// Returns whether any desired state changed.
+    /// Returns whether any spec changed, or any network, secret or config was added or removed.
     ///
     /// Status reports are ignored, because they can arrive at any time.
     private static func isSpecChanged(_ sight: StepChanges) -> Bool {

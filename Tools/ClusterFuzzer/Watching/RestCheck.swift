@@ -8,7 +8,7 @@ import SwarmWorld
 ///
 /// - Source: REP-20, GLB-1, JOB-3, NSN-1, NOD-1, UPD-50, LIF-30.
 struct RestCheck {
-    /// Tasks younger than this are still being processed.
+    /// The age below which a task is assumed to be still in progress and is not checked.
     private static let settling = Duration.seconds(1)
 
     func look(
@@ -289,8 +289,8 @@ struct RestCheck {
         }
     }
 
-    /// Returns whether one of the task's networks was removed while its service was being
-    /// requested.
+    /// Returns whether one of the task's networks no longer exists, which happens if it was removed
+    /// while the service request was in flight.
     private static func lacksNetwork(_ task: SwarmTask, _ store: Store) -> Bool {
         task.spec.value.networks.contains { store.network($0.target) == nil }
     }

@@ -87,7 +87,8 @@ struct RestartWatch {
                 "\(task.words) replaces \(ended.words) without the delay of \(delay)"
             )
             guard task.desiredState == .ready else { return }
-            // If a slot has two tasks, an update keeps the clean one and starts it immediately.
+            // If a slot has two tasks, an update keeps the task that matches the new spec and
+            // starts it immediately.
             let isAlone = !place.contains { other in
                 other.id != task.id && other.id != ended.id
                     && (other.isWanted
@@ -102,9 +103,10 @@ struct RestartWatch {
     /// restarted.
     ///
     /// This requires a policy that does not restart the task, and another task that makes the slot
-    /// count. That task has a different spec and is either still desired or, if no task is desired,
-    /// the most recent one, as can happen after a start-first update. A new leader handles both at
-    /// the same instant. A rollback always refills an abandoned slot.
+    /// count as filled. That task has a different spec. It is either still desired or, if no task
+    /// is desired, the most recent task, as can happen after a start-first update. A new leader
+    /// handles both tasks at the same instant. A rollback always refills a slot that the restart
+    /// policy has abandoned.
     ///
     /// - Source: REP-10, REP-11, REP-13, UPD-4, UPD-7, INI-2.
     private static func fillsAnew(

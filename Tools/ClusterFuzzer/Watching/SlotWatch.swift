@@ -8,7 +8,8 @@ import SwarmStore
 struct SlotWatch {
     /// Services that have ever had a start-first spec.
     private var startFirst: Set<ServiceID> = []
-    /// Services that have ever had a restart policy that can abandon a slot.
+    /// Services that have ever had a restart policy that can leave a slot without a replacement
+    /// task.
     private var mayGiveUp: Set<ServiceID> = []
     /// The previously desired task in the slot, for each task that is waiting to start.
     private var predecessors: [TaskID: TaskID] = [:]
@@ -22,7 +23,8 @@ struct SlotWatch {
 
     /// An upper bound on the number of updates that each service has started.
     private var rounds: [ServiceID: Int] = [:]
-    /// The last round in which each slot had at most one desired task.
+    /// For each slot, the number of updates and leader changes so far when it last had at most one
+    /// desired task.
     private var singleRounds: [Place: Int] = [:]
     private var reigns = 0
     private var lastReign = Moment.zero

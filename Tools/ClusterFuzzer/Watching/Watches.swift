@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// All watches that run at every instant.
+/// All the invariant checks that run after every request or timer.
 struct Watches {
     private var lives = LifeWatch()
     private var slots = SlotWatch()
@@ -47,10 +47,10 @@ struct Watches {
 /// tasks.
 struct HistoryLimits {
     private var cluster = 0
-    /// The lowest limit so far.
+    /// The lowest task history limit that the cluster has had.
     private(set) var lowest = Int.max
     private var attempts: [ServiceID: Int] = [:]
-    /// Services that have had a restart policy that can abandon a slot.
+    /// Services that have had a restart policy that can leave a slot without a replacement task.
     private(set) var mayGiveUp: Set<ServiceID> = []
     /// Whether history was unlimited, or a leader change lost track of the slots to trim.
     private(set) var isUnknown = false
