@@ -47,7 +47,6 @@ package struct AESGCM: Sendable {
         self.key = key
     }
 
-    /// Generates a random key.
     package static func newKey() -> [UInt8] { random(keyLength) }
 
     private static func random(_ count: Int) -> [UInt8] {
@@ -55,7 +54,8 @@ package struct AESGCM: Sendable {
         return (0..<count).map { _ in UInt8.random(in: 0...255, using: &system) }
     }
 
-    /// Encrypts data and returns a new nonce, the ciphertext and the authentication tag.
+    /// Encrypts data and returns a new nonce, the ciphertext and the authentication tag,
+    /// concatenated.
     package func seal(_ plain: [UInt8], for purpose: [UInt8]) throws(Mismatch) -> [UInt8] {
         let nonce = Self.random(Self.nonceLength)
         var tag = [UInt8](repeating: 0, count: Self.tagLength)

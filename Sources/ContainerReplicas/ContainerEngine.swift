@@ -13,10 +13,12 @@ struct ContainerEngine: Sendable {
         static let node = "skep.node"
     }
 
-    /// The differences between engines.
+    /// The behavior that differs between Docker, Docker Desktop and Podman.
     struct Traits: Sendable {
         var isPodman = false
-        /// Podman runs health checks with systemd timers, which may be unavailable.
+        /// Whether the engine runs health checks itself.
+        ///
+        /// Podman relies on systemd timers, which may be unavailable.
         var checksHealth: Bool { !isPodman }
         /// Whether only published ports are reachable.
         ///
@@ -111,7 +113,7 @@ struct ContainerEngine: Sendable {
 
     /// Sends a signal.
     ///
-    /// It is not an error if the container has already exited.
+    /// A container that has already exited is not an error.
     func send(_ signal: String, to container: String) async throws(EngineError) {
         do { try await call(.post, "/containers/\(container)/kill", [("signal", signal)]) } catch {
             if error.status != 404, error.status != 409 { throw error }

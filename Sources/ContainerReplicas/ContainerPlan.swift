@@ -55,9 +55,9 @@ struct ContainerPlan {
 
     // MARK: - Volumes
 
-    /// The replica's mounts.
+    /// The replica's mounts, with each named volume renamed so that it is local to its node.
     ///
-    /// Named volumes are local to their node.
+    /// The name gets the cluster's and the node's prefix.
     var mounts: [Mount] {
         replica.container.mounts.map { mount in
             guard mount.kind == .volume, !mount.source.isEmpty else { return mount }
@@ -131,7 +131,7 @@ struct ContainerPlan {
             "Memory": JSONValue(limits.memoryBytes),
             "MemorySwap": JSONValue(swap),
             "PidsLimit": JSONValue(limits.pids),
-            // Use a quota, because a simulated node may have more CPUs than this host.
+            // Limit CPU with a quota, because a simulated node may have more CPUs than this host.
             "CpuPeriod": limits.nanoCPUs > 0 ? 100_000 : nil,
             "CpuQuota": limits.nanoCPUs > 0 ? JSONValue(max(1_000, limits.nanoCPUs / 10_000)) : nil,
         ])

@@ -25,7 +25,7 @@ extension ContainerRuntime {
     func start(_ replica: Replica, joined: Set<String>) async throws(EngineError) {
         let plan = plan(of: replica)
         try await starts.take { [self] () throws(EngineError) in
-            // The goal may have changed while this call was queued.
+            // The replica's desired state may have changed while this call was queued.
             guard await isToRun(replica.task) else { return }
             // A reboot deletes the in-memory files of a container that was already created.
             try await furnish(replica)
@@ -46,7 +46,7 @@ extension ContainerRuntime {
 
     /// Pulls an image once for all tasks that need it.
     ///
-    /// The pull runs separately, because a waiting task may be stopped.
+    /// The pull runs in the background, so that a replica that waits for it can still be stopped.
     private func pull(_ image: ImageReference, named name: String, for task: TaskID) {
         if pulls[name] == nil {
             let work = Task {

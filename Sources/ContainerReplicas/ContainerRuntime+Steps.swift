@@ -106,7 +106,8 @@ extension ContainerRuntime {
             return look(at: task)
         }
         residents[task] = nil
-        // Run separately, because the task may be requested again in the meantime.
+        // Remove the bridges in the background, because the replica may be requested again in the
+        // meantime.
         Task { await removeIfUnused(resident.bridges) }
     }
 

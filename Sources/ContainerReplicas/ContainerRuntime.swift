@@ -13,10 +13,11 @@ package actor ContainerRuntime: ReplicaEngine {
     /// The known state of one task's container.
     struct Resident {
         let name: String
-        /// `nil` for an existing container that has not been requested yet.
+        /// The replica and its desired state, or `nil` for an existing container that the cluster
+        /// has not requested yet.
         var wish: (replica: Replica, goal: ReplicaGoal)?
         var bridges: Set<String> = []
-        /// Whether the existing container must be removed, regardless of the goal.
+        /// Whether the existing container must be removed, regardless of its desired state.
         var isDiscarded = false
         var needsLook = false
         var work: Task<Void, Never>?
@@ -25,7 +26,7 @@ package actor ContainerRuntime: ReplicaEngine {
 
     /// The state that is reset when the container is replaced.
     struct Life {
-        /// `nil` if the container has never been seen.
+        /// The container's last observed state, or `nil` if the engine has never reported it.
         var stage: InspectedContainer.Stage?
         var isRefused = false
         var told: Set<ReplicaReport.Event> = []
@@ -56,7 +57,8 @@ package actor ContainerRuntime: ReplicaEngine {
     let say: @Sendable (String) -> Void
     /// Limits concurrent starts, because more would slow the engine and delay its responses.
     let starts = Turns(atOnce: 6)
-    /// Older engines create two networks with the same name if the requests are concurrent.
+    /// Serializes the creation of networks and volumes, because older engines create two networks
+    /// with the same name if the requests are concurrent.
     let shared = Turns(atOnce: 1)
     let news = AsyncStream.makeStream(of: ReplicaReport.self)
     let silence = AsyncStream.makeStream(of: Bool.self)

@@ -28,7 +28,7 @@ struct InspectedContainer: Sendable {
         state[key]?.text.flatMap { WallTime(rfc3339: $0) }
     }
 
-    /// The image's stop signal, unless the service overrides it.
+    /// The container's stop signal, which is the image's unless the service overrides it.
     var stopSignal: String {
         let own = json["Config"]?["StopSignal"]?.text ?? ""
         return own.isEmpty ? "TERM" : own

@@ -1,5 +1,7 @@
 /// The reasons why skep cannot attach to an engine, each with a message that suggests a fix.
 package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
+    /// The engine address cannot be parsed.
+    ///
     /// Carries Docker's error message.
     case badAddress(String)
     case notSupported(String, String)
@@ -22,7 +24,9 @@ package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
     case tooOld(String, String)
     case notManager(String)
     case inactive(String)
-    /// An error from skep itself, as a ready-made message.
+    /// An error in skep itself rather than the engine.
+    ///
+    /// Carries the complete message.
     case console(String)
 
     package var description: String {
@@ -74,7 +78,8 @@ package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Shells expand `~` only at the start of a word.
+    /// Returns advice if the path contains an unexpanded `~`, which shells expand only at the start
+    /// of a word.
     private static func homeHint(_ path: String) -> String {
         path.hasPrefix("~") || path.contains("://~")
             ? ". The shell did not expand ~ in this path: use $HOME instead" : ""

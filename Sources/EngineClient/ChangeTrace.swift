@@ -2,13 +2,13 @@ import SwarmModel
 
 /// Describes how to check whether a change was applied when its response was lost.
 enum ChangeTrace: Sendable {
-    /// If applied, the list contains an object with this name and a new ID.
+    /// An object was created if the list contains this name with an ID other than `known`.
     case creation(list: EngineRequest, name: String, known: String?)
-    /// If applied, the object has a new version and the spec that was sent.
+    /// An object was updated if it has a new version and the spec that was sent.
     case update(path: String, version: UInt64, before: JSONValue, after: JSONValue?)
-    /// If applied, the object no longer exists.
+    /// An object was removed if it no longer exists.
     case removal(path: String)
-    /// If applied, the container is no longer running.
+    /// A container was stopped if it is no longer running.
     case ending(path: String)
 
     /// The result of checking the engine's state.
@@ -63,7 +63,7 @@ enum ChangeTrace: Sendable {
         }
     }
 
-    /// The request that reads the relevant state.
+    /// The read request whose response shows whether the change was applied.
     var question: EngineRequest {
         switch self {
         case .creation(let list, _, _): list
@@ -72,7 +72,8 @@ enum ChangeTrace: Sendable {
         }
     }
 
-    /// Whether only the original engine has the relevant state, as with containers and volumes.
+    /// Whether only the engine that received the change can verify it, as with containers and
+    /// volumes.
     var isLocal: Bool {
         let path = question.path
         return path.hasPrefix("/containers/") || path.hasPrefix("/volumes/")

@@ -1,6 +1,5 @@
 import Glibc
 
-/// A running child process.
 struct ChildProcess: Sendable {
     /// `POSIX_SPAWN_SETSID`, which the headers define only with `_GNU_SOURCE`.
     private static let setsID: Int16 = 0x80
@@ -50,7 +49,7 @@ struct ChildProcess: Sendable {
 
     /// Whether the process has exited.
     ///
-    /// This reaps it, so do not call again after it returns true.
+    /// This call reaps the process, so do not call it again after it returns true.
     func hasEnded() -> Bool {
         var status: Int32 = 0
         return waitpid(id, &status, WNOHANG) != 0

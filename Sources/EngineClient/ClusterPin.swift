@@ -5,7 +5,8 @@ import Synchronization
 final class ClusterPin: Sendable {
     private static let mismatchPrefix = "wrong swarm: "
 
-    /// `nil` until the first response, because a locked engine does not report its swarm.
+    /// The swarm's ID, or `nil` until the first response, because a locked engine does not report
+    /// its swarm.
     private let id = Mutex<String?>(nil)
 
     /// Throws if the engine belongs to a different swarm or does not respond.
@@ -43,7 +44,8 @@ final class ClusterPin: Sendable {
 }
 
 extension EngineSession {
-    /// Sends a read, and returns the response only if it came from the pinned swarm.
+    /// Sends a read request, and returns the response only if it came from the swarm that the
+    /// session first attached to.
     ///
     /// An error is verified too, because another swarm's "not found" is just as misleading.
     func verifiedResponse(to request: EngineRequest) async throws(EngineError) -> [UInt8] {

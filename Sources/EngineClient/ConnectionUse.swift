@@ -6,7 +6,7 @@ final class ConnectionUse: Sendable {
         var last = ContinuousClock.now
         /// The number of commands running in containers.
         ///
-        /// Each has its own connection.
+        /// Each command has its own connection.
         var terminals = 0
         var hasFailed = false
     }
@@ -20,7 +20,7 @@ final class ConnectionUse: Sendable {
 
     var hasFailed: Bool { state.withLock { $0.hasFailed } }
 
-    /// Records the end of a request.
+    /// Records that a request has finished, and whether it failed without a response.
     func note(hasFailed: Bool) {
         state.withLock { state in
             state.last = .now

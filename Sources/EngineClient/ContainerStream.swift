@@ -211,7 +211,8 @@ extension EngineWay {
 }
 
 extension NIOAsyncChannel where Inbound == ByteBuffer, Outbound == ByteBuffer {
-    /// Returns when the OS has accepted the bytes, so a slow reader applies backpressure.
+    /// Sends bytes and returns when the OS has accepted them, so a slow reader applies
+    /// backpressure.
     ///
     /// Cancellation closes the connection, because the peer may never resume reading.
     package func send(_ bytes: ByteBuffer) async throws {

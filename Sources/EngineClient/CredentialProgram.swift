@@ -15,8 +15,10 @@ struct CredentialProgram: Sendable {
     let environment: [String: String]
     let patience: Duration
 
-    /// The polling interval.
+    /// The interval between checks for the helper's output and exit.
     private static let pause = Duration.milliseconds(10)
+    /// The size limit for the helper's output, in bytes.
+    ///
     /// Longer output cannot be a valid login.
     private static let longestAnswer = 1 << 20
     /// The helper's output when it has no credentials for the registry.
@@ -70,7 +72,7 @@ struct CredentialProgram: Sendable {
         let (question, answers) = (try Pipe(), try Pipe())
         let errors = open("/dev/null", O_WRONLY | O_CLOEXEC)
         defer { close(errors) }
-        // The key fits in the pipe buffer, so it can be written before the helper starts.
+        // The registry name fits in the pipe buffer, so it can be written before the helper starts.
         question.write(key)
         question.closeWriting()
         question.awaitWriters()

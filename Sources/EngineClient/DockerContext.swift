@@ -9,12 +9,13 @@ import SwarmModel
 ///   current context, the default socket.
 package struct EngineTarget: Hashable, Sendable {
     package var address: EngineAddress
-    /// The context name or the address, shown on the badge.
+    /// The name shown to the user: the Docker context's name, or else the address.
     package var name: String
     package var tls: TLSMaterial?
     /// The environment that is used to find and start `ssh`.
     package var environment: [String: String]
-    /// Selects the machine when one skep process serves the engines of all its machines.
+    /// The simulated machine to address when one skep process serves several engines on the same
+    /// socket.
     package var machine: String?
 
     package init(
@@ -114,7 +115,7 @@ package struct DockerContexts: Sendable {
         return try named(currentContext ?? Self.standard)
     }
 
-    /// The context that takes its settings from the environment.
+    /// The name of Docker's built-in context, which takes its settings from the environment.
     private static let standard = "default"
 
     /// Returns the engine at an address, with TLS settings from the environment.
@@ -179,7 +180,8 @@ package struct DockerContexts: Sendable {
         return try EngineAddress(host, port: isPlain ? 80 : 443)
     }
 
-    /// Returns the name of a context's directories.
+    /// Returns the hexadecimal SHA-256 digest of a context's name, which Docker uses as its
+    /// directory name.
     static func digest(of name: String) -> String {
         SHA256.digest(of: Array(name.utf8)).map { byte in
             let digits = String(byte, radix: 16)

@@ -4,7 +4,9 @@
 package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
     /// The path of a Unix socket.
     case socket(path: String)
-    /// The path is a prefix for every request, for example for a proxy in front of several engines.
+    /// A TCP address.
+    ///
+    /// `path` prefixes every request, for example for a proxy in front of several engines.
     case tcp(host: String, port: Int, path: String = "")
     /// Uses the `ssh` program and runs `docker system dial-stdio` on the remote host.
     case ssh(SSHDestination)

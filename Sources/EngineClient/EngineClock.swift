@@ -15,7 +15,7 @@ struct EngineClock: Sendable {
         let answered: Instant
     }
 
-    /// The years 1970 to 2200.
+    /// The range of plausible times, from 1970 to 2200, in nanoseconds since 1970.
     ///
     /// Other times are implausible and could overflow in arithmetic.
     private static let believable: Range<Int64> = 1..<7_258_118_400_000_000_000

@@ -103,8 +103,8 @@ enum EngineCommand: Sendable {
         return .edit(object: "/services/\(id)", version: version, query: query) { old in
             try old.changed(as: ServiceSpec.self) { known in
                 var spec = spec
-                // Do not tag an unchanged image that another client left untagged, which would
-                // replace tasks.
+                // Add the default tag only to a changed image. Tagging an unchanged image would
+                // replace the service's tasks.
                 if spec.task.container.image != known.task.container.image {
                     spec.task.container.image = ImageReference.tagged(spec.task.container.image)
                 }

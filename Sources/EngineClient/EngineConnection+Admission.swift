@@ -3,7 +3,7 @@ import SwarmModel
 
 // The checks that every request passes before it is sent.
 extension EngineConnection {
-    /// A copy for requests that cannot be preceded by an identity check.
+    /// A copy of the connection that does not verify the engine's identity before requests.
     var unverified: EngineConnection {
         var copy = self
         copy.identityCheck = nil
@@ -27,6 +27,9 @@ extension EngineConnection {
 }
 
 extension EngineRequest {
-    /// Requests below `/exec/` only continue a command whose creation was already admitted.
+    /// Whether the request changes state.
+    ///
+    /// Requests below `/exec/` do not count, because they only continue a command whose creation
+    /// was already allowed.
     fileprivate var isWrite: Bool { method != .get && method != .head && !path.hasPrefix("/exec/") }
 }

@@ -1,6 +1,5 @@
 package import SwarmModel
 
-// Image pulls.
 extension EngineConnection {
     /// Pulls an image on the engine and waits for the pull to finish.
     ///

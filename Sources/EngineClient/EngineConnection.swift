@@ -19,9 +19,11 @@ package struct EngineConnection: Sendable {
     package let target: EngineTarget
     private let calls: HTTPConnections
     let relay: SSHRelay?
-    /// The transport, which is also used for raw connections.
+    /// The socket or TCP transport to the engine, which exec and attach streams also use.
     let way: EngineWay
-    /// The usage record, shared by all copies.
+    /// Tracks when the connection was last used.
+    ///
+    /// All copies of the connection share it.
     let use = ConnectionUse()
     private(set) var version = EngineVersion.oldest
     /// The timeout for ordinary requests.
@@ -270,13 +272,14 @@ extension EngineConnection {
         return try await calls.send(head, body: body, patience: patience)
     }
 
-    /// A socket has no host name, and engines reject a path in the Host header.
+    /// The value of the Host header, which is a placeholder for a socket because engines reject a
+    /// path there.
     private var hostHeader: String {
         if case .tcp(let host, let port, _) = target.address { return "\(host):\(port)" }
         return "docker"
     }
 
-    /// The header that selects a machine when one skep process serves several engines.
+    /// The header that selects a simulated machine when one skep process serves several engines.
     private static let machineHeader = "Skep-Node"
 
     private func head(_ method: HTTPMethod, _ path: String) -> HTTPRequestHead {

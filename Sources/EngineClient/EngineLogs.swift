@@ -12,7 +12,7 @@ struct EngineLogs: Sendable {
     let request: LogRequest
     let session: EngineSession
 
-    /// The outcome of one stream.
+    /// How one log stream ended.
     private enum Ending {
         case whole
         /// The engine rejected the request or is unreachable.
@@ -21,7 +21,7 @@ struct EngineLogs: Sendable {
 
     private static let firstPause = Duration.milliseconds(200)
     private static let longestPause = Duration.seconds(5)
-    /// If a log has any lines, the first ones arrive within this time.
+    /// How long to wait for the first line before checking whether the log is unreadable.
     private static let silence = Duration.seconds(1)
 
     /// Returns the lines in batches until the stream ends or the consumer stops reading.
@@ -77,7 +77,8 @@ struct EngineLogs: Sendable {
         }
     }
 
-    /// Explains an empty stream, because the node's agent does not report that a log is unreadable.
+    /// Reports why a log stream is empty, because the node's agent does not report that a log is
+    /// unreadable.
     ///
     /// - Source: swarmkit: agent/task.go (`Logs`).
     private func tellWhySilent(_ pane: LogPane, after time: Duration) async {
@@ -118,7 +119,7 @@ extension EngineSession {
         return isClosed ? nil : connection
     }
 
-    /// Whether the target can produce no more log lines.
+    /// Whether the task or service can produce no more log lines.
     func isOver(_ target: LogRequest.Target) -> Bool {
         guard !isClosed else { return true }
         guard trouble == nil else { return false }

@@ -11,7 +11,7 @@ extension SingleContainerInfo {
             labels?["com.docker.swarm.task.id"] == nil
         else { return nil }
         let status = value["Status"]?.text ?? ""
-        // `Exited (3) 5 minutes ago`, `Up 3 hours (healthy)`.
+        // The status looks like `Exited (3) 5 minutes ago` or `Up 3 hours (healthy)`.
         let inside = status.split(separator: "(").dropFirst().first?.prefix { $0 != ")" } ?? ""
         let health = inside.hasPrefix("health: ") ? "starting" : String(inside)
         let networks = value["NetworkSettings"]?["Networks"]?.members ?? []

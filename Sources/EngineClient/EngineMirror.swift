@@ -19,7 +19,7 @@ struct EngineMirror: Sendable {
             bytes[.list(.containers)] = nil
         }
     }
-    /// The standalone containers on that node.
+    /// The standalone containers on the attached engine's node.
     private(set) var singleContainers: [SingleContainerInfo] = []
     /// The last raw response for each list, so that an identical response is not decoded again.
     private var bytes: [EngineRead: [UInt8]] = [:]
@@ -38,7 +38,7 @@ struct EngineMirror: Sendable {
         var isThere = false
         /// The services whose task counts or version changed.
         var services: [ServiceID] = []
-        /// Whether an event should have announced the change.
+        /// Whether the event stream should have reported this change too.
         var isAnnounced = false
     }
 
@@ -71,7 +71,9 @@ struct EngineMirror: Sendable {
         return difference
     }
 
-    /// Keeps only the latest task response, because task queries overlap.
+    /// Caches a raw response.
+    ///
+    /// Only the latest response about tasks is kept, because task queries overlap.
     private mutating func remember(_ answer: [UInt8], to read: EngineRead) {
         if case .list(let kind) = read, kind != .tasks {
             bytes[read] = answer
@@ -293,7 +295,8 @@ struct EngineMirror: Sendable {
         return found
     }
 
-    /// The task counts of services that restart tasks so quickly that the counts may not change.
+    /// The number of tasks of each service that restarts tasks too quickly for polling of the
+    /// service list to notice.
     var quick: [ServiceID: Int] {
         var found: [ServiceID: Int] = [:]
         for service in store.services where !service.spec.mode.isJob {

@@ -33,7 +33,8 @@ enum EngineRead: Hashable, Sendable {
         switch self {
         case .list(.cluster): EngineRequest(.get, "/swarm")
         case .list(.nodes): EngineRequest(.get, "/nodes")
-        // Includes task counts. When a count changes, the service's tasks are reloaded.
+        // `status` adds each service's task counts. When a count changes, the service's tasks are
+        // reloaded.
         case .list(.services):
             EngineRequest(.get, "/services", query: [(name: "status", value: "true")])
         case .list(.networks): Self.filtered("/networks", "scope", ["swarm"])
@@ -62,7 +63,8 @@ enum EngineRead: Hashable, Sendable {
     }
 }
 
-/// An event from the engine.
+/// An event from the engine's `/events` stream, reduced to the fields that decide which lists to
+/// reload.
 struct EngineEventHint: Sendable {
     let type: String
     let action: String

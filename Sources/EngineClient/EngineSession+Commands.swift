@@ -3,7 +3,7 @@ package import ClusterSession
 package import SwarmModel
 import SwarmStore
 
-// Commands that the user sends to the engine.
+// Sends the user's commands to the engine.
 extension EngineSession {
     package func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome {
         try await perform(command, options: RequestOptions())
@@ -33,7 +33,7 @@ extension EngineSession {
         }
     }
 
-    /// Rejects commands while the cached state may be stale.
+    /// Throws while the engine is unreachable, because commands would be based on stale state.
     func checkContact() throws(EngineError) {
         if let trouble { throw EngineError(status: 503, message: trouble) }
     }
@@ -170,7 +170,8 @@ extension EngineSession {
 
     package func unlock(key: String) async throws(EngineError) {
         let body: JSONValue = ["UnlockKey": .string(key)]
-        // A locked engine does not report its swarm, so only a known mismatch withholds the key.
+        // A locked engine does not report its swarm, so send the key unless the engine is known to
+        // belong to another swarm.
         do throws(EngineError) { try await pin.verify(connection.quick) } catch {
             if ClusterPin.isMismatch(error) { throw error }
         }

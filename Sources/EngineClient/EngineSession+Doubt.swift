@@ -84,7 +84,8 @@ extension EngineSession {
         return nil
     }
 
-    /// Returns `nil` if the state cannot be read.
+    /// Checks once whether the change was applied, or returns `nil` if the engine's state cannot be
+    /// read.
     private func look(for trace: ChangeTrace) async -> ChangeTrace.Finding? {
         do throws(EngineError) {
             let bytes = try await verifiedResponse(to: trace.question)
@@ -103,7 +104,7 @@ struct DeliveryFailure: Error {
 }
 
 extension EngineError {
-    /// This error for a request that precedes a change or was never sent.
+    /// This error, with a note that the change was not applied if the engine did not respond.
     var beforeChange: EngineError { status == 0 ? adding("the change was not applied") : self }
 
     fileprivate func adding(_ words: String) -> EngineError {

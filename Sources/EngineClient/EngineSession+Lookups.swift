@@ -5,10 +5,10 @@ import SwarmStore
 
 // Lookups for information that the engine's lists omit.
 extension EngineSession {
-    /// Also finds the swarm-scoped `host` and `bridge` networks.
+    /// Finds a network by name, including the swarm-scoped `host` and `bridge` networks.
     ///
-    /// Lists omit them, but services refer to them by ID (moby: daemon/cluster/networks.go,
-    /// `populateNetworkID`).
+    /// The network list omits those two, but services refer to them by ID (moby:
+    /// daemon/cluster/networks.go, `populateNetworkID`).
     package func network(called name: String) async throws(EngineError) -> FoundNetwork? {
         if let known = mirror.store.network(named: name), known.name == name {
             return FoundNetwork(id: known.id)

@@ -99,8 +99,8 @@ extension EngineSession {
         Task { await readClock() }
     }
 
-    /// Sends a read and merges the response, decoding it off the actor so that other callers are
-    /// not blocked.
+    /// Runs a query and merges the response into the cached state, decoding it off the actor so
+    /// that other callers are not blocked.
     private func feed(_ read: EngineRead) async throws(EngineError) -> EngineMirror.Difference {
         let generation = generation
         let bytes = try await ask(read)
@@ -152,7 +152,8 @@ extension EngineSession {
 
     /// Reads the unlock key, which exists only with autolock.
     ///
-    /// Rotating it changes the swarm's version.
+    /// Rotating the key changes the swarm's version, so a known key is reread only when the swarm
+    /// object changes.
     private func readUnlockKey(isNew: Bool) async {
         guard mirror.store.cluster.spec.locksManagers else { return mirror.takeUnlockKey(nil) }
         guard isNew || mirror.store.cluster.unlockKey == nil else { return }
@@ -213,7 +214,8 @@ extension EngineSession {
 }
 
 extension EngineRead {
-    /// Whether this reads a complete list, and so names no object that could have been removed.
+    /// Whether the query requests a complete list rather than specific objects, which may have been
+    /// removed.
     fileprivate var isList: Bool {
         if case .list = self { return true }
         return false

@@ -4,7 +4,7 @@ import SwarmStore
 
 // Retries and failover while the engine is unreachable.
 extension EngineSession {
-    /// The prefix of the lost-contact reason when the manager has been demoted to a worker.
+    /// The status message for a manager that has been demoted to a worker.
     package static let demotedWords =
         "the engine is no longer a manager: attach to another manager"
 
@@ -14,9 +14,9 @@ extension EngineSession {
         begin(trouble: Self.words(for: error))
     }
 
-    /// Reports that the response is later than a healthy engine's would be.
+    /// Marks the engine as unreachable when a response takes longer than a healthy engine would.
     ///
-    /// It may still arrive.
+    /// The response may still arrive.
     func noteSilence(of generation: Int, after patience: Duration) {
         guard generation == self.generation, trouble == nil, !isClosed else { return }
         begin(trouble: "no response for \(patience.components.seconds)s")

@@ -36,7 +36,8 @@ package actor EngineSession: ClusterSession {
     let forecaster: MirrorForecaster
     /// Whether the engine is served by another skep, with simulated nodes and containers.
     private(set) var isSimulated = false
-    /// Whether that skep runs real replicas on its simulated nodes.
+    /// Whether the engine is served by another skep whose replicas are real processes or
+    /// containers.
     private var hasRealReplicas = false
     var isClosed = false
     /// The number of requests sent, for measurements.

@@ -11,7 +11,7 @@ struct EngineStanding: Sendable {
     /// Whether the engine reports that it is simulated, as skep does when it serves a cluster.
     let isSimulated: Bool
     let hasRealReplicas: Bool
-    /// `nil` if the engine does not report its time.
+    /// The engine's clock reading, or `nil` if the engine does not report its time.
     let clock: EngineClock.Reading?
 
     /// Loads the status from the engine.

@@ -10,7 +10,7 @@ package struct ExecWish: Hashable, Sendable {
     package var command: [String]
     /// `NAME=VALUE`.
     package var environment: [String] = []
-    /// Empty means the container's default.
+    /// The user to run as, or empty for the container's default.
     package var user = ""
     package var folder = ""
     package var isPrivileged = false
@@ -93,7 +93,7 @@ package final class EngineTerminal: Sendable {
         return stream
     }
 
-    /// Sends input to the command.
+    /// Writes bytes to the command's stdin.
     package func type(_ bytes: [UInt8]) async {
         try? await channel.writeAndFlush(ByteBuffer(bytes: bytes))
     }
@@ -108,7 +108,6 @@ package final class EngineTerminal: Sendable {
         _ = try? await connection.send(EngineRequest(.post, "/exec/\(exec)/resize", query: query))
     }
 
-    /// Closes the connection.
     package func close() async { try? await channel.close() }
 
     /// Returns the command's exit code.
@@ -130,7 +129,8 @@ package final class EngineTerminal: Sendable {
     }
 }
 
-/// Signals the terminal reader's demand and termination to its connection.
+/// Notifies the connection when the output's consumer is ready for more data or has stopped
+/// reading.
 struct TerminalReader: NIOAsyncSequenceProducerDelegate {
     fileprivate enum Sign: Sendable { case wantsMore }
 

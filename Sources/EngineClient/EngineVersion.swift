@@ -2,7 +2,7 @@
 struct EngineVersion: Hashable, Comparable, Sendable, CustomStringConvertible {
     /// The newest version that skep supports: Docker 29.7 (moby: api/docs/CHANGELOG.md).
     static let newest = EngineVersion(minor: 56)
-    /// Docker 20.10.
+    /// The oldest version that skep supports: Docker 20.10.
     static let oldest = EngineVersion(minor: 41)
 
     var major = 1

@@ -16,7 +16,7 @@ struct EngineWay: Sendable {
     }
 
     let place: Place
-    /// `nil` for connections without TLS.
+    /// The TLS settings, or `nil` for connections without TLS.
     let security: Security?
 
     /// Opens a connection and lets `prepare` add handlers to its pipeline.

@@ -10,11 +10,14 @@ struct FastRestartingServices: Sendable {
     typealias Instant = ContinuousClock.Instant
 
     static let pace = Duration.seconds(5)
-    /// The delay that each returned task adds before the next request.
+    /// How much each task in a response delays the next request, which limits the load on the
+    /// engine.
     static let timeATask = Duration.milliseconds(60)
     /// Services are batched until they have this many tasks in total.
     static let tasksATurn = 80
-    /// With a restart delay of at least this long, the missing task shows in the counts.
+    /// The restart delay below which a service needs this polling.
+    ///
+    /// With a longer delay, the missing task shows in the service's task counts.
     static let delay = Duration.seconds(1)
 
     /// The number of tasks of each service.

@@ -185,7 +185,7 @@ struct HTTPReply: Sendable {
     }
 }
 
-/// Signals the body reader's demand and termination to its connection.
+/// Notifies the connection when the body's consumer is ready for more data or has stopped reading.
 struct HTTPReplyReader: NIOAsyncSequenceProducerDelegate {
     fileprivate enum Sign: Sendable {
         case wantsMore(call: Int)
@@ -218,9 +218,9 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
     typealias OutboundIn = HTTPCall
     typealias OutboundOut = HTTPClientRequestPart
 
-    /// Idle connections are closed after this time.
+    /// How long an idle connection stays open.
     ///
-    /// Servers close them too.
+    /// Servers also close idle connections.
     private static let idleTime = TimeAmount.seconds(60)
     /// The low and high watermarks, in body chunks, for backpressure.
     private static let waitingPieces = 2...16

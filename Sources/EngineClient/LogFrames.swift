@@ -8,9 +8,9 @@ import ClusterSession
 /// - Source: API-6.
 package struct LogFrames: Sendable {
     package struct Frame: Hashable, Sendable {
-        /// 1 is stdout, 2 is stderr and 3 is an engine error.
+        /// The stream number: 1 is stdout, 2 is stderr and 3 is an engine error.
         ///
-        /// Future versions may add others.
+        /// Future Docker versions may add other stream numbers.
         package let stream: UInt8
         package let payload: [UInt8]
 

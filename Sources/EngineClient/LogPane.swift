@@ -11,7 +11,8 @@ final class LogPane: Sendable {
         let stream: LogLine.Stream
     }
 
-    /// The position of a source, used to resume after the stream is interrupted.
+    /// The timestamp of the last line from one task's stdout or stderr, used to resume after the
+    /// stream is interrupted.
     private struct Mark {
         var moment: Moment
         /// The number of the source's lines with exactly this timestamp.
@@ -28,7 +29,7 @@ final class LogPane: Sendable {
         var said: Set<String> = []
     }
 
-    /// A line that never ends is delivered in parts of this size.
+    /// The size in bytes at which a line that never ends is split and delivered.
     private static let longest = 4 << 20
     /// The overlap when resuming, which allows for clock skew between nodes and delivery delays.
     private static let slack = Duration.seconds(10)

@@ -42,7 +42,8 @@ struct ReadSchedule: Sendable {
     /// The time at which to read volumes after an event, or `nil` if there was no event.
     private var volumesDue: Instant?
     private var volumesFrom: Instant
-    /// The same for standalone containers.
+    /// The time at which to read standalone containers after an event, or `nil` if there was no
+    /// event.
     private var containersDue: Instant?
     private var containersFrom: Instant
     /// The earliest time at which all tasks may be listed again.
@@ -173,7 +174,7 @@ struct ReadSchedule: Sendable {
 
     mutating func readEverything() { marked = Set(EngineList.allCases) }
 
-    /// Schedules the lists that a command is about to change.
+    /// Schedules a reload of the lists that a command is about to change.
     mutating func expectChange() { marked.formUnion([.services, .nodes, .cluster, .volumes]) }
 
     /// Schedules a changed service's tasks to be read now and polled for a while.

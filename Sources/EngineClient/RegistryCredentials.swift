@@ -32,7 +32,7 @@ package struct RegistryCredentials: Sendable {
     /// Whether there are no credentials, as for a registry without a login.
     var isEmpty: Bool { !fields.contains { $0.key != "serveraddress" } }
 
-    /// JSON in base64url with padding.
+    /// The value of the `X-Registry-Auth` header: JSON in base64url with padding.
     ///
     /// The engine stores this text in the service, so any byte that differs from Docker's encoding
     /// counts as a change.

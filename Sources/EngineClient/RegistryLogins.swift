@@ -4,7 +4,7 @@ package import SwarmModel
 
 /// Finds the credentials that the Docker CLI would use for a registry.
 ///
-/// They are never cached, because `docker login` may change them at any time.
+/// Credentials are never cached, because `docker login` may change them at any time.
 ///
 /// - Source: docker/cli `cli/config/configfile/file.go`: `GetAuthConfig`, and `cli/config/credentials`.
 package struct RegistryLogins: Sendable {
@@ -153,7 +153,7 @@ struct DockerConfigFile: Sendable {
     }
 }
 
-/// A login from Docker's configuration.
+/// One registry's credentials from Docker's configuration or a credential helper.
 struct RegistryLogin: Sendable {
     var username = ""
     var password = ""

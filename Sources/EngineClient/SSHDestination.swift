@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// The destination of an `ssh` connection.
+/// The user, host and port of an `ssh` connection.
 ///
 /// - Source: `ssh://[USER@]HOST[:PORT][/PATH]`, where PATH is a socket (docker/cli:
 ///   cli/connhelper).
@@ -100,7 +100,8 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     func arguments(sharedBy master: String? = nil, toward address: String? = nil) -> [String] {
         var words = ["-o", "BatchMode=yes", "-o", "ConnectTimeout=10"]
         if let master {
-            // Detect dead connections, and let the master exit soon if skep is killed.
+            // Detect dead connections, and let the shared ssh connection close soon if skep is
+            // killed.
             words += [
                 "-o", "ControlMaster=auto", "-o", "ControlPath=\(master)", "-o",
                 "ControlPersist=60",

@@ -6,7 +6,7 @@ import SwarmModel
 package final class SSHTunnel: Sendable {
     private let relay: SSHRelay
 
-    /// The socket to connect to.
+    /// The tunnel's local socket, as a destination for forwarded traffic.
     package var end: ContainerEnd { .socket(path: relay.socket) }
     /// The last error message from `ssh`, or `nil`.
     package var complaint: String? { relay.complaint }

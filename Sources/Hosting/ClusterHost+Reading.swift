@@ -31,13 +31,14 @@ extension ClusterHost {
         return snapshot
     }
 
-    /// Cached until the topology changes, because passing a World copies it.
+    /// The network topology, cached until it changes, because computing it copies the whole cluster
+    /// state.
     private var topology: NetworkTopology {
         if topologyReading.isOutdated(world.topologyEdition) { topologyReading.read(world) }
         return topologyReading.reading
     }
 
-    /// Returns whether a node's machine is running and is still that node.
+    /// Returns whether a node's machine is powered on, powered off, or has left the swarm.
     func standing(of node: NodeID) -> MachineStanding {
         look()
         return lastStanding(of: node)
@@ -78,7 +79,8 @@ extension ClusterHost {
 
     private func unsubscribe(_ number: UInt64) { publisher.unsubscribe(number) }
 
-    /// Returns the current World, for callers that need more than a snapshot or run experiments.
+    /// Returns the complete simulation state, for callers that need more than a snapshot or run
+    /// experiments.
     ///
     /// The result is a copy, so changing it does not affect the cluster.
     package func worldNow() -> World {
@@ -86,9 +88,10 @@ extension ClusterHost {
         return world
     }
 
-    /// Returns the current World and the current time.
+    /// Returns the complete simulation state and the cluster's current time.
     ///
-    /// The World's own time may lag behind.
+    /// The time stored in the state may lag behind, because it advances only when work is
+    /// processed.
     func worldAndMoment() -> (world: World, moment: Moment) { (worldNow(), now) }
 
     /// Returns the plaintext of a secret, for a container that mounts it.

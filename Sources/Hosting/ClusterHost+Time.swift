@@ -4,9 +4,9 @@ package import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-// Stepping a paused clock.
+// Advances a paused cluster one step at a time.
 extension ClusterHost {
-    /// The maximum time that a step searches for the next event.
+    /// How far ahead, in cluster time, a step searches for the next event.
     private static let stepLimit = Duration.seconds(600)
 
     /// Advances the clock by one step and leaves it paused.

@@ -5,11 +5,11 @@ package import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// The sole owner of a running World.
+/// Runs a cluster in this process, as the sole owner of its simulation state (`World`).
 ///
-/// Converts host time to cluster time, writes every accepted command to the journal before
-/// responding, and publishes snapshots. The host sleeps between deadlines, so an idle cluster uses
-/// no CPU.
+/// Converts this computer's time (host time) to the simulated cluster's time, writes every accepted
+/// command to the journal before responding, and publishes snapshots. The host sleeps between
+/// deadlines, so an idle cluster uses no CPU.
 package actor ClusterHost {
     /// The minimum interval between two passes over due work.
     ///
@@ -17,7 +17,7 @@ package actor ClusterHost {
     private static let shortestRest = Duration.milliseconds(8)
     /// How far a paused clock may advance to get a command's response.
     private static let agreementTime = Duration.seconds(1)
-    /// How long the World may process due work before it yields to other callers.
+    /// How long the simulation may process due work before it yields to other callers.
     private static let workLimit = Duration.milliseconds(20)
 
     package nonisolated let identity: ClusterIdentity
@@ -25,7 +25,7 @@ package actor ClusterHost {
     package nonisolated let isNew: Bool
     /// The problems found while opening the cluster, shown to the user.
     package nonisolated let notes: [String]
-    /// Whether a runtime runs the replicas instead of the simulation.
+    /// Whether the replicas are real processes or containers instead of being simulated.
     package nonisolated let hasRealReplicas: Bool
 
     let clock: any HostClock
@@ -39,13 +39,14 @@ package actor ClusterHost {
     var readers = LogReaders()
     /// The callers that are waiting for the clock to change.
     var sleepers = LogReaders()
-    /// The state of the machines' engines that is not part of the swarm.
+    /// The standalone containers and events of the simulated machines' engines, which are not part
+    /// of the swarm.
     nonisolated let board = EngineBoard()
     nonisolated let engines: EngineHosts
     var topologyReading = TopologyCache()
     /// Runs the replicas in a cluster with real replicas.
     private(set) var replicas: ReplicaHost?
-    /// The latest version of the orders that may have been sent to a runtime.
+    /// The latest version of the replicas' desired state that may have been sent to the runtime.
     private var markedOrders: UInt64 = 0
     private var history: WorldHistory
     /// Incremented whenever the cluster is rewound.
@@ -136,7 +137,7 @@ package actor ClusterHost {
         let id = sequence + 1
         let moment = now
         let input = JournalInput(sequence: id, moment: moment, command: sealed, node: node)
-        // Encode once, for both the journal and the length check.
+        // Encode the command once, for both the journal and the size limit check.
         let payload = try? input.payload
         // Apply to a copy, so that a command that is rejected or cannot be journaled has no effect.
         var next = world
@@ -242,7 +243,7 @@ package actor ClusterHost {
             }
         }
         lastLook = start
-        // Traffic between the managers alone is not worth publishing.
+        // Skip publishing if the only activity was messages between the managers.
         guard isBusy, edition != newsEdition || !effects.isEmpty else { return }
         publisher.record()
         noteHistory(at: start)
@@ -250,18 +251,18 @@ package actor ClusterHost {
         deliver(effects)
     }
 
-    /// Increases with every change that readers or the runtime must be notified of.
+    /// A counter that increases with every change that subscribers or the replica runtime must be
+    /// notified of.
     private var newsEdition: UInt64 { world.edition &+ world.agents.orderEdition }
 
-    /// Journals the current time so that the orders about to be sent to a runtime are reproduced
-    /// after a crash.
+    /// Journals the current time, so that the desired state about to be sent to the replica runtime
+    /// is reproduced after a crash.
     func markOrders() {
         guard markedOrders != world.agents.orderEdition else { return }
         markedOrders = world.agents.orderEdition
         keeper.timePassed(to: world.now, at: clock.now, mustMark: true)
     }
 
-    /// Sets the runtime that runs the replicas.
     func use(_ replicas: ReplicaHost?) { self.replicas = replicas }
 
     /// Records that the cluster changed and notifies its observers.
@@ -273,7 +274,8 @@ package actor ClusterHost {
         rearm()
     }
 
-    /// Passes the World to the history only if it will be kept, because passing it makes a copy.
+    /// Saves the state for rewinding, checking first whether it is due, because passing the state
+    /// copies it.
     private func noteHistory(at time: Duration) {
         guard history.isDue(at: time, tasks: world.store.taskCount) else { return }
         history.record(world, sequence: sequence, at: time)
@@ -291,7 +293,7 @@ package actor ClusterHost {
     /// Whether a snapshot is being written.
     package var isSaving: Bool { keeper.isSaving }
 
-    /// Limits the journal to this many 4 KiB pages.
+    /// Limits the journal to this many 4 KiB pages, so that tests can simulate a full disk.
     package func limitJournal(toPages pages: Int) throws(HostingError) {
         try keeper.journal.limitSize(toPages: pages)
     }
@@ -303,10 +305,10 @@ package actor ClusterHost {
         readers.wakeAll()
     }
 
-    /// Returns whether the alarm is about to fire and process the due work.
+    /// Returns whether the timer for the next deadline is about to fire and process the due work.
     ///
-    /// The alarm then wakes the readers, so a command's response is not delayed by that work. An
-    /// alarm that is late because of overload does not count.
+    /// The timer then wakes the readers, so a command's response is not delayed by that work. A
+    /// timer that is late because of overload does not count.
     private func isAboutToRing(at time: Duration) -> Bool {
         guard let alarm else { return false }
         return alarm.time <= time && time - alarm.time < publisher.interval
@@ -388,7 +390,7 @@ package actor ClusterHost {
         changed()
     }
 
-    /// Replaces the current World.
+    /// Replaces the simulation state, after a rewind or for a new swarm.
     ///
     /// Callers that are waiting for later commands get an error.
     private func goOver(to other: World, sequence number: UInt64) {
@@ -405,9 +407,9 @@ package actor ClusterHost {
 
     // MARK: - Alarm
 
-    /// Sets the alarm for the next deadline.
+    /// Sets the timer that wakes the host for the next deadline.
     ///
-    /// An earlier alarm is left running and is set again when it fires.
+    /// An earlier timer is left running and is set again when it fires.
     func rearm() {
         let deadline = isClosed ? nil : world.nextDeadline.flatMap { virtualClock.time(of: $0) }
         let other = isClosed ? nil : nextTimeOfOthers
@@ -440,7 +442,7 @@ package actor ClusterHost {
         look()
     }
 
-    /// Processes everything that is due, on behalf of any caller.
+    /// Processes the work that is due, then saves and publishes the state if needed.
     func look() {
         guard !isClosed else { return }
         if let restsUntil, clock.now < restsUntil { return }

@@ -6,7 +6,7 @@ import CSQLite
 ///
 /// Commits are durable. Statements are compiled once and cached.
 final class Database {
-    /// `nil` after the database is closed.
+    /// The SQLite connection, or `nil` after the database is closed.
     private var handle: OpaquePointer?
     private var statements: [String: OpaquePointer] = [:]
 
@@ -116,7 +116,6 @@ final class Database {
     }
 }
 
-/// An error returned by SQLite.
 struct DatabaseError: Error {
     /// An SQLite primary result code.
     let code: Int32

@@ -17,7 +17,7 @@ import Darwin
 /// (sqlite.org, "How To Corrupt", 2.2). This lock belongs to its descriptor. Like a reader's lock,
 /// it covers the bytes starting at `SHARED_FIRST` in SQLite's os.h.
 final class DatabaseMark: Sendable {
-    /// `nil` after the file is closed.
+    /// The descriptor that holds the lock, or `nil` after the file is closed.
     private let descriptor: Mutex<Int32?>
 
     init(_ path: String) {

@@ -37,7 +37,8 @@ private final class HeldFile: Sendable {
 
     /// Opens and locks the path.
     ///
-    /// If `isOptional` is set, a system that cannot lock it is tolerated.
+    /// If `isOptional` is set, the path is still opened on a file system that does not support
+    /// locking.
     init(_ path: String, flags: Int32, isOptional: Bool) throws(SystemError) {
         // Another process may delete and recreate the file between opening and locking.
         while true {
@@ -72,6 +73,6 @@ private final class HeldFile: Sendable {
 }
 
 extension SystemError {
-    /// Whether the lock is already held.
+    /// Whether the error means that the lock is already held.
     var isRefusal: Bool { code == Self.wouldBlock }
 }

@@ -1,6 +1,6 @@
 package import Basics
 
-/// A host's time source.
+/// The source of real time for a ``ClusterHost``.
 ///
 /// Tests substitute a manual clock.
 package protocol HostClock: Sendable {
@@ -11,7 +11,7 @@ package protocol HostClock: Sendable {
     func sleep(until time: Duration) async
 }
 
-/// The clock for real processes.
+/// The clock for clusters with real replicas.
 ///
 /// It keeps running while the computer sleeps.
 package struct ContinuousHostClock: HostClock {

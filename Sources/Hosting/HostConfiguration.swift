@@ -6,7 +6,7 @@ package import SwarmModel
 package struct HostConfiguration: Sendable {
     package enum Storage: Sendable {
         case folder(StateFolder)
-        /// Lost when the process exits.
+        /// The cluster is kept in memory and is lost when the process exits.
         case memory
     }
 
@@ -14,8 +14,8 @@ package struct HostConfiguration: Sendable {
     /// The initial state of the cluster's clock.
     package var clock = ClockState()
 
-    // This property and the following ones apply only to a new cluster. An existing cluster keeps
-    // its settings.
+    // The name, seed, catalog, image preloading and links apply only to a new cluster. An existing
+    // cluster keeps its settings.
     package var name: String
     package var seed: UInt64
     package var catalog: ImageCatalog

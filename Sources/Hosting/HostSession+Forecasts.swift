@@ -32,7 +32,9 @@ extension HostSession {
         }
     }
 
-    /// With real replicas, a forecast is only an estimate, because their timing is unknown.
+    /// Returns how reliable a forecast is.
+    ///
+    /// With real replicas it is only an estimate, because their timing is unknown.
     private func basis(_ usual: Forecast.Basis) -> Forecast.Basis {
         host.hasRealReplicas ? .estimate : usual
     }

@@ -54,9 +54,9 @@ extension HostSession: MachineSession {
         await host.plainData(of: secret)
     }
 
-    /// Returns the catalog's literal tags.
+    /// Returns the images that the catalog lists with an exact tag.
     ///
-    /// Patterns are skipped, because they match images that were never requested.
+    /// Wildcard tags are skipped, because they do not name a specific image.
     private static func plainImages(_ catalog: ImageCatalog) -> [ImageInfo] {
         catalog.entries.flatMap { entry in
             entry.tags.filter { !$0.pattern.contains("*") }.map { tagged in

@@ -29,7 +29,8 @@ package struct HostSession: ClusterSession {
         via node: NodeID?
     ) async throws(EngineError) -> CommandOutcome {
         switch command {
-        // Simulated HTTP requests are traffic, like a browser's visit to a published port.
+        // Read-only mode allows simulated HTTP requests, because they are traffic rather than
+        // changes.
         case .request, .sendRequests: break
         default: try writeGate.check()
         }
@@ -38,7 +39,7 @@ package struct HostSession: ClusterSession {
         return outcome
     }
 
-    /// Lines are not buffered.
+    /// Streams log lines without buffering them.
     ///
     /// They are generated when the reader requests the next batch.
     package func logs(_ request: LogRequest) async -> AsyncStream<[LogLine]> {
@@ -51,7 +52,8 @@ package struct HostSession: ClusterSession {
         ObjectJSON(await host.snapshot()).text(of: reference)
     }
 
-    /// An embedded cluster's specs contain only fields that skep models.
+    /// Applies a JSON edit as an ordinary command, because the specs of a cluster in this process
+    /// contain only fields that skep models.
     package func changeSpec(
         of reference: ObjectReference,
         version: UInt64,

@@ -25,7 +25,8 @@ extension Journal {
         return kept
     }
 
-    /// Recovers from a damaged journal by continuing from the last World that can be rebuilt.
+    /// Recovers from a damaged journal by continuing from the last cluster state that can be
+    /// rebuilt.
     ///
     /// - Returns: a message for the user that states what was lost and where the damaged journal is
     ///   saved.

@@ -5,7 +5,7 @@ import SwarmModel
 // MARK: - Writing
 
 extension Journal {
-    /// Initializes a new cluster's journal with the World before the first input.
+    /// Initializes a new cluster's journal with the cluster's state before the first command.
     func begin(_ identity: ClusterIdentity, first: JournalSnapshot) throws(HostingError) {
         try write { database in
             try database.setMeta("name", .text(identity.name))
@@ -17,7 +17,7 @@ extension Journal {
         }
     }
 
-    /// Appends an input and returns when it is on disk.
+    /// Appends an accepted command and returns when it is on disk.
     ///
     /// Only the input's row is written, so only one page needs to be synced.
     ///
@@ -43,8 +43,8 @@ extension Journal {
         }
     }
 
-    /// Records the cluster time to resume from, and the sequence number up to which no input may be
-    /// missing.
+    /// Records the cluster time to resume from, and the last command's sequence number, so that
+    /// missing commands are detected.
     func mark(_ moment: Moment, after sequence: UInt64) throws(HostingError) {
         try write { database in
             try database.setMeta("sequence", .integer(Int64(sequence)))
@@ -66,7 +66,7 @@ extension Journal {
         }
     }
 
-    /// Records that the cluster switched to a different version of the rules.
+    /// Records that the cluster switched to a different version of the simulation rules.
     func record(_ change: RuleChange) throws(HostingError) {
         try write { try $0.setMeta("rules", .text(change.text)) }
     }
@@ -97,14 +97,15 @@ extension Journal {
 
     func keyFingerprint() throws(HostingError) -> String? { try read { try $0.meta("key")?.text } }
 
-    /// Returns the last change of rules, or `nil` if the rules never changed.
+    /// Returns the last switch to another version of the simulation rules, or `nil` if there was
+    /// none.
     func ruleChange() throws(HostingError) -> RuleChange? {
         try read { try $0.meta("rules")?.text }.flatMap(RuleChange.init)
     }
 
-    /// Returns the cluster time of the last checkpoint.
+    /// Returns the cluster time that was last saved.
     ///
-    /// Inputs may be later.
+    /// The journal may contain later commands.
     func clockMark() throws(HostingError) -> Moment {
         Moment(nanoseconds: try read { try $0.meta("clock")?.integer ?? 0 })
     }
@@ -142,7 +143,7 @@ extension Journal {
         }
     }
 
-    /// Passes every input after `sequence` to `body`, in order.
+    /// Passes every command recorded after `sequence` to `body`, in order.
     ///
     /// - Throws: ``HostingError/damaged(path:detail:)`` if an input is missing or corrupt.
     func replay(

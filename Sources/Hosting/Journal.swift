@@ -2,7 +2,8 @@ import Basics
 import SwarmModel
 import Synchronization
 
-/// Stores a cluster's identity, every accepted input, and snapshots of the World.
+/// Stores a cluster's identity, every accepted command (an input), and snapshots of the cluster's
+/// state.
 ///
 /// The journal uses SQLite with a write-ahead log and `synchronous=FULL`. A commit is on disk
 /// before the command is acknowledged, so neither a kill nor a power failure loses it, provided
@@ -15,18 +16,22 @@ final class Journal: Sendable {
     static let format = migrations.count
     /// The ASCII bytes of `skep`, which identify the file to `file` and to skep.
     private static let applicationID = 0x736B_6570
-    /// Slightly more than the 1,000 pages after which SQLite checkpoints the log.
+    /// The preallocated size of the write-ahead log, slightly more than the 1,000 pages after which
+    /// SQLite checkpoints it.
     private static let logLength = 4 << 20
     /// The number of snapshots kept in addition to the first.
     static let keptSnapshots = 3
 
-    /// The compiler cannot verify this, but ``read(_:)`` ensures that it is used only while
-    /// `access` is held.
+    /// Thread-safe because ``read(_:)`` uses the database only while `access` is held, which the
+    /// compiler cannot verify.
     nonisolated(unsafe) private let database: Database
     private let access = Mutex(())
-    /// Released after the database is closed.
+    /// The lock that shows other programs that the database is open.
+    ///
+    /// It is released when the database is closed.
     private let mark: DatabaseMark?
-    /// The lock on the journal's directory, or `nil` if no other opener can reach the journal.
+    /// The lock on the journal's directory, or `nil` if the journal needs none, as when it is in
+    /// memory.
     private let lock: FolderLock?
     /// The file's path, for messages.
     let path: String

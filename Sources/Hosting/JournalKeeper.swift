@@ -3,18 +3,18 @@ import Basics
 import SwarmModel
 import SwarmWorld
 
-/// Decides when to write snapshots and clock checkpoints to the journal.
+/// Decides when to write snapshots and the cluster's current time to the journal.
 struct JournalKeeper {
-    // A snapshot is taken after a number of inputs, or after a period of cluster time with
-    // activity. The third constant is the minimum interval in host time.
+    // A snapshot is taken after `inputsBetweenSnapshots` commands or `timeBetweenSnapshots` of
+    // cluster time with activity, but at most once per `restBetweenSnapshots` of real time.
     private static let inputsBetweenSnapshots: UInt64 = 500
     private static let timeBetweenSnapshots = Duration.seconds(600)
     private static let restBetweenSnapshots = Duration.seconds(30)
-    /// The interval between clock checkpoints while the cluster is active, in host time.
+    /// How often the cluster's time is saved while the cluster is active, in real time.
     private static let timeBetweenMarks = Duration.seconds(5)
 
     let journal: Journal
-    /// The sequence number of the last input in the journal.
+    /// The sequence number of the last command in the journal.
     private var writtenSequence: UInt64
     private var savedSequence: UInt64
     private var savedMoment: Moment
@@ -34,7 +34,7 @@ struct JournalKeeper {
         markTime = time
     }
 
-    /// Appends an input and returns when it is durable.
+    /// Appends an accepted command to the journal and returns when it is durable.
     mutating func append(_ input: JournalInput, payload: String?) throws(EngineError) {
         if !hasLaidOutLog {
             hasLaidOutLog = true
@@ -49,10 +49,10 @@ struct JournalKeeper {
         }
     }
 
-    /// Periodically checkpoints the clock after time-driven changes.
+    /// Periodically saves the cluster's time after the simulation has advanced without a command.
     ///
     /// - Parameters:
-    ///   - moment: the World's time after the changes.
+    ///   - moment: the cluster's time after the changes.
     ///   - time: the host's time.
     ///   - mustMark: whether the change is visible to a caller and must therefore be durable.
     mutating func timePassed(to moment: Moment, at time: Duration, mustMark: Bool) {
@@ -65,8 +65,8 @@ struct JournalKeeper {
     }
 
     /// - Parameters:
-    ///   - moment: the World's time.
-    ///   - sequence: the last input applied to the World.
+    ///   - moment: the cluster's time.
+    ///   - sequence: the sequence number of the last command applied.
     ///   - time: the host's time.
     /// - Returns: `true` if enough has happened and enough time has passed since the last snapshot.
     func isSnapshotDue(of moment: Moment, sequence: UInt64, at time: Duration) -> Bool {
@@ -76,7 +76,7 @@ struct JournalKeeper {
             || moment - savedMoment >= Self.timeBetweenSnapshots
     }
 
-    /// Saves a copy of the World in the background.
+    /// Saves a snapshot of the cluster's state in the background.
     mutating func save(
         _ world: World,
         sequence: UInt64,
@@ -99,7 +99,7 @@ struct JournalKeeper {
     /// Waits until no snapshot is being written.
     func settle() async { await saving?.value }
 
-    /// Rewinds the journal to an earlier World.
+    /// Rewinds the journal to an earlier cluster state.
     ///
     /// Returns the path where the later history is saved.
     mutating func branch(
@@ -130,7 +130,7 @@ struct JournalKeeper {
         try? journal.save(snapshot)
     }
 
-    /// Saves the final World and closes the journal.
+    /// Saves the cluster's final state and closes the journal.
     func close(_ world: World, sequence: UInt64) async {
         await saving?.value
         if hasNews || sequence != savedSequence {
@@ -141,7 +141,7 @@ struct JournalKeeper {
     }
 }
 
-/// An open journal and the World recovered from it.
+/// An open journal and the cluster state recovered from it.
 struct Opened {
     let journal: Journal
     let keyPlace: KeyPlace

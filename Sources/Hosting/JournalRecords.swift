@@ -20,16 +20,16 @@ package struct ClusterIdentity: Hashable, Sendable {
 
 /// An accepted command and its time.
 struct JournalInput: Hashable, Sendable {
-    /// Starts at 1 and has no gaps.
+    /// The command's position in the journal, which starts at 1 and has no gaps.
     ///
-    /// It is also the ID of the World's request.
+    /// It is also the request's ID in the simulation.
     let sequence: UInt64
     let moment: Moment
     let command: ClusterCommand
     /// The node whose engine received the command, or `nil` for any manager.
     var node: NodeID?
 
-    /// The input for the World.
+    /// The command in the form that the simulation consumes.
     var request: Input { .request(sequence, command, via: node) }
 
     /// The stored form, as one line of JSON.
@@ -77,9 +77,9 @@ struct JournalInput: Hashable, Sendable {
     }
 }
 
-/// An encoded World.
+/// A cluster's complete state, encoded for the journal.
 struct JournalSnapshot: Sendable {
-    /// The last input applied to the World, or 0 for the initial World.
+    /// The sequence number of the last command applied, or 0 for the initial state.
     let sequence: UInt64
     let moment: Moment
     let payload: [UInt8]

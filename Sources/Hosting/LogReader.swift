@@ -30,7 +30,7 @@ struct LogSnapshot: Sendable {
         return agents.logLines(of: task, node: node, from: from, to: end, limit: limit)
     }
 
-    /// Returns whether the target can produce no more lines.
+    /// Returns whether the task or service can produce no more log lines.
     func isOver(_ target: LogRequest.Target) -> Bool {
         if isClosed { return true }
         switch target {
@@ -46,13 +46,14 @@ struct LogSnapshot: Sendable {
 /// CPU or memory and misses no lines.
 actor LogReader {
     private static let batchMaximum = 1_000
-    /// The maximum number of lines per read, unless the window is already at its minimum.
+    /// The maximum number of lines per read, unless the time window being read is already at its
+    /// minimum.
     private static let lookMaximum = 2_000
     /// The maximum number of existing lines across all tasks when `tail` is set.
     private static let oldLinesMaximum = 1_000_000
     /// The minimum interval between two polls for new lines.
     private static let shortestRest = Duration.milliseconds(40)
-    /// The range of window sizes, in cluster time.
+    /// The smallest and largest time window that one read covers, in cluster time.
     private static let reaches = Duration.milliseconds(1)...Duration.seconds(86_400)
 
     private let request: LogRequest
@@ -130,7 +131,7 @@ actor LogReader {
         isAtPresent = true
     }
 
-    /// Reads a window that contains some lines, or reads up to the present.
+    /// Reads successive time windows until one contains lines or the present is reached.
     private func readNewLines(_ view: LogSnapshot) {
         let tasks = view.tasks(of: request.target)
         let present = min(view.now, last ?? view.now)

@@ -59,7 +59,6 @@ private struct AnyEncodable: Encodable {
     func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
 }
 
-/// The objects in a stack.
 private struct EngineStack: Encodable {
     let name: String
     let services: [EngineService]

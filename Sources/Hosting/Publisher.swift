@@ -6,8 +6,8 @@ import SwarmStore
 struct Publisher {
     /// The minimum interval between snapshots for most clusters.
     ///
-    /// A snapshot shares its storage with the World, so the next changes must copy the parts that
-    /// they modify. Huge clusters therefore use a longer interval.
+    /// A snapshot shares its storage with the live cluster state, so the next changes must copy the
+    /// parts that they modify. Huge clusters therefore use a longer interval.
     private static let interval = Duration.milliseconds(16)
     private static let hugeInterval = Duration.milliseconds(50)
 
@@ -17,7 +17,7 @@ struct Publisher {
     /// The number of snapshots published so far.
     private(set) var edition: UInt64 = 0
     private var lastTime: Duration?
-    /// The minimum interval for the cluster's current size.
+    /// The minimum interval between snapshots for the cluster's current size.
     private(set) var interval = Publisher.interval
 
     /// Records that there are unpublished changes.

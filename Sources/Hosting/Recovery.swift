@@ -2,13 +2,13 @@ import Basics
 import SwarmModel
 import SwarmWorld
 
-/// A World restored to the time of its journal's last write.
+/// A cluster's state, restored to the time of its journal's last write.
 struct Recovery: Sendable {
     let identity: ClusterIdentity
     let world: World
-    /// The last input applied to the World.
+    /// The sequence number of the last command applied.
     let sequence: UInt64
-    /// The last input included in the newest snapshot.
+    /// The sequence number of the last command included in the newest snapshot.
     let snapshotSequence: UInt64
     /// The problems found during recovery, shown to the user.
     let notes: [String]
@@ -36,16 +36,17 @@ struct Recovery: Sendable {
         try journal.begin(identity, first: try world.packed(after: 0, path: journal.path))
     }
 
-    /// Loads the newest readable snapshot and replays the later inputs up to the clock checkpoint.
+    /// Loads the newest readable snapshot and replays the later commands, up to the last saved
+    /// cluster time.
     ///
-    /// The same journal always produces the same World, byte for byte.
+    /// The same journal always produces the same state, byte for byte.
     init(from journal: Journal, _ identity: ClusterIdentity) throws(HostingError) {
         var notes: [String] = []
         let (snapshot, saved) = try Self.newest(in: journal, &notes)
         var world = saved
         var sequence = snapshot.sequence
-        // Ignore a change that predates the snapshot. The snapshot includes it, unless an older
-        // skep has run the cluster since.
+        // Ignore a switch of simulation rules that predates the snapshot. The snapshot includes it,
+        // unless an older skep has run the cluster since.
         let change = try journal.ruleChange().flatMap { $0.comes(after: snapshot) ? $0 : nil }
         var damage: String?
         do throws(HostingError) {
@@ -72,7 +73,7 @@ struct Recovery: Sendable {
         isNew = false
     }
 
-    /// Switches a cluster from an older version to the current rules.
+    /// Switches a cluster that was saved by an older skep to the current simulation rules.
     ///
     /// If the change cannot be recorded, the cluster keeps its old rules.
     private static func renewRules(
@@ -105,7 +106,7 @@ struct Recovery: Sendable {
 }
 
 extension World {
-    /// Encodes the World as a journal snapshot.
+    /// Encodes the cluster's state as a journal snapshot.
     func packed(after sequence: UInt64, path: String) throws(HostingError) -> JournalSnapshot {
         do {
             return JournalSnapshot(

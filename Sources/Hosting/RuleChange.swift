@@ -2,16 +2,16 @@ import Basics
 import SwarmModel
 import SwarmWorld
 
-/// The point at which a cluster stored under older rules switched to newer rules.
+/// The point at which a saved cluster switched to a newer version of the simulation rules.
 ///
-/// The journal stores this point so that earlier inputs are always replayed under the old rules.
+/// The journal stores this point so that earlier commands are always replayed under the old rules.
 struct RuleChange: Hashable, Sendable {
     let rules: RuleEdition
-    /// The last input under the old rules.
+    /// The sequence number of the last command that ran under the old rules.
     let sequence: UInt64
     let moment: Moment
 
-    /// The stored form, which is three numbers.
+    /// The stored form: the rules version, the sequence number and the time in nanoseconds.
     var text: String { "\(rules.rawValue) \(sequence) \(moment.nanoseconds)" }
 
     init(to rules: RuleEdition, after sequence: UInt64, at moment: Moment) {
@@ -33,7 +33,7 @@ struct RuleChange: Hashable, Sendable {
         sequence >= snapshot.sequence && moment >= snapshot.moment
     }
 
-    /// Switches the World to the new rules, unless it already uses them.
+    /// Switches the cluster to the new simulation rules, unless it already uses them.
     func apply(to world: inout World) {
         guard world.rules < rules else { return }
         _ = world.apply(.timePassed, at: moment)

@@ -8,7 +8,8 @@ import SwarmModel
 /// Uses AES-256-GCM with a new nonce for every secret. The key is stored next to the journal in a
 /// file that only its owner can read, and is created for the first secret.
 struct SecretVault: Sendable {
-    /// Authenticated with every ciphertext, so that it cannot be mistaken for other data.
+    /// The associated data for AES-GCM, which keeps an encrypted secret from being mistaken for
+    /// other data.
     private static let purpose = Array("skep secret 1".utf8)
 
     private let key: [UInt8]
@@ -54,7 +55,6 @@ struct SecretVault: Sendable {
         Base64.encode(Array(SHA256.digest(of: Self.purpose, key).prefix(12)))
     }
 
-    /// Encrypts data.
     func seal(_ plain: [UInt8]) throws -> SecretData {
         .sealed(try cipher.seal(plain, for: Self.purpose), size: plain.count)
     }
@@ -67,9 +67,9 @@ struct SecretVault: Sendable {
     }
 }
 
-/// The location of a vault's key.
+/// The location of the key that encrypts a cluster's secrets.
 struct KeyPlace: Sendable {
-    /// `nil` for an in-memory cluster.
+    /// The key file's path, or `nil` for an in-memory cluster.
     let path: String?
 
     private var fileExists: Bool {

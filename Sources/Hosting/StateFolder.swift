@@ -25,7 +25,6 @@ package struct StateFolder: Hashable, Sendable {
     package var keyPath: String { path + "/secrets.key" }
     private static let lockName = "lock"
 
-    /// Whether the directory contains a saved cluster.
     package var holdsCluster: Bool {
         ((try? SystemFiles.modeAndSize(of: journalPath))?.size ?? 0) > 0
     }

@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
 
-/// Converts host time to cluster time, which can be paused or run at any speed.
+/// Converts real time on this host to cluster time, which can be paused or run at any speed.
 struct VirtualClock: Sendable {
     /// The allowed speeds, in cluster seconds per second.
     static let speeds = 0.01...10_000.0
@@ -35,7 +35,8 @@ struct VirtualClock: Sendable {
         self = VirtualClock(showing: moment(at: time), at: time, state: state)
     }
 
-    /// Sets the clock back to `moment` when the cluster cannot keep up.
+    /// Sets the clock to `moment`, for example when the simulation cannot keep up or time is
+    /// skipped.
     mutating func fallBack(to moment: Moment, at time: Duration) {
         self = VirtualClock(showing: moment, at: time, state: state)
     }

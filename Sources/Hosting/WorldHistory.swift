@@ -4,30 +4,33 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// Keeps recent Worlds so that the cluster can be rewound to any time since the oldest.
+/// Keeps recent cluster states (`World` values) so that the cluster can be rewound to any time
+/// since the oldest.
 ///
-/// The Worlds share storage, so each costs only the changes since it was saved. The inputs are also
-/// kept, so any time between two Worlds can be rebuilt.
+/// The states share storage, so each costs only the changes since it was saved. The commands are
+/// also kept, so any time between two states can be rebuilt.
 struct WorldHistory: Sendable {
-    /// The maximum number of Worlds.
+    /// The maximum number of saved cluster states.
     ///
-    /// Beyond that, the least useful World is dropped.
+    /// Beyond that, the least useful state is dropped.
     ///
-    /// Worlds that are far apart share no storage. The limit is reached within the first minute, so
+    /// States that are far apart share no storage. The limit is reached within the first minute, so
     /// memory use is no higher a day later.
     static let limit = 32
-    /// The maximum number of inputs, not counting those since the newest World.
+    /// The maximum number of commands kept, not counting those since the newest saved state.
     static let inputsKept = 5_000
-    /// The minimum interval between two Worlds, in host time.
+    /// The minimum interval between two saved states, in real time.
     private static let spacing = Duration.milliseconds(500)
-    /// The minimum interval for a huge cluster.
+    /// The minimum interval between two saved states of a cluster with very many tasks.
     private static let hugeSpacing = Duration.seconds(1)
 
-    /// A class, because accessing the first or last element of an array of structs would copy its
-    /// World.
+    /// A saved cluster state.
+    ///
+    /// It is a class, because accessing the first or last element of an array of structs would copy
+    /// the state.
     private final class Entry: Sendable {
         let world: World
-        /// The last input applied to the World.
+        /// The sequence number of the last command applied to this state.
         let sequence: UInt64
         let time: Duration
 
@@ -39,31 +42,30 @@ struct WorldHistory: Sendable {
     }
 
     private var entries: [Entry] = []
-    /// The inputs after the oldest World, in order.
+    /// The commands after the oldest saved state, in order.
     private var inputs: [JournalInput] = []
 
     init(_ world: World, sequence: UInt64, at time: Duration) {
         entries = [Entry(world: world, sequence: sequence, time: time)]
     }
 
-    /// The number of inputs kept.
     var inputCount: Int { inputs.count }
 
     /// The earliest time that the cluster can be rewound to.
     var earliest: Moment { entries.first?.world.now ?? .zero }
 
-    /// The times of the saved Worlds, in order.
+    /// The cluster times of the saved states, in order.
     var moments: [Moment] { entries.map(\.world.now) }
 
     mutating func record(_ input: JournalInput) { inputs.append(input) }
 
-    /// Returns whether it is time to save another World with this many tasks.
+    /// Returns whether it is time to save another state of a cluster with this many tasks.
     func isDue(at time: Duration, tasks: Int) -> Bool {
         let spacing = tasks > Thinning.hugeCount ? Self.hugeSpacing : Self.spacing
         return entries.last.map { time - $0.time >= spacing } ?? true
     }
 
-    /// Saves a World, unless one was saved too recently.
+    /// Saves the cluster's state, unless one was saved too recently.
     mutating func record(_ world: World, sequence: UInt64, at time: Duration) {
         guard isDue(at: time, tasks: world.store.taskCount) else { return }
         entries.append(Entry(world: world, sequence: sequence, time: time))
@@ -71,7 +73,7 @@ struct WorldHistory: Sendable {
         Thinning.thin(&entries, to: Self.limit, moment: \.world.now, store: \.world.store)
     }
 
-    /// Drops old inputs, so that a cluster that receives commands all day uses bounded memory.
+    /// Drops old commands, so that a cluster that receives commands all day uses bounded memory.
     private mutating func boundInputs() {
         guard inputs.count > Self.inputsKept else { return }
         let oldest = inputs[inputs.count - Self.inputsKept / 2].sequence
@@ -85,9 +87,10 @@ struct WorldHistory: Sendable {
         inputs.removeAll { $0.sequence <= first.sequence }
     }
 
-    /// Rebuilds the World at a given time and returns it with its last input.
+    /// Rebuilds the cluster's state at a given time, and returns it with the sequence number of its
+    /// last command.
     ///
-    /// Returns `nil` if the time is before the oldest World.
+    /// Returns `nil` if the time is before the oldest saved state.
     func world(at moment: Moment) -> (world: World, sequence: UInt64)? {
         guard let entry = entries.last(where: { $0.world.now <= moment }) else { return nil }
         var (world, sequence) = (entry.world, entry.sequence)
@@ -109,7 +112,7 @@ struct WorldHistory: Sendable {
         return max(start, first + (.zero - .microseconds(1)))
     }
 
-    /// Drops the history after the point where a new timeline starts.
+    /// Drops the history after the point that the cluster was rewound to.
     mutating func cut(at world: World, sequence: UInt64, time: Duration) {
         entries.removeAll { $0.world.now >= world.now || $0.sequence > sequence }
         inputs.removeAll { $0.sequence > sequence }

@@ -11,7 +11,7 @@ final class BackendSearch {
     ///
     /// It is short because the local kernel accepts the connection.
     private static let connectTime = TimeAmount.milliseconds(500)
-    /// The polling interval.
+    /// The delay before the backends are tried again after all have refused.
     ///
     /// There is no notification when a process starts listening.
     private static let pause = TimeAmount.milliseconds(50)

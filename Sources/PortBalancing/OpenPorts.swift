@@ -7,7 +7,7 @@ import Synchronization
 package final class OpenPorts: Sendable {
     package enum State: Hashable, Sendable {
         case open
-        /// Opening is retried until the port is free.
+        /// The port cannot be opened yet, and is retried until it is free.
         ///
         /// The value is the reason, shown to the user.
         case refused(String)
@@ -18,7 +18,7 @@ package final class OpenPorts: Sendable {
     /// UDP has no connections, so the port's own channel is passed.
     package typealias Reception = @Sendable (ListeningPort, any Channel) throws -> Void
 
-    /// These addresses are reachable only from this host.
+    /// The default listen addresses, which are reachable only from this host.
     package static let loopback = ["127.0.0.1", "::1"]
 
     private struct Door {
@@ -77,7 +77,7 @@ package final class OpenPorts: Sendable {
 
 /// Listens on one port as soon as it is free.
 private struct PortListener: Sendable {
-    /// The retry interval.
+    /// The delay before trying again to open the port.
     ///
     /// The kernel sends no notification when a port becomes free.
     private static let pause = Duration.milliseconds(500)

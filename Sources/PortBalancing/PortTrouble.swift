@@ -14,7 +14,7 @@ package enum PortTrouble: Hashable, Sendable {
     case taken
     /// Only root can open ports below 1024, or below the system's configured limit.
     case forbidden
-    /// For example, an IPv6 address on a host without IPv6.
+    /// This host does not have the address, such as an IPv6 address on a host without IPv6.
     case noSuchAddress
     case other(String)
 

@@ -15,7 +15,8 @@ final class RelaySide: ChannelInboundHandler {
     private var other: RelaySide?
     /// The data received before the other side was connected.
     ///
-    /// A client that has closed its output is read to the end.
+    /// Data arrives this early if the client closes its sending side, because the connection is
+    /// then read to the end.
     private var early: [ByteBuffer]? = []
     private var hasSaidAll = false
 

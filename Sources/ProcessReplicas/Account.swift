@@ -7,7 +7,7 @@ struct Account: Equatable {
     var user: uid_t
     var group: gid_t
     var groups: [gid_t]
-    /// `nil` for a UID that has no user on this host.
+    /// The user name, or `nil` for a UID that has no user on this host.
     var name: String?
     var home: String?
 

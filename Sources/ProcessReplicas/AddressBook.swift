@@ -4,9 +4,10 @@ import ReplicaFiles
 
 /// Assigns each replica a unique address and unique ports.
 ///
-/// A program may bind to all addresses, so the ports must also be unique on their own.
+/// A program may bind to all addresses, so two replicas never get the same port even on different
+/// addresses.
 struct AddressBook {
-    /// Below the system's ephemeral port range.
+    /// The host ports that replicas can get, which lie below the system's ephemeral port range.
     private static let localPorts: Range<UInt32> = 20_000..<32_000
 
     private var addresses: Set<String> = []

@@ -30,7 +30,8 @@ extension ProcessRuntime {
                 clear(task)
                 tell(task, .ended(code: 0, error: ""))
             } else {
-                // A shim from a previous run claimed the replica first.
+                // A shim (the replica's supervisor process) from a previous run claimed the replica
+                // first.
                 resident.adopt(task, signs)
                 resident.stop = order
             }
@@ -38,7 +39,7 @@ extension ProcessRuntime {
         residents[task] = resident
     }
 
-    /// Updates a replica's state from the records that its shim wrote.
+    /// Updates a replica's state from the files that its supervisor process (shim) wrote.
     func take(_ sign: LifeSign) async {
         let task = sign.task
         guard var resident = residents[task], !resident.isAtRest else { return }
@@ -82,7 +83,7 @@ extension ProcessRuntime {
         for caller in leaving { caller.resume() }
     }
 
-    /// Kills the processes that a killed shim left behind.
+    /// Kills a replica's remaining processes after its supervisor process (shim) was killed.
     ///
     /// This can block, so it runs off the actor.
     private func sweep(_ task: TaskID, _ start: ReplicaFolder.Start?) async {

@@ -65,7 +65,7 @@ extension ProcessRuntime {
         "\(settings.folder)/volumes/" + node.split(separator: "/").joined(separator: "_")
     }
 
-    /// Removes a replica's remaining resources, except for its records.
+    /// Removes a replica's in-memory files and cgroup, but keeps its state directory.
     func clear(_ task: TaskID) {
         if let memory { Files.remove("\(memory)/\(task)") }
         groups?.remove(task)
@@ -134,7 +134,8 @@ extension ProcessRuntime {
         resident.folder.note("skep: cannot enforce this replica's limits on \(names)")
     }
 
-    /// Builds the shim request for a health check, which runs in the replica's environment.
+    /// Builds the request that makes a supervisor process (shim) run a health check in the
+    /// replica's environment.
     func check(_ words: [String], of replica: Replica, in resident: Resident, pid: Int32)
         throws(ReplicaRefusal) -> ShimOrder
     {

@@ -6,9 +6,9 @@ package import SwarmModel
 
 /// Runs replicas as processes on this host.
 ///
-/// Each replica has a shim that outlives skep and records what happens to the process. skep gets
-/// all its information from those records, whether it just started the replica or found it from a
-/// previous run.
+/// Each replica has a supervisor process (shim) that outlives skep and records what happens to the
+/// replica. skep gets all its information from those records, whether it just started the replica
+/// or found it from a previous run.
 ///
 /// On every host, no process that a replica starts outlives it, even in another session. Its
 /// secrets stay in memory, and its log size is bounded. Other features depend on the host. CPU,

@@ -6,7 +6,7 @@ package struct ProcessSettings: Sendable {
     ///
     /// It is not shared, and only its owner can access it.
     package var folder: String
-    /// A program that links `CReplicaShim`.
+    /// The executable that supervises each replica, which must link `CReplicaShim`.
     ///
     /// The default is this program, and tests may override it.
     package var shim = "/proc/self/exe"

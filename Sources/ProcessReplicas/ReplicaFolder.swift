@@ -3,9 +3,10 @@ import Glibc
 import ReplicaFiles
 import SwarmModel
 
-/// The records of one replica, stored as files that its shim and the runtime write.
+/// The state of one replica, stored as files that the runtime and the replica's supervisor process
+/// (shim) write.
 ///
-/// The records contain no secrets, because the environment and the service's files are not stored
+/// The files contain no secrets, because the environment and the service's files are not stored
 /// here.
 struct ReplicaFolder: Sendable {
     let path: String
@@ -42,10 +43,13 @@ struct ReplicaFolder: Sendable {
 
     var home: ReplicaHome? { Files.read(path + "/home").flatMap(ReplicaHome.init(text:)) }
 
-    /// Whether a shim has claimed the replica, even if that shim has exited.
+    /// Whether a supervisor process (shim) has taken responsibility for the replica, even if it has
+    /// since exited.
     var isClaimed: Bool { Files.exists(claimPath) }
 
-    /// Claims the replica so that no shim can.
+    /// Claims the replica so that no supervisor process can start it.
+    ///
+    /// Returns `false` if it is already claimed.
     func claim() -> Bool { (try? Files.create(claimPath, [])) != nil }
 
     var start: Start? {
@@ -72,7 +76,7 @@ struct ReplicaFolder: Sendable {
         try Files.replace(path + "/ended", with: text)
     }
 
-    /// Writes a message from the runtime to the log, before the shim exists.
+    /// Writes a message from skep to the replica's log, before the replica has started.
     func note(_ words: String) {
         let file = open(logPath, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600)
         guard file >= 0 else { return }
@@ -90,7 +94,7 @@ struct ReplicaFolder: Sendable {
         }
     }
 
-    /// Asks the shim to stop its process.
+    /// Asks the replica's supervisor process (shim) to stop the replica.
     func order(stopWith signal: UInt8, grace: Duration) {
         // Opening for both reading and writing avoids SIGPIPE if the other reader has exited.
         let pipe = open(path + "/orders", O_RDWR | O_NONBLOCK | O_CLOEXEC)

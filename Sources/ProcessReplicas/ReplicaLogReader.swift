@@ -131,7 +131,7 @@ extension ReplicaLogReader {
                 let length = pread(file, &bytes, bytes.count, start)
                 guard length == bytes.count else { return }
                 for index in bytes.indices.reversed() where bytes[index] == UInt8(ascii: "\n") {
-                    // This newline precedes the start of the next line, which is already counted.
+                    // Enough lines follow this newline, so start reading after it.
                     if left == 0 {
                         lseek(file, start + index + 1, SEEK_SET)
                         isFound = true

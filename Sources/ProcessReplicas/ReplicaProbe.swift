@@ -5,9 +5,10 @@ import ReplicaFiles
 
 /// One health probe of a replica.
 ///
-/// The command runs alongside the replica, under a shim that enforces the timeout.
+/// The command runs alongside the replica, under a supervisor process (shim) that enforces the
+/// timeout.
 struct ReplicaProbe: Sendable {
-    /// The same limit as in moby.
+    /// The maximum number of output bytes that are kept, as in moby.
     private static let outputLimit = 4_096
 
     let program: String

@@ -4,7 +4,8 @@ import ReplicaFiles
 import SwarmModel
 
 extension Resident {
-    /// Determines an existing replica's stage, and resumes listening if its shim is alive.
+    /// Determines the state of a replica from a previous run, and resumes monitoring if its
+    /// supervisor process (shim) is alive.
     mutating func adopt(_ task: TaskID, _ signs: AsyncStream<LifeSign>.Continuation) {
         if let end = folder.end {
             stage = .ended(end)

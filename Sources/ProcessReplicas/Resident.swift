@@ -4,11 +4,12 @@ import ReplicaFiles
 import Replicas
 import SwarmModel
 
-/// An existing replica and its stage.
+/// A replica that exists on this host, and its lifecycle state.
 struct Resident {
     enum Stage: Equatable {
         case ready
-        /// A shim was started but has not reported a process yet.
+        /// The supervisor process (shim) was started but has not reported the replica's process
+        /// yet.
         case starting
         case running(ReplicaFolder.Start)
         case ended(ReplicaFolder.End)
@@ -17,14 +18,15 @@ struct Resident {
     let folder: ReplicaFolder
     let home: ReplicaHome
     var stage = Stage.ready
-    /// The shim's PID if this process started it.
+    /// The PID of the replica's supervisor process (shim), or `nil` if a previous run of skep
+    /// started it.
     ///
-    /// Only then can this process wait for it.
+    /// skep can wait only for its own children.
     var shim: pid_t?
     var watch: PipeWatch?
     /// A stop request to send as soon as the replica is running.
     var stop: StopOrder?
-    /// The replica requested in this run.
+    /// The replica's definition, or `nil` until this run of skep requests the replica.
     ///
     /// A previous run's environment is not recorded.
     var wanted: Replica?
@@ -50,7 +52,7 @@ struct Resident {
         }
     }
 
-    /// Watches the pipe that a shim holds open while it is alive.
+    /// Watches the pipe that the replica's supervisor process (shim) holds open while it is alive.
     ///
     /// Yields a notification for each change, and another when the last shim exits.
     ///
@@ -71,7 +73,7 @@ struct Resident {
     }
 }
 
-/// A notification that a shim has recorded a change or exited.
+/// A notification that a replica's supervisor process (shim) has recorded a change or exited.
 struct LifeSign: Sendable {
     var task: TaskID
     var isLast: Bool

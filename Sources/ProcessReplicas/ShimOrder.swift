@@ -3,7 +3,8 @@ import Glibc
 import ReplicaFiles
 import SwarmModel
 
-/// A request to a shim, in the format defined by `CReplicaShim.h`.
+/// A request to a shim, the process that starts and supervises a replica, in the format defined by
+/// `CReplicaShim.h`.
 struct ShimOrder {
     private var bytes: [UInt8] = []
 

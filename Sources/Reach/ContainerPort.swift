@@ -12,7 +12,7 @@ import SwarmModel
 /// fallback is SSH to the container's address. A local container that accepts connections at that
 /// address needs no relay.
 struct ContainerPort: Sendable {
-    /// The transport.
+    /// How traffic reaches the container's port.
     enum Way: Sendable {
         case end(ContainerEnd)
         case tunnel(SSHTunnel)
@@ -22,7 +22,8 @@ struct ContainerPort: Sendable {
         case simulated(String)
     }
 
-    /// Must be refreshed before each use, because idle connections are closed.
+    /// The connection to the container's engine, which must be refreshed before each use because
+    /// idle connections are closed.
     var engine: EngineConnection
     let container: String
     let port: Int
@@ -67,7 +68,7 @@ struct ContainerPort: Sendable {
         if isHere, let address, await LocalPort.answers(address, port) {
             return found(.end(.address(address, port: port)), address, true)
         }
-        // A relay is a command in the container, which read-only mode does not allow.
+        // A relay runs as an exec in the container, and read-only mode does not allow exec.
         let rejection = engine.writeGate.rejection
         let looked =
             rejection == nil

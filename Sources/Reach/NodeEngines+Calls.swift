@@ -6,8 +6,8 @@ import SwarmModel
 import Synchronization
 
 extension NodeEngines {
-    /// Performs a call on the nodes' engines and passes the replies to `report` until the call
-    /// ends.
+    /// Runs a request, such as a port forward, on the nodes' engines and passes the replies to
+    /// `report` until it ends.
     package func ask(
         _ call: NodeCall,
         report: @escaping @Sendable (NodeReply) -> Void

@@ -32,9 +32,9 @@ package actor NodeEngines {
     let session: any ClusterSession
     private let limits: Limits
     private let settings: Settings
-    /// The cluster's name in the user's settings.
+    /// The Docker context name under which the user's settings for this cluster are stored.
     ///
-    /// The session's name changes after a failover.
+    /// It is captured once, because the session's name changes after a failover.
     private let context: Task<String, Never>
     private let simulated: SimulatedEngines
     /// The published ports of a cluster that is simulated in this process.
@@ -152,7 +152,8 @@ extension NodeEngines {
     func link(to id: NodeID, isFresh: Bool = false) async throws(UnreachedNode) -> NodeLink {
         var link = try await findLink(to: id, isFresh: isFresh)
         link.connection.writeGate = await session.writeGate
-        // Node IDs are unique to a swarm, and can be verified while it has no leader.
+        // Verify the engine by its node ID, which is unique to a swarm and is available even
+        // without a leader.
         link.connection.identityCheck = { connection throws(EngineError) in
             guard let reason = try await connection.mismatch(with: id) else { return }
             throw EngineError(status: 0, message: "\(connection.target.address): \(reason)")
@@ -270,7 +271,6 @@ extension NodeEngines {
 
     // MARK: - Transports
 
-    /// The engine to which the session is attached, if any.
     private var attached: (connection: EngineConnection, node: NodeID?)? {
         get async { await (session as? EngineSession)?.engine }
     }

@@ -33,10 +33,10 @@ struct EngineFacts: Sendable {
     /// How far the engine's clock is ahead of the local clock.
     let clockLead: Duration?
 
-    /// How long to wait for `/info` before also trying the fallback.
+    /// How long to wait for `/info` before also reading the node ID from a container's labels.
     private static let headStart = Duration.seconds(1)
 
-    /// Loads the facts with a fallback, because `/info` on a manager hangs while there is no
+    /// Queries the engine, with a fallback because `/info` on a manager hangs while there is no
     /// leader, which is exactly when an operator needs a shell.
     init(of connection: EngineConnection) async throws(EngineError) {
         let first = await withTaskGroup(of: Result<Self, EngineError>?.self) { group in
@@ -55,8 +55,8 @@ struct EngineFacts: Sendable {
         self = try first.get()
     }
 
-    /// Loads the facts without swarm requests, or returns `nil` if no task container has the node's
-    /// ID label.
+    /// Reads the node ID from a task container's label, which works without a leader, or returns
+    /// `nil` if no container has the label.
     private init?(containersOf connection: EngineConnection) async throws {
         let start = ContinuousClock.now
         let about = try JSONValue(bytes: await connection.send(EngineRequest(.get, "/version")))

@@ -15,7 +15,7 @@ struct PortForwarder: Sendable {
     let forward: PortForward
     let report: @Sendable (Result<ForwardedPort, EngineError>) -> Void
 
-    /// The connection limit.
+    /// The maximum number of concurrent connections to the forwarded port.
     ///
     /// Each connection needs a process on the remote side.
     private static let most = 200
@@ -145,7 +145,8 @@ extension ContainerPort {
     }
 }
 
-/// Resolves a forwarded port to its current container, which belongs to the slot's newest task.
+/// Finds the container that a forwarded port leads to, following the task's replacements in the
+/// same slot.
 private actor ForwardRoute {
     nonisolated let turnstile = Turnstile()
     private let engines: NodeEngines
@@ -211,7 +212,7 @@ private actor Turnstile {
     }
 }
 
-/// A ``Turnstile`` slot that is released only once.
+/// One permit from a ``Turnstile``, which is released only once however often it is returned.
 private final class Pass: Sendable {
     private let turnstile: Turnstile
     private let isBack = Mutex(false)

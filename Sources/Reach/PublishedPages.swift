@@ -19,7 +19,8 @@ final class PublishedPages: Sendable {
 
     /// Returns the response, and an error message if no replica responded.
     func answer(_ path: String, at port: UInt32) async -> (page: SimulatedPage, trouble: String) {
-        // Browsers request the icon with every page, which would skip every other replica.
+        // Answer favicon requests here. Browsers send one with every page, so round-robin balancing
+        // would skip every other replica.
         if path == "/favicon.ico" { return (SimulatedPage(status: 404, body: "", by: nil), "") }
         let store = await session.snapshot().store
         var trouble = "no node is running"

@@ -10,7 +10,6 @@ import Synchronization
 /// Opens a simulated cluster's published ports on this machine, so that a browser can reach its
 /// services.
 package final class PublishedSites: Sendable {
-    /// An event on a port.
     package enum News: Sendable {
         case open
         /// The port could not be opened.
@@ -145,11 +144,11 @@ private final class SiteBoard: Sendable {
 
     private struct State {
         var wishes: [Int: Wish] = [:]
-        /// Keyed by local port.
+        /// The status of each port, keyed by its local port number.
         var standings: [UInt32: OpenPorts.State] = [:]
         var last = 0
 
-        /// One site per local port.
+        /// The published port that each local port leads to.
         ///
         /// A service that publishes exactly that port takes precedence.
         var sites: [UInt32: PublishedSite] {

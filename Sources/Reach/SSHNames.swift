@@ -14,7 +14,7 @@ struct SSHNames {
     /// The host names, excluding patterns.
     private(set) var hosts: Set<String> = []
 
-    /// The file that `ssh` reads, regardless of `HOME`.
+    /// The path of the user's SSH configuration, which `ssh` finds without using `HOME`.
     static let usualFile = home + "/.ssh/config"
 
     private static let home = getpwuid(getuid()).map { String(cString: $0.pointee.pw_dir) } ?? ""

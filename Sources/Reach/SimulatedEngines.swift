@@ -4,7 +4,7 @@ import EngineClient
 import EngineServer
 import FoundationEssentials
 
-/// Serves the engines of an embedded cluster's machines on a private socket.
+/// Serves the engines of a cluster that is simulated in this process on a private socket.
 ///
 /// Simulated nodes can therefore be queried with the same requests as real nodes.
 actor SimulatedEngines {
@@ -19,7 +19,7 @@ actor SimulatedEngines {
         self.version = version
     }
 
-    /// Returns the target for a machine's engine.
+    /// Returns the connection settings for a simulated machine's engine.
     func target(of machine: String) async throws(AttachFailure) -> EngineTarget {
         let task = beginning ?? Task { await begin() }
         beginning = task

@@ -4,7 +4,6 @@ import NIOCore
 /// A request to a simulated container, which supports only HTTP.
 struct SimulatedRequest {
     let path: String
-    /// Whether this is a HEAD request.
     let isHead: Bool
 
     private static let longestHead = 64 << 10

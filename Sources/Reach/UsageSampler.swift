@@ -13,7 +13,6 @@ import Synchronization
 /// single sample, and this type compares consecutive samples itself. The containers of a busy node
 /// are sampled in batches, and each value is the exact mean since the previous sample.
 final class UsageSampler: Sendable {
-    /// A container to sample.
     private struct Target: Sendable {
         let task: SwarmTask
         let container: ContainerID
@@ -45,7 +44,7 @@ final class UsageSampler: Sendable {
     /// The time after which an engine is reported as unresponsive.
     private static let patience = Duration.seconds(3)
     private static let retry = Duration.seconds(5)
-    /// The number of ticks between refreshes of the task list.
+    /// The number of reporting intervals between refreshes of the task list.
     private static let breathsPerPlan = 4
 
     private let engines: NodeEngines

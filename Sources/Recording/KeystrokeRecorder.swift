@@ -6,7 +6,7 @@ package import Cells
 /// A command line is recorded only after it is entered, so that a swarm unlock key can be redacted.
 /// For pasted text, only the length is recorded.
 package struct KeystrokeRecorder: Sendable {
-    /// The command line that is being typed.
+    /// The console command (after `:`) that is being typed, or `nil` if the command line is closed.
     private var line: String?
 
     package init() {}
@@ -54,7 +54,8 @@ package struct KeystrokeRecorder: Sendable {
         return name.count == 2 && name.hasPrefix("^") ? name : "<\(name)>"
     }
 
-    /// Redacts the arguments of a command that may be `unlock`.
+    /// Redacts the arguments of `:unlock` and its abbreviations, because they contain the unlock
+    /// key.
     private static func withoutKeys(_ line: String) -> String {
         let words = line.dropFirst().split(separator: " ", maxSplits: 1)
         guard words.count == 2, let word = words.first?.prefix(while: { $0 != "<" }),

@@ -12,7 +12,9 @@ struct RecordedChange: Codable {
     var goneServices: [ServiceID] = []
     var tasks: [SwarmTask] = []
     var goneTasks: [TaskID] = []
-    /// Object types that rarely change are written in full.
+    /// All networks, or `nil` if none changed.
+    ///
+    /// Secrets, configs and volumes are stored the same way, because they rarely change.
     var networks: [Network]?
     var secrets: [Secret]?
     var configs: [Config]?

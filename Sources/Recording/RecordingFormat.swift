@@ -33,7 +33,6 @@ enum RecordingFormat {
     }
 }
 
-/// The type of a record.
 enum RecordKind: UInt8 {
     /// The recording's metadata, which is always the first record.
     case header = 1
@@ -41,7 +40,7 @@ enum RecordKind: UInt8 {
     case key = 2
     /// The changes since the previous snapshot.
     case change = 3
-    /// Event descriptions.
+    /// One-line descriptions of cluster events.
     case events = 4
     /// The user's keystrokes.
     case typed = 5
@@ -76,7 +75,6 @@ package struct RecordedEvent: Hashable, Codable, Sendable {
     }
 }
 
-/// A line of a container's log.
 struct RecordedLine: Hashable, Codable {
     var moment: Moment
     var task: TaskID

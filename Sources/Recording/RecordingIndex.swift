@@ -7,7 +7,6 @@ package protocol RecordedBytes: Sendable {
     func bytes(in range: Range<Int>) throws -> [UInt8]
 }
 
-/// A recording held in memory.
 package struct BytesInMemory: RecordedBytes {
     private let all: [UInt8]
     package init(_ all: [UInt8]) { self.all = all }
@@ -41,14 +40,14 @@ package enum RecordingFailure: Error, Hashable, Sendable, CustomStringConvertibl
 ///
 /// The index keeps only the positions of snapshots and the times of events, and no cluster objects.
 package struct RecordingIndex: Sendable {
-    /// The position of a full or incremental snapshot.
+    /// The time and byte range of one record in the file.
     struct Place: Hashable {
         let time: Duration
         let isKey: Bool
         let payload: Range<Int>
     }
 
-    /// Typed input and its time.
+    /// The keys that the user typed, and when.
     struct Typed: Hashable {
         let time: Duration
         let words: String
@@ -158,7 +157,7 @@ package struct RecordingIndex: Sendable {
         }
     }
 
-    /// Returns the last snapshot at or before a time, or the first snapshot if all are later.
+    /// Returns the index of the last snapshot at or before a time, or 0 if all are later.
     func place(at time: Duration) -> Int { max(0, Self.count(in: places, upTo: time, \.time) - 1) }
 
     /// Returns the input typed in the interval before a time.

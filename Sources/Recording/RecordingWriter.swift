@@ -2,7 +2,8 @@ import Basics
 package import ClusterSession
 import SwarmModel
 
-/// Encodes the data that a console receives as a recording.
+/// Encodes the snapshots, keystrokes and log lines that a console receives in the recording file
+/// format.
 ///
 /// Keeps only the last snapshot written. A full snapshot is written when the changes since the
 /// previous one are several times its size, so that a reader does not have to start from the
@@ -18,7 +19,7 @@ package struct RecordingWriter: Sendable {
     private var keySize = 0
     private var sinceKey = 0
     private var changesSinceKey = 0
-    /// The position up to which each task's log has been written.
+    /// The last log line written for each task, used to skip duplicates.
     private var heads: [TaskID: LogHead] = [:]
     /// The maximum number of tracked logs.
     ///
@@ -96,7 +97,7 @@ package struct RecordingWriter: Sendable {
 /// Lines must arrive in chronological order.
 private struct LogHead {
     private var moment: Moment?
-    /// The lines written with that timestamp.
+    /// The text of the lines already written with the timestamp `moment`.
     private var texts: Set<String> = []
 
     /// Returns whether a line is new, and marks it as seen.

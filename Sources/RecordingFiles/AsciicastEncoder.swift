@@ -3,12 +3,12 @@ import Basics
 package import Cells
 package import Theming
 
-/// Writes frames as an asciicast.
+/// Encodes the console's screen frames as an asciicast, the recording format of asciinema.
 ///
 /// Frames are dropped if they arrive faster than the disk can write them. This is safe because each
 /// frame is encoded as a difference from the last frame written.
 package struct AsciicastEncoder: RecordEncoder {
-    /// A frame and its theme.
+    /// The contents of the screen and the color theme in which to draw them.
     package struct Frame: Sendable {
         package var grid: Grid
         package var theme: Theme

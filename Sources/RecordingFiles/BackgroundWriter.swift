@@ -64,7 +64,6 @@ package final class BackgroundWriter<Writer: RecordEncoder>: Sendable {
         }
     }
 
-    /// Queues an item for writing.
     package func record(_ item: Writer.Item) { mail.put(item) }
 
     /// Writes the remaining items and closes the file.
@@ -165,7 +164,6 @@ private final class PendingWrites<Writer: RecordEncoder>: Sendable {
     }
 }
 
-/// The system's monotonic clock.
 enum MonotonicTime {
     static var now: Duration {
         var time = timespec()
@@ -174,7 +172,6 @@ enum MonotonicTime {
     }
 }
 
-/// The system's wall clock.
 enum SystemWall {
     static var now: WallTime {
         var time = timespec()

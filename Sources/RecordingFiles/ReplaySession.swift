@@ -8,9 +8,9 @@ import SwarmStore
 /// A read-only session that replays a recording's snapshots at the recorded speed or another speed.
 package actor ReplaySession: ClusterSession {
     package static let refusal = "this is a recording, so it is read-only"
-    /// The interval between position updates while nothing else changes.
+    /// How often the playback position is published while nothing else changes.
     private static let tick = Duration.milliseconds(500)
-    /// How long typed input stays visible.
+    /// How long recorded keystrokes stay on screen during a replay.
     private static let typedSpan = Duration.seconds(4)
 
     private var playback: RecordingPlayback
@@ -107,7 +107,8 @@ package actor ReplaySession: ClusterSession {
         snapshot.forecasts = .estimate
         snapshot.replay = status(at: position)
         if let contact = snapshot.lostContact {
-            // Shift the time, because ages are computed from the current wall-clock time.
+            // Shift the time of the lost contact to the present, because the console computes its
+            // age from the current wall-clock time.
             let ago = playback.index.header.startedAt + position - contact.since
             snapshot.lostContact?.since = wall + (.zero - ago)
         }

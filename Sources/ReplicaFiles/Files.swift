@@ -1,7 +1,7 @@
 import CReplicaShim
 package import Glibc
 
-/// The file operations that a runtime needs.
+/// The file operations for running replicas as processes or containers.
 package enum Files {
     /// Creates a directory and any missing parents, all with this mode.
     package static func makeFolder(_ path: String, mode: mode_t = 0o700) throws(ReplicaRefusal) {

@@ -1,9 +1,9 @@
 import CReplicaShim
 import Glibc
 
-/// The locations that all runtimes on this host share.
+/// The names and in-memory directories that the process and container runtimes use on this host.
 package enum RuntimePlaces {
-    /// Returns a unique name for a runtime.
+    /// Returns a short unique name for a cluster's runtime, derived from its state directory.
     ///
     /// The same directory gives the same name in every process.
     package static func name(of folder: String) -> String {

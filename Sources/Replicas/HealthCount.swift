@@ -11,11 +11,11 @@ package struct HealthCount: Sendable {
     private let startInterval: Duration
     private let retries: Int
 
-    /// `nil` while the status is still undecided.
+    /// Whether the replica is healthy, or `nil` while the status is still undecided.
     package private(set) var isWell: Bool?
     private var failures = 0
 
-    /// Resumes from a previous status.
+    /// Creates the tracker for a health check, starting from a previous status.
     ///
     /// Returns `nil` if the check has no command.
     package init?(_ check: HealthConfig?, isWell: Bool?) {

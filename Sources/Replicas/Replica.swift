@@ -20,9 +20,11 @@ package struct Replica: Hashable, Sendable {
     package var ports: [UInt32]
     /// The subset of ``ports`` that use UDP.
     package var datagramPorts: Set<UInt32> = []
+    /// The networks that the replica is attached to.
+    ///
     /// Replicas that share no network cannot reach each other.
     package var networks: [ReplicaNetwork]
-    /// `nil` selects the runtime's default logging.
+    /// The log driver, or `nil` for the runtime's default.
     package var logDriver: DriverSpec?
 
     package init(
@@ -46,7 +48,6 @@ package struct Replica: Hashable, Sendable {
     }
 }
 
-/// A network that a replica is attached to.
 package struct ReplicaNetwork: Hashable, Sendable {
     package var id: NetworkID
     package var spec: NetworkSpec
@@ -78,7 +79,7 @@ package struct ReplicaFile: Hashable, Sendable {
 
 /// The desired state of a replica.
 ///
-/// Setting the same goal again has no effect.
+/// Setting the same state again has no effect.
 package enum ReplicaGoal: Hashable, Sendable {
     /// Created but not started.
     ///

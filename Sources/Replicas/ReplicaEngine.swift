@@ -1,8 +1,8 @@
 package import SwarmModel
 
-/// A runtime backed by a separate program that implements the Engine API.
+/// A replica runtime that is backed by a Docker or Podman engine.
 ///
-/// It can become unresponsive, and it can be queried directly.
+/// The engine can become unresponsive, and clients' requests can be forwarded to it.
 package protocol ReplicaEngine: ReplicaRuntime {
     /// Streams whether the engine is unreachable, starting with the current state.
     ///
@@ -14,8 +14,10 @@ package protocol ReplicaEngine: ReplicaRuntime {
     /// - Throws: the engine's error.
     func pass(_ call: PassedCall) async throws(EngineError) -> PassedAnswer
 
-    /// Returns the engine's response to `GET /system/df`, limited to one node's containers and
-    /// volumes under that node's names for them.
+    /// Returns the engine's response to `GET /system/df`, limited to one simulated node's
+    /// containers and volumes.
+    ///
+    /// They are renamed to the names that the node uses.
     func diskUsage(of node: String) async throws(EngineError) -> JSONValue
 }
 

@@ -4,7 +4,7 @@ import Operations
 package import SwarmModel
 
 extension ClusterSession {
-    /// Sends a command and keeps the release history of its service current.
+    /// Sends a command and updates the stored history of the service's releases.
     package func performRecorded(
         _ command: ClusterCommand,
         options: RequestOptions = RequestOptions()
@@ -32,9 +32,10 @@ extension ClusterSession {
         )
     }
 
-    /// Runs `send`, which has the effect of `command`, with the release bookkeeping around it.
+    /// Calls `send` to apply `command`, saving the service's release record before and removing
+    /// obsolete records afterward.
     ///
-    /// A record that cannot be written does not block the change, which may be urgent.
+    /// The change is sent even if the record cannot be written, because it may be urgent.
     private func recordingReleases(
         around command: ClusterCommand,
         _ send: () async throws(EngineError) -> CommandOutcome
@@ -52,13 +53,15 @@ extension ClusterSession {
         if let writeError, writeError.status != 409 {
             outcome.warnings.append("the release history was not saved: \(writeError.message)")
         }
-        // A service that skep cannot read looks like one that was removed.
+        // Remove no records if any object could not be decoded, because such a service looks like
+        // one that was removed.
         guard writeError == nil, snapshot.unreadable.isEmpty else { return outcome }
         for removal in bookkeeping.removals { _ = try? await perform(removal) }
         return outcome
     }
 
-    /// Forecasts commands together with their bookkeeping, which draws random IDs too.
+    /// Forecasts commands together with their release record writes, because those writes affect
+    /// the random IDs of later objects.
     package func forecastRecorded(_ request: ForecastRequest) async throws(EngineError) -> Forecast
     {
         guard request.recordsReleases else { return try await forecast(request) }

@@ -27,7 +27,7 @@ package struct PlanIndex: Hashable, Sendable, CustomStringConvertible {
         for byte in objects.sorted().joined(separator: "\n").utf8 {
             hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3
         }
-        // JSON parsers keep only 53 bits, and a shorter number is easier to copy.
+        // Keep 40 bits, because JSON parsers keep only 53 and a shorter number is easier to copy.
         value = max(1, hash >> 24)
     }
 

@@ -7,7 +7,8 @@ package import SwarmStore
 /// Simulates a deployment on a copy of a cluster, with the same steps in the same order.
 package struct StackDryRun: ForecastScript {
     private let request: StackRequest
-    /// `nil` before the first call and after the service steps have been queued.
+    /// The planned steps, which are `nil` before the first call and after the service steps have
+    /// been queued.
     private var plan: StackSteps?
     private var hasBegun = false
     private var queue: [StackSteps.Step] = []

@@ -10,7 +10,9 @@ package struct StackHistory: Sendable {
     ///
     /// Older records are removed when a new one is added.
     package static let length = 10
-    /// Long enough for a manager to restart or for an election.
+    /// The maximum number of retries, a second apart, when saving a record.
+    ///
+    /// This outlasts a manager restart or an election.
     private static let retryLimit = 60
 
     package let stack: String
@@ -25,7 +27,8 @@ package struct StackHistory: Sendable {
 
     package func record(_ number: Int) -> StackRecord? { records.first { $0.number == number } }
 
-    /// The records, with each missing outcome derived from the releases of its services.
+    /// Returns the records, with each missing outcome derived from the release history of the
+    /// deployed services.
     package func evaluated(in store: Store, now: Moment) -> [StackRecord] {
         var histories: [String: ReleaseHistory] = [:]
         for service in store.services where service.stack == stack {
@@ -39,7 +42,8 @@ package struct StackHistory: Sendable {
             }
             let worstFirst: [ReleaseOutcome] = [.failed, .incomplete, .inProgress, .succeeded]
             record.outcome = worstFirst.first(where: outcomes.contains) ?? .unknown
-            // Services that an old deployment did not change are no evidence of its outcome.
+            // If any service's outcome is unknown, only the latest deployment may count as
+            // succeeded.
             if record.outcome == .succeeded, outcomes.contains(.unknown),
                 record.number != records.last?.number
             {
@@ -49,12 +53,14 @@ package struct StackHistory: Sendable {
         }
     }
 
-    /// The deployment that an undo restores: the newest good one that differs from the last one.
+    /// Returns the deployment that an undo restores: the newest one that did not fail and differs
+    /// from the latest.
     package func previousGood(in store: Store, now: Moment) -> StackRecord? {
         evaluated(in: store, now: now).previousGood { $0.services != records.last?.services }
     }
 
-    /// Stores the outcomes that are final, before another deployment replaces their evidence.
+    /// Stores the final outcomes of deployments, before the next deployment overwrites the service
+    /// status that they are derived from.
     package static func storeOutcomes(of stack: String, in session: any ClusterSession) async {
         let snapshot = await session.snapshot()
         let store = snapshot.store

@@ -13,7 +13,7 @@ package enum StackNote: Hashable, Sendable {
 }
 
 extension StackSteps {
-    /// The notes about the images, at most one per image.
+    /// The warnings from registry lookups, such as a tag that has moved, at most one per image.
     var notes: [StackNote] {
         request.facts.images.sorted { $0.key < $1.key }.compactMap { image, answer in
             switch answer {

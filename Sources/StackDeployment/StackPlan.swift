@@ -61,7 +61,7 @@ package struct StackPlan: Hashable, Sendable {
 
     /// The first error that would fail the deployment.
     ///
-    /// Errors that a new version can fix come last.
+    /// Errors that a new version of a secret or config can fix come last.
     package var refusal: StackError? {
         let all = items.compactMap { item -> StackError? in
             if case .refused(let error) = item.change { return error }

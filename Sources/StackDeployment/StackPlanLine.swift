@@ -10,7 +10,6 @@ package struct StackPlanLine: Hashable, Sendable {
     /// Names and values, which are not translated.
     package let values: [String]
 
-    /// The line in English.
     package var text: String {
         var rest = [kind?.rawValue].compactMap(\.self) + values
         return words.split(separator: "%@", omittingEmptySubsequences: false)
@@ -21,14 +20,14 @@ package struct StackPlanLine: Hashable, Sendable {
 }
 
 extension SpecDifference {
-    /// `image: web:1 → web:2`.
+    /// The difference as text, such as `image: web:1 → web:2`.
     fileprivate var text: String {
         "\(field): \(old.isEmpty ? "–" : old) → \(new.isEmpty ? "–" : new)"
     }
 }
 
 extension StackNote {
-    /// The user-facing line.
+    /// The warning as a line of the deployment plan.
     package var line: StackPlanLine {
         switch self {
         case .moved(let image):
@@ -43,7 +42,7 @@ extension StackNote {
 }
 
 extension StackPlan.Item {
-    /// The user-facing line.
+    /// The change as a line of the deployment plan.
     package var line: StackPlanLine {
         func line(_ words: String, _ values: String...) -> StackPlanLine {
             StackPlanLine(words: words, kind: kind, values: [name] + values)
@@ -91,7 +90,7 @@ extension StackPlan.Item {
         }
     }
 
-    /// The line in English.
+    /// The plan line in English, without translation.
     package var text: String { line.text }
 }
 

@@ -11,11 +11,15 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
     ///
     /// Its value is the record number.
     package static let label = "skep.deploy"
-    /// Written when the next deployment starts, because only labels of a config can change.
+    /// The label that holds the deployment's outcome.
+    ///
+    /// It is added when the next deployment starts, and is a label because a config's data is
+    /// immutable.
     static let outcomeLabel = "skep.deploy.outcome"
     /// The newest record format that skep reads and writes.
     private static let version = 1
-    /// Half of the size limit for a config, because managers keep all configs in memory.
+    /// The maximum size of a record in bytes: half of the limit for a config, because managers keep
+    /// all configs in memory.
     private static let sizeMaximum = 500_000
     private static let changesMaximum = 40
     private static let lineMaximum = 300

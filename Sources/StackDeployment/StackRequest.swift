@@ -9,7 +9,8 @@ package struct StackRequest: Hashable, Sendable {
     package let stack: ComposeStack
     package let name: StackName
     package var options: StackOptions
-    /// The index that the stack must still have, or `nil` to skip the check.
+    /// The fingerprint that the stack must still have, so that concurrent changes are detected, or
+    /// `nil` to skip the check.
     package var expected: PlanIndex?
     var facts = StackFacts()
     /// The earlier deployment to restore, or `nil` to deploy the files.
@@ -26,8 +27,8 @@ package struct StackRequest: Hashable, Sendable {
         self.options = options
     }
 
-    /// Returns the request with the facts that snapshots lack: engine networks, secret contents and
-    /// images.
+    /// Returns the request with the information that a snapshot lacks: external networks, secret
+    /// contents and image digests.
     package func lookedUp(in session: any ClusterSession) async throws(StackError) -> StackRequest {
         var request = self
         let store = await session.snapshot().store
@@ -72,8 +73,9 @@ package struct StackRequest: Hashable, Sendable {
         return written.map { .written(error, at: $0.place) } ?? error
     }
 
-    /// An embedded cluster returns a secret's data, but an engine only reveals whether the data
-    /// matches.
+    /// Returns whether a secret contains this data, or `nil` if unknown.
+    ///
+    /// A cluster in this process returns the data, but an engine only reveals whether it matches.
     private static func isHeld(
         _ data: [UInt8],
         by secret: Secret,
@@ -97,7 +99,8 @@ package struct StackRequest: Hashable, Sendable {
     }
 }
 
-/// The facts that are looked up before planning because snapshots do not contain them.
+/// The information that is looked up before planning a deployment, because snapshots do not contain
+/// it.
 struct StackFacts: Hashable, Sendable {
     /// External networks that were found.
     var networks: [String: FoundNetwork] = [:]

@@ -6,7 +6,8 @@ import SwarmStore
 
 // Restores a stack to an earlier deployment.
 extension StackRequest {
-    /// Creates a request that restores a record and removes the services that were added later.
+    /// Creates a request that restores a recorded deployment and removes the services that were
+    /// added later.
     ///
     /// - Throws: `notKept` if the record has no specs, or `invalidStackName`.
     package init(
@@ -36,15 +37,15 @@ extension StackRequest {
         }
     }
 
-    /// The cluster names of the services after the deployment.
+    /// The full names, with the stack prefix, of the services that exist after the deployment.
     package var serviceNames: [String] {
         record?.services?.map(\.name) ?? stack.services.map { name.scoped($0.name) }
     }
 }
 
 extension StackSteps {
-    /// Failing steps for objects that the record's services need, which no longer exist and cannot
-    /// be recreated.
+    /// One failing step for each secret, config or network that the restored services need but that
+    /// no longer exists.
     var missingObjects: [Step] {
         guard let record = request.record, let specs = record.services else { return [] }
         var missing: [(StackPlan.Kind, String)] = []

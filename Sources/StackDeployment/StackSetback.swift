@@ -5,7 +5,7 @@ package import SwarmStore
 
 /// A change to a service that a deployment would revert.
 package enum StackSetback: Hashable, Sendable {
-    /// A change since this deployment, made manually or by another program.
+    /// The change was made after the deployment with this number, manually or by another program.
     case sinceDeploy(Int)
     /// The service's last change, whose origin is unknown because no deployment record applies.
     case lastChange

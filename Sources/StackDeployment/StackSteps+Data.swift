@@ -138,7 +138,8 @@ extension StackSteps {
         return relabeled
     }
 
-    /// Whether both have the same data, or `nil` if neither the data nor the sizes settle it.
+    /// Returns whether a stored secret has the desired data, or `nil` if neither the data nor the
+    /// sizes settle it.
     private func isSame(_ stored: Secret, _ wanted: SecretData) -> Bool? {
         if let isSame = request.facts.contents[stored.id] { return isSame }
         if case .plain = stored.spec.data { return stored.spec.data == wanted }
@@ -146,7 +147,8 @@ extension StackSteps {
         return false
     }
 
-    /// Validates the secret by its size, because its data is sealed only later.
+    /// Returns the error that the swarm would give for the secret, checking only the size of its
+    /// data, which is encrypted later.
     private static func refusal(of spec: SecretSpec) -> EngineError? {
         guard case .plain(let bytes) = spec.data else { return nil }
         var sealed = spec

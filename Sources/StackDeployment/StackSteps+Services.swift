@@ -92,7 +92,7 @@ extension StackSteps {
             return step(refused("create", spec, conflict))
         }
         let update = stored.updating(to: protected(spec, replacing: stored, in: store))
-        // Deploying the same file again must not end a supervised update.
+        // Deploying the same file again must not end an update that skep is supervising.
         let current = stored.spec.marker?.kind == .supervise ? stored.userSpec : stored.spec
         let differences = SpecDifference.between(current, spec) { id in
             self.store.network(id)?.name ?? plannedName(of: id)
@@ -116,8 +116,8 @@ extension StackSteps {
         )
     }
 
-    /// If the new release fails, Swarm must not roll back to a release that is being undone or is
-    /// unproven.
+    /// Adjusts a spec so that, if its update fails, Swarm does not roll back to a spec that is
+    /// being undone or was never fully deployed.
     private func protected(_ spec: ServiceSpec, replacing stored: Service, in store: Store)
         -> ServiceSpec
     {

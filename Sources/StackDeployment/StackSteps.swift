@@ -5,11 +5,11 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// The steps that bring a store to a stack's desired state, each with its plan item and command.
+/// The steps that bring a cluster to a stack's desired state, each with its plan item and command.
 struct StackSteps {
     struct Step {
         var item: StackPlan.Item
-        /// `nil` if the step sends no command.
+        /// The command to send, or `nil` if the step sends none.
         var command: ClusterCommand?
         /// The command that undoes the step, or `nil` for a new object.
         var undo: ClusterCommand?
@@ -73,6 +73,8 @@ struct StackSteps {
         store.network(named: name).flatMap { $0.name == name ? $0 : nil }
     }
 
+    /// Returns the step that creates a missing network.
+    ///
     /// An existing network is never updated.
     private func network(_ spec: NetworkSpec) -> Step {
         func step(_ change: StackPlan.Change, _ command: ClusterCommand? = nil) -> Step {
@@ -133,7 +135,7 @@ struct StackSteps {
 
     // MARK: - Name resolution
 
-    /// A resolver for the objects in the store.
+    /// Maps the names of the existing networks, configs and secrets to their IDs.
     var stored: StackResolver {
         var resolver = StackResolver(
             networks: Dictionary(store.networks.map { ($0.name, $0.id) }) { first, _ in first },
@@ -144,7 +146,8 @@ struct StackSteps {
         return resolver
     }
 
-    /// A resolver that also has placeholder IDs for the objects that the deployment will create.
+    /// Maps names to IDs like ``stored``, with placeholder IDs for the objects that the deployment
+    /// will create.
     var planned: StackResolver {
         var resolver = stored
         var random = SeededGenerator(seed: 0)
@@ -164,6 +167,8 @@ struct StackSteps {
 
     // MARK: - Objects that are no longer in the file
 
+    /// The steps for the stack's objects that are no longer in the file.
+    ///
     /// Only services are ever pruned.
     var leftOvers: [Step] {
         func steps(_ kind: StackPlan.Kind, _ names: [String], _ known: [String]) -> [Step] {
@@ -183,7 +188,7 @@ struct StackSteps {
                 undo: .createService(service.spec)
             )
         }
-        // A record stores only services, so a restore keeps all other objects.
+        // A deployment record stores only services, so restoring one keeps all other objects.
         if request.record != nil { return services }
         return steps(.network, mine.networks.map(\.name), objects.networks.map(\.name))
             + steps(.secret, mine.secrets.map(\.name), versions(objects.secrets.map(\.name)))
@@ -191,7 +196,7 @@ struct StackSteps {
             + services
     }
 
-    /// Returns the names together with those of all their earlier and later versions.
+    /// Returns these secret and config names together with the names of all their rotated versions.
     private func versions(_ names: [String]) -> [String] {
         let all = store.secrets.map(\.name) + store.configs.map(\.name)
         return names + names.flatMap { RotatedName.versions(of: $0, in: all, \.self) }
@@ -207,7 +212,7 @@ struct StackSteps {
 struct StackContents {
     let services: [Service]
     let secrets: [Secret]
-    /// The configs, excluding release records, which belong to their services.
+    /// The configs, excluding those in which skep stores the release history of services.
     let configs: [Config]
     let networks: [Network]
 

@@ -26,7 +26,7 @@ package final class TLSContext: Sendable {
     ]
 
     let side: Side
-    /// OpenSSL does its own locking.
+    /// The `SSL_CTX`, which is safe to share between threads because OpenSSL does its own locking.
     nonisolated(unsafe) let pointer: OpaquePointer
 
     /// - Parameters:

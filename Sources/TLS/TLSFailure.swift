@@ -19,8 +19,8 @@ package enum TLSFailure: Error, Hashable, Sendable {
 }
 
 extension TLSFailure {
-    /// Returns OpenSSL's latest error on this thread, with details from the connection if one is
-    /// given.
+    /// Returns the error of the OpenSSL call that just failed on this thread, with details from the
+    /// connection if one is given.
     static func latest(_ connection: OpaquePointer? = nil) -> TLSFailure {
         let (code, words) = takeReason()
         let reason = Int32(truncatingIfNeeded: code & 0x7F_FFFF)
@@ -36,7 +36,7 @@ extension TLSFailure {
         }
     }
 
-    /// Returns and clears OpenSSL's latest error on this thread.
+    /// Returns the first error in this thread's OpenSSL error queue, and clears the queue.
     static func takeReason() -> (code: UInt, words: String) {
         let code = ERR_peek_error()
         ERR_clear_error()

@@ -234,7 +234,9 @@ extension TLSHandler {
         send(context, all)
     }
 
-    /// OpenSSL always consumes the entire buffer, because its output buffer is unbounded.
+    /// Encrypts a buffer.
+    ///
+    /// OpenSSL always consumes all of it, because its output buffer is unbounded.
     private func seal(_ text: ByteBuffer) -> Bool {
         text.withUnsafeReadableBytes { bytes in
             bytes.isEmpty || SSL_write(connection, bytes.baseAddress, Int32(bytes.count)) > 0

@@ -48,7 +48,7 @@ extension ClusterHost {
         rearm()
     }
 
-    /// The standalone containers on the machines that are nodes.
+    /// The standalone containers on all machines that are currently nodes of the swarm.
     var singleContainers: [SingleContainerInfo] {
         let containers = board.containers
         guard !containers.isEmpty else { return [] }

@@ -3,7 +3,7 @@ import Foundation
 import Machines
 import SwarmModel
 
-/// Stores the engines of a cluster's machines.
+/// Saves and loads the engine state of a cluster's simulated machines.
 ///
 /// Each engine has a directory with one file per container and one file for its other state.
 struct EngineFiles: Sendable {

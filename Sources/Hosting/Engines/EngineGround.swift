@@ -44,7 +44,7 @@ struct EngineGround: Sendable {
         return nil
     }
 
-    /// Returns whether a machine is a powered-off node.
+    /// Returns whether a machine belongs to the swarm and is powered off.
     func isOff(_ machine: String) async -> Bool {
         guard let host else { return false }
         for node in await host.snapshot().store.nodes where node.description.hostname == machine {
@@ -82,7 +82,8 @@ struct EngineGround: Sendable {
         }
         for await snapshot in await host.snapshots() {
             guard let found = snapshot.store.task(task) else { break }
-            // Names resolve from an attachment only after its node has received it.
+            // Wait until the node has received the network attachment, because DNS names do not
+            // resolve before that.
             guard found.state == .running, let given = found.networks.first,
                 let address = given.addresses.first,
                 let whole = snapshot.store.network(given.network)

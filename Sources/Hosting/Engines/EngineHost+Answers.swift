@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-// Handles the requests that a container's processes make to the outside.
+// Handles the requests, such as DNS lookups and HTTP, that a simulated container's processes make.
 extension EngineHost {
     func answer(_ question: ShellQuestion, from id: ContainerID) async -> ShellOutput {
         switch question {
@@ -124,8 +124,8 @@ extension EngineHost {
         return await fetchFromSwarm(fetch, address, port, owner, host)
     }
 
-    /// Returns the container that serves an address, either its own or its machine's through a
-    /// published port.
+    /// Returns the standalone container that serves an address, which is its own IP address or its
+    /// machine's with a published port.
     private func server(
         at address: String,
         _ port: UInt32,

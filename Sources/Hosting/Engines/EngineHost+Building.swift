@@ -21,7 +21,6 @@ extension EngineHost {
     }
 }
 
-/// The reason why a build failed.
 struct BuildFailure: Error {
     var words: String
     var code: Int32?
@@ -231,7 +230,7 @@ struct ImageBuild {
         for (name, mark) in stages where mark == "#\(number)" { stages["image of " + name] = image }
     }
 
-    /// Returns the machine's local image, or else pulls it from the catalog.
+    /// Returns the machine's local image, or else pulls it from skep's catalog of simulated images.
     private func find(_ name: String) async throws(BuildFailure) -> EngineImage {
         if let image = await engine.reading().images.lookUp(name) { return image }
         guard let host = ground.host, ImageReference(name) != nil,

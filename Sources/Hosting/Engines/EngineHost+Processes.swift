@@ -3,7 +3,7 @@ import ContainerShell
 import Machines
 import SwarmModel
 
-// Runs container processes step by step.
+// Runs the simulated processes of standalone containers, one step at a time.
 extension EngineHost {
     static let killed: Int32 = 137
 
@@ -182,8 +182,8 @@ extension EngineHost {
         let start = await ground.now
         let word = check.words.first ?? ""
         if !ShellProcess.knows(word, container.files) {
-            // The image's health check calls the image's own program, which is simulated from the
-            // catalog.
+            // The health check calls the image's own program, so take the result from skep's
+            // catalog of simulated images.
             let isWell = await isWell(container)
             return HealthRecord.Probe(
                 start: start,

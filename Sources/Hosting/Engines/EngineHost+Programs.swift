@@ -6,8 +6,8 @@ import Machines
 import SwarmModel
 import SwarmStore
 
-// Simulates image programs that are not shell commands. As for swarm tasks, the catalog defines
-// their output and when they exit.
+// Simulates image programs that are not shell commands. As for swarm tasks, skep's image catalog
+// defines their output and when they exit.
 extension EngineHost {
     /// Simulates an image's main program.
     ///
@@ -67,7 +67,8 @@ extension EngineHost {
         return profile.stopExitCode == 143 ? 128 + Int32(signal) : profile.stopExitCode
     }
 
-    /// Builds a task that mirrors the container, because the catalog generates logs only for tasks.
+    /// Builds a swarm task that mirrors the container, because simulated logs are generated only
+    /// for tasks.
     private static func task(
         for container: SingleContainer,
         image: String,

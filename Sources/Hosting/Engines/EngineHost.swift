@@ -6,7 +6,7 @@ package import Machines
 package import SwarmModel
 import SwarmStore
 
-/// The sole owner of a machine's engine.
+/// Runs one simulated machine's Docker engine, as the sole owner of its state.
 ///
 /// It runs container processes on the cluster's clock and saves persistent state to disk.
 package actor EngineHost: EngineAtWork {
@@ -117,9 +117,10 @@ package actor EngineHost: EngineAtWork {
 
     // MARK: - Starting and stopping
 
-    /// Resumes after skep was not running.
+    /// Starts the engine after skep was restarted or the machine was powered on.
     ///
-    /// Containers that were running have exited, and some are restarted.
+    /// Containers that were running count as exited, and are restarted according to their restart
+    /// policies.
     func comeUp() async {
         let now = await ground.now
         // Include auto-removed containers, so that their files are deleted too.
@@ -182,7 +183,7 @@ package actor EngineHost: EngineAtWork {
         throw EngineError(status: 400, message: words)
     }
 
-    /// A program name that contains a slash is resolved against the working directory.
+    /// Resolves a program name that contains a slash against the container's working directory.
     static func path(of word: String, in container: SingleContainer) -> String {
         let folder = container.config.text("WorkingDir")
         return word.contains("/")
@@ -375,9 +376,9 @@ package actor EngineHost: EngineAtWork {
         }
     }
 
-    /// Powering a machine off kills its containers.
+    /// Powers the machine off, which kills its containers, or powers it on.
     ///
-    /// Some are restarted when it is powered on.
+    /// On power-on, containers are restarted according to their restart policies.
     private func turn(off isOff: Bool) async {
         self.isOff = isOff
         if isOff { processes.killAll() } else { await comeUp() }

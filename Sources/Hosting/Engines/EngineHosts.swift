@@ -2,9 +2,9 @@ import Basics
 import Machines
 import SwarmModel
 
-/// The engines of a cluster's machines.
+/// The Docker engines of a cluster's simulated machines.
 ///
-/// Each is created on demand or restored from disk.
+/// Each engine is created on demand or restored from disk.
 actor EngineHosts {
     private let files: EngineFiles?
     private let board: EngineBoard

@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 import SwarmWorld
 
-/// The desired state for a runtime at one point in time.
+/// The desired state of all real replicas at one point in time.
 struct ReplicaWork: Sendable {
     let orders: [ReplicaOrder]
     let snapshot: ClusterSnapshot
@@ -16,7 +16,7 @@ struct ReplicaWork: Sendable {
 
 // Support for clusters with real replicas.
 extension ClusterHost {
-    /// Returns the runtime's orders and the tasks' endpoints.
+    /// Returns the desired state of each replica and the tasks' endpoints.
     ///
     /// The state is journaled first. Otherwise a crash could leave an orphaned replica that the
     /// cluster does not know.

@@ -15,7 +15,7 @@ package actor ReplicaHost {
     package typealias OpenPorts =
         @Sendable (ClusterSnapshot, [TaskID: [ReplicaReport.Endpoint]]) async -> Void
 
-    /// The last order sent to the runtime for one task.
+    /// The desired state that was last sent to the runtime for one task.
     private struct Told {
         var number: UInt32?
         var goal: ReplicaGoal
@@ -74,7 +74,7 @@ package actor ReplicaHost {
         await runtime.leave()
     }
 
-    /// Stops forwarding orders and reports.
+    /// Stops sending desired states to the runtime and the runtime's reports to the cluster.
     func stop() async {
         for task in work { task.cancel() }
         for task in work { await task.value }

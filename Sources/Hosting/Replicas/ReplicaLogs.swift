@@ -132,7 +132,7 @@ struct ReplicaLogs: Sendable {
         }
     }
 
-    /// Returns whether the target can produce no more lines.
+    /// Returns whether the task or service can produce no more log lines.
     private func isOver(_ snapshot: ClusterSnapshot) -> Bool {
         switch request.target {
         case .task(let id): snapshot.store.task(id)?.isDead ?? true

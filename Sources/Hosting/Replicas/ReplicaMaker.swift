@@ -12,7 +12,6 @@ struct ReplicaMaker: Sendable {
     /// The plaintext of the task's secrets.
     let secrets: [SecretID: [UInt8]]
 
-    /// The secrets that a task's replica needs.
     static func secrets(of task: SwarmTask) -> [SecretID] {
         task.spec.value.container.secrets.map(\.id)
     }

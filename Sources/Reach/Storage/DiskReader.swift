@@ -7,8 +7,9 @@ import SwarmModel
 
 /// Determines the total and free space of the disk that holds an engine's data.
 ///
-/// The Engine API does not report it. Some storage drivers do (`docker info`), and for a local
-/// engine the OS does. Otherwise this runs `df` in a container, whose root is on the same disk.
+/// The Engine API has no field for this. Some storage drivers report it in `docker info`, and the
+/// OS reports it for a local engine. Otherwise `df` is run in a container, whose root is on the
+/// same disk.
 struct DiskReader {
     /// The number of containers to try, because not every image has `df`.
     private static let attempts = 3

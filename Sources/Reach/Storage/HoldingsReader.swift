@@ -5,7 +5,7 @@ import SwarmModel
 
 /// Reads an engine's disk usage.
 struct HoldingsReader {
-    /// The timeout, which is long because measuring large volumes is slow.
+    /// The timeout for disk usage requests, which is long because measuring large volumes is slow.
     private static let patience = Duration.seconds(180)
 
     let engine: EngineConnection
@@ -48,6 +48,8 @@ struct HoldingsReader {
         return sizes
     }
 
+    /// Requests `/system/df` for some object types.
+    ///
     /// Engines before API 1.42 ignore `types` and measure everything.
     ///
     /// - Source: since 1.52, individual objects are listed only with `verbose`, which older
@@ -73,7 +75,7 @@ struct HoldingsReader {
 struct SizeBudget {
     private var left: Int64 = 1 << 50
 
-    /// Clamps a single, independent size.
+    /// Clamps one size that is not summed with others.
     static func size(_ size: JSONValue) -> Int64 {
         var budget = SizeBudget()
         return budget.take(size)

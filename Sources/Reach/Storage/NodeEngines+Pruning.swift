@@ -4,11 +4,11 @@ import EngineClient
 import SwarmModel
 import SwarmStore
 
-// Removal of unused data.
 extension NodeEngines {
-    /// Removes a plan's items from one node.
+    /// Removes the containers, images, volumes and build cache that a prune plan lists for one
+    /// node.
     ///
-    /// It never uses force, so the engine rejects items that are now in use.
+    /// Force is never used, so the engine rejects items that are now in use.
     nonisolated func prune(
         _ share: PrunePlan.Share,
         but needed: NeededImages,

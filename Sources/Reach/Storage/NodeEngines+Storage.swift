@@ -5,7 +5,7 @@ import EngineClient
 import SwarmModel
 import SwarmStore
 
-// Images, volumes and disks.
+// Lists, pulls and prunes images and volumes on the nodes.
 extension NodeEngines {
     /// The number of nodes that are queried concurrently.
     private static let parallelism = 8

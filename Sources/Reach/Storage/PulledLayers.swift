@@ -2,7 +2,7 @@ import SwarmModel
 
 /// Tracks the progress of an image pull from the engine's per-layer messages.
 struct PulledLayers {
-    /// The layer limit, which is more than any image has or a progress display needs.
+    /// The maximum number of layers tracked, which is more than any real image has.
     private static let most = 1_000
 
     private var layers: [String: (done: Int64, total: Int64)] = [:]
