@@ -1,7 +1,6 @@
 package import Basics
 import SwarmModel
 
-/// An error in a Compose file or a set of Compose files.
 package enum ComposeError: Error, Hashable, Sendable {
     package enum AliasFault: Hashable, Sendable {
         case unknown, containsItself
@@ -58,7 +57,7 @@ package enum ComposeError: Error, Hashable, Sendable {
 }
 
 extension ComposeError: CustomStringConvertible {
-    /// The error as one line, `file:line: text`.
+    /// The error as one line, in the form `file:line: text`.
     ///
     /// Syntax errors also include the column.
     package var message: String {
@@ -69,7 +68,8 @@ extension ComposeError: CustomStringConvertible {
 
     package var description: String { message }
 
-    /// The source location of the error, if it has one.
+    /// The file and line of the error; `nil` for an error that no single file causes, such as an
+    /// invalid stack name.
     package var place: SourcePlace? {
         switch self {
         case .refused(_, _, let place), .encoding(_, let place), .syntax(_, let place),

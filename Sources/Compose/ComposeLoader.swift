@@ -28,7 +28,7 @@ package struct ComposeInput: Sendable {
         self.projectFolder = projectFolder ?? FilePath.folder(of: files.first?.path ?? "")
     }
 
-    /// Returns the YAML tree of one file, or `nil` if the file is empty.
+    /// Parses one file into a YAML tree, or returns `nil` if the file is empty.
     func document(of file: SourceFile) throws(ComposeError) -> YAMLNode? {
         let text = try file.text
         guard let root = try YAMLReader.read(text, file: file.path, rules: rules) else {
@@ -74,7 +74,7 @@ package enum ComposeLoader {
         return stack
     }
 
-    /// Merges the files under `docker compose` rules into one file that `docker stack deploy`
+    /// Merges the files as `docker compose` does, and returns one file that `docker stack deploy`
     /// accepts.
     ///
     /// The result is in canonical form and omits keys that do not apply to a swarm.
@@ -83,7 +83,7 @@ package enum ComposeLoader {
     package static func config(_ input: ComposeInput) throws(ComposeError) -> String {
         let tree = try LoadedFiles(Self.withDotEnv(input)).tree
         var mapping = tree.mapping ?? YAMLMapping()
-        // An explicit version would disable the features of later versions.
+        // Omit `version`, because an explicit version would disable the features of later versions.
         for key in ["name", "version"] { mapping.remove(key) }
         let paths = AbsolutePaths(folder: input.projectFolder)
         return YAMLWriter.block(paths.tree(tree.with(.mapping(mapping))))

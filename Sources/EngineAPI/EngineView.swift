@@ -6,8 +6,8 @@ package import SwarmStore
 
 /// A snapshot of a cluster as seen by one machine's engine.
 ///
-/// All reads go through a view. It is a value type, so a response is consistent even if the cluster
-/// changes during the request.
+/// Every API read uses this type. It is a value type, so a response is consistent even if the
+/// cluster changes during the request.
 package struct EngineView: Sendable {
     package let snapshot: ClusterSnapshot
     /// The machine's hostname.
@@ -19,13 +19,14 @@ package struct EngineView: Sendable {
     /// The error that prevents the engine from reading the swarm's state, or `nil` if it can read
     /// the state.
     package let readingRefusal: EngineError?
-    /// The machine's local engine state, or `nil` if that is not simulated.
+    /// The machine's standalone containers, images, networks and volumes, or `nil` if they are not
+    /// simulated.
     package var engine: MachineEngine?
     /// The API version that responses are formatted for.
     package var form = APIForm.newest
     /// The cached JSON of objects that have not changed since they were last listed.
     let lists: EncodedLists
-    /// The trust root of the nodes, or `nil` if it is not available.
+    /// The swarm's root CA information for `TLSInfo` fields, or `nil` if it is not available.
     let tls: EngineTLSInfo?
 
     package init(
@@ -53,7 +54,8 @@ package struct EngineView: Sendable {
         engine ?? MachineEngine(machine: machine, seed: 0, now: epoch)
     }
     package var epoch: WallTime { snapshot.epoch }
-    /// The timeline that object versions belong to.
+    /// Identifies the cluster's history for the list cache, because a rewind reuses object
+    /// versions.
     var timeLine: TimeLine { TimeLine(era: snapshot.era, epoch: epoch) }
     package var isManager: Bool { node?.manager != nil }
 

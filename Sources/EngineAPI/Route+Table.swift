@@ -1,11 +1,13 @@
 /// An API call's method and path pattern, and the route that they map to.
 package struct ServedCall: Sendable {
-    /// How long a call takes to handle, not counting any waits.
+    /// How long a call takes to handle, not counting waits.
+    ///
+    /// Fast calls run directly on the server's event loop.
     package enum Cost: Sendable {
         case brief
-        /// Brief if the cluster has few objects.
+        /// Fast if the cluster has few objects.
         case list
-        /// Brief if the request body is small.
+        /// Fast if the request body is small.
         case command
         case long
     }
@@ -163,7 +165,7 @@ extension Route {
             ServedCall("GET /containers/{name}/archive") { .container(.files($0)) },
             ServedCall("HEAD /containers/{name}/archive") { .container(.fileStatus($0)) },
             ServedCall("PUT /containers/{name}/archive") { .container(.putFiles($0)) },
-            // A link has a slash in its name.
+            // A name may contain a slash, because `docker rm --link` removes `PARENT/ALIAS`.
             ServedCall("DELETE /containers/{name}", slashes: true) { .container(.remove($0)) },
             ServedCall("POST /commit", .container(.commit)),
             ServedCall("POST /build", .stream(.build)),

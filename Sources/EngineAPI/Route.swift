@@ -1,4 +1,4 @@
-/// A supported Engine API call, with the name from its path.
+/// A supported Engine API call, with the object name or ID from its URL path.
 package enum Route: Hashable, Sendable {
     case reading(Reading)
     case change(Change)
@@ -8,7 +8,7 @@ package enum Route: Hashable, Sendable {
     case image(Image)
     case stream(Stream)
 
-    /// Whether the call involves a machine's local objects.
+    /// Whether the call needs one machine's containers, images, networks, volumes or plugins.
     package var concernsMachine: Bool {
         switch self {
         case .container, .exec, .image, .swarm(.info): true

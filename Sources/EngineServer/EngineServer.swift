@@ -119,7 +119,8 @@ package actor EngineServer {
         let brief = BriefAnswers(executor: executor) { [count] request in
             count.isFew && endpoint.isBrief(request)
         }
-        // Standalone containers, images and exec bypass the session's commands.
+        // Check write permission here, because standalone containers, images and exec do not go
+        // through the session's commands.
         let gate = await session.writeGate
         let secured = try listener.address.isTCP ? tls?.context() : nil
         let bootstrap = ServerBootstrap(group: group)

@@ -1,6 +1,6 @@
 import Basics
 
-/// A template token.
+/// One token of a Go template, with its position for error messages.
 struct TemplateToken: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         case text, openAction, closeAction, space

@@ -1,6 +1,6 @@
-/// A value in a template.
+/// A value that a template can read, compute or print.
 package indirect enum TemplateValue: Hashable, Sendable {
-    /// No value.
+    /// An absent value, which prints as `<no value>`.
     case missing
     case string(String)
     case int(Int)

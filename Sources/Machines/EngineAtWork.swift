@@ -7,7 +7,7 @@ package protocol EngineAtWork: Sendable {
     /// Returns the machine's current state.
     func reading() async -> MachineEngine
 
-    /// Yields once immediately and then after changes.
+    /// Returns a stream that yields once immediately and then whenever the machine's state changes.
     ///
     /// A slow reader misses some elements and does not block others.
     func news() async -> AsyncStream<Void>
@@ -21,7 +21,7 @@ package protocol EngineAtWork: Sendable {
         _ act: @Sendable (inout MachineEngine, WallTime) throws(EngineError) -> Result
     ) async throws(EngineError) -> Result
 
-    /// Emits an event for a container, such as an exec.
+    /// Emits a container event, such as `exec_start` or `attach`.
     func note(_ action: String, of id: ContainerID, _ more: [String: String]) async
 
     // MARK: Containers

@@ -5,8 +5,8 @@ package import SwarmModel
 /// The local state of one machine's engine: standalone containers, images, local networks and
 /// volumes.
 ///
-/// This is a value type without a clock or processes. Its owner supplies the time and reports
-/// process exits. The state outlives the machine's swarm membership.
+/// This value has no clock and runs no processes. The caller supplies the time and reports process
+/// exits. The state is kept when the machine leaves the swarm.
 package struct MachineEngine: Codable, Sendable {
     package let machine: String
     package internal(set) var containers: [ContainerID: SingleContainer] = [:]
@@ -36,7 +36,7 @@ package struct MachineEngine: Codable, Sendable {
         networks = MachineNetwork.predefined(on: machine, at: now)
     }
 
-    /// A copy without the containers.
+    /// A copy without the containers, which are saved separately.
     package var stock: MachineEngine {
         var stock = self
         stock.containers = [:]
@@ -76,7 +76,7 @@ package struct MachineEngine: Codable, Sendable {
         )
     }
 
-    /// Emits a container event that only the engine's owner knows about, such as an exec.
+    /// Emits a container event that does not follow from a state change here, such as `exec_start`.
     package mutating func note(
         _ action: String,
         of id: ContainerID,

@@ -68,9 +68,10 @@ extension JSONValue {
         }
     }
 
-    /// Returns the template's members in order, overridden by this object's values.
+    /// Returns the default object `form` with its values overridden by this object's, keeping the
+    /// order of `form`.
     ///
-    /// Members that are not in the template come last.
+    /// Members that are not in `form` come last.
     func filling(_ form: JSONValue) -> JSONValue {
         let own = members.filter { $0.value != .null }
         var members = form.members.map { member in

@@ -6,7 +6,8 @@ extension ServiceConversion {
     private struct Reference {
         let name: String
         let id: String
-        /// `nil` for a runtime reference, which only the engine uses.
+        /// The file to mount in the container; `nil` for a config that only the engine reads, such
+        /// as a credential spec.
         let file: StackReference?
 
         func json(_ kind: String) -> JSONValue {

@@ -18,7 +18,7 @@ struct ServiceConversion {
 
     var stack: StackName { conversion.stack }
 
-    /// Returns an error with Docker's message, located at the service key that caused it.
+    /// Returns an error with Docker's message, located at the line of the service's key `part`.
     func fault(_ words: String, in part: String) -> ComposeError {
         .refused("service \(key): \(words)", at: service.places[part] ?? service.place)
     }
@@ -383,7 +383,6 @@ struct ServiceConversion {
 }
 
 extension String {
-    /// The string without leading and trailing whitespace.
     fileprivate var trimmed: String {
         var rest = self[...].drop(while: \.isWhitespace)
         while rest.last?.isWhitespace == true { rest.removeLast() }

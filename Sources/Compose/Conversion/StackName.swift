@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// A stack name, which scopes the names in a stack file.
+/// The name of a stack, which prefixes the cluster names of the objects in its file.
 package struct StackName: Hashable, Sendable {
     package let text: String
 
@@ -12,7 +12,7 @@ package struct StackName: Hashable, Sendable {
         self.text = text
     }
 
-    /// Returns `STACK_name`.
+    /// Returns an object's name in the cluster, which has the stack name as a prefix: `STACK_name`.
     package func scoped(_ name: String) -> String { "\(text)_\(name)" }
 
     func labels(_ own: [String: String]) -> [String: String] {

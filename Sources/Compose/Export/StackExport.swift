@@ -12,8 +12,10 @@ package struct StackExport {
     private let externalNetworks: Set<String>
     private let externalConfigs: Set<String>
 
-    /// Creates an export that declares the named networks and configs as external, because the
-    /// stack does not own them at its destination.
+    /// Creates an export.
+    ///
+    /// The networks and configs named here are declared `external`, because they are not part of
+    /// the stack in the cluster that will deploy the file.
     package init(
         _ stack: StackSpecs,
         externalNetworks: Set<String> = [],

@@ -8,7 +8,7 @@ enum EnvironmentFile {
     /// Parses a service's `env_file` as `docker stack deploy` does.
     ///
     /// A value is the rest of the line, including quotes. A name without a value is looked up in
-    /// `outside`, and omitted if it is not set there.
+    /// the caller's environment, `outside`, and omitted if it is not set there.
     static func plain(
         _ file: SourceFile,
         outside: [String: String]
@@ -46,8 +46,9 @@ enum EnvironmentFile {
 
     /// Parses the project's `.env` file.
     ///
-    /// The file may contain `export`, comments, quotes and variables, which are not expanded in
-    /// single quotes. A variable is looked up in `outside` first, then in the preceding lines.
+    /// The file may contain `export`, comments, quotes and variables. Variables are not expanded in
+    /// single quotes. A variable is looked up in the caller's environment, `outside`, and then in
+    /// the preceding lines.
     static func dotEnv(
         _ file: SourceFile,
         outside: [String: String]

@@ -5,10 +5,10 @@
 /// `:?` fail if there is no value. The text after the operator may contain variables. `$$` is a
 /// literal dollar sign, as is a `$` that starts none of these forms.
 struct VariableTemplate {
-    /// The maximum nesting depth of defaults.
+    /// The maximum nesting depth of default values, as in `${A:-${B:-x}}`.
     static let maximumDepth = 20
 
-    /// The maximum total number of characters that variable expansion may produce.
+    /// The maximum total size of all expanded variables, in bytes.
     static let maximumLength = 4_194_304
 
     enum Fault: Error, Hashable {

@@ -1,4 +1,4 @@
-/// Merges a later file into an earlier file, both in canonical form.
+/// Merges a later Compose file into an earlier file, after the short syntax in both is expanded.
 ///
 /// The rules match `docker compose -f a -f b config`. See ``MergeRule``.
 enum TreeMerge {
@@ -80,7 +80,7 @@ enum TreeMerge {
         return merged
     }
 
-    /// Returns the shape and merge rule for the value of a key.
+    /// Returns the expected type and the merge rule for the value of `key` in a mapping.
     private static func inner(of shape: Shape, _ key: String) -> (Shape, MergeRule) {
         switch shape {
         case .record(let record):
@@ -93,7 +93,7 @@ enum TreeMerge {
         }
     }
 
-    /// Returns whether both nodes specify a driver and the drivers differ.
+    /// Returns whether both files specify a logging driver and the drivers differ.
     private static func differs(_ one: YAMLNode?, _ other: YAMLNode?) -> Bool {
         guard let one, let other else { return false }
         return one.content != other.content

@@ -2,7 +2,7 @@
 enum UniqueList {
     /// Returns the entries without duplicates.
     ///
-    /// The last entry with a key takes the position of the first.
+    /// The last duplicate wins, but keeps the position of the first.
     static func unique(_ items: [YAMLNode], by key: UniqueKey) -> [YAMLNode] {
         var positions: [String: Int] = [:]
         var unique: [YAMLNode] = []

@@ -41,7 +41,7 @@ enum YAMLWriter {
         }.joined()
     }
 
-    /// Returns the value that follows a key, either on the same line or as an indented block.
+    /// Returns the YAML text after a key's colon, either on the same line or as an indented block.
     private static func value(_ node: YAMLNode, indent: Int) -> String {
         if let mapping = node.mapping, !mapping.entries.isEmpty {
             return "\n" + lines(mapping, indent: indent + 2)

@@ -3,10 +3,9 @@ package import SwarmModel
 
 /// A set of stack files after merging, interpolation and validation.
 package struct ComposeStack: Hashable, Sendable {
-    /// A service under its name in the stack file.
+    /// A service's name and location in the stack file.
     package struct Service: Hashable, Sendable {
         package let name: String
-        /// The location of the service's definition.
         package let place: SourcePlace
     }
 
@@ -41,7 +40,7 @@ package struct StackCreation: Hashable, Sendable {
     package let body: JSONValue
 }
 
-/// Maps the names that services refer to onto IDs.
+/// Maps the names of networks, configs and secrets to their IDs in the cluster.
 package struct StackResolver: Sendable {
     package var networks: [String: NetworkID]
     package var configs: [String: ConfigID]
@@ -75,7 +74,8 @@ extension ComposeStack {
             var names: Set<String> = []
             return bodies.map { body in
                 let name = body["Name"]?.text ?? ""
-                // If two keys have the same name, the second request updates the existing object.
+                // If two entries in the file resolve to the same name, the second request is an
+                // update.
                 let isNew = names.insert(name).inserted
                 let path = isNew ? "/\(kind)/create" : "/\(kind)/\(id(name))/update"
                 return StackCreation(path: path, body: body)
@@ -113,7 +113,7 @@ extension ComposeStack {
         let conversion = StackConversion(file: file, stack: stack)
         // Decoding cannot fail, because the same bodies were checked when the stack was loaded.
         func read<Spec: Decodable>(_ bodies: [JSONValue], _ spec: Spec.Type) -> [Spec] {
-            // Two keys may refer to the same object.
+            // Drop duplicates, because two entries in the file may define the same object.
             let different = bodies.enumerated().filter { !bodies[..<$0].contains($1) }
             return different.compactMap { try? $0.element.decoded(spec) }
         }

@@ -1,8 +1,8 @@
 /// A warning about a valid file that may not behave as the user expects.
 package enum ComposeWarning: Hashable, Sendable {
-    /// Docker does not read the `.env` next to the files.
+    /// A `.env` file exists next to the stack files, but `docker stack deploy` does not read it.
     ///
-    /// `variables` lists its variables that the files use.
+    /// `variables` lists the variables that the `.env` file sets and the stack files use.
     case environmentUnread(String, variables: [String])
     case environmentRead(String)
     case unsetVariable(String)

@@ -1,4 +1,4 @@
-/// Builds hints for keys that Docker rejects.
+/// Suggests fixes for Compose keys that Docker rejects.
 import Basics
 enum KeyAdvice {
     /// Returns a hint for a rejected key: the version or tool that supports it, or a similar valid
@@ -17,7 +17,7 @@ enum KeyAdvice {
         return nearest.map { "did you mean `\($0)`?" }
     }
 
-    /// Returns the first format version that supports the key at this path.
+    /// Returns the `x` of the first file format version `3.x` that supports the key at this path.
     private static func version(of key: String, at path: String) -> Int? {
         let keys = path == "(root)" ? [] : path.split(separator: ".").map(String.init)
         return (0...StackFormat.newest).first { version in

@@ -57,7 +57,7 @@ extension Record {
         "labels": SchemaField(.short(.pairs, .dictionary(.scalarOrEmpty))),
     ])
 
-    /// A config or a secret.
+    /// The keys of a top-level config or secret definition.
     static let fileObject = Record(
         [
             "name": SchemaField(.text),

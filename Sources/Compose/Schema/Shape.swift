@@ -55,7 +55,7 @@ struct Record: Sendable {
     }
 }
 
-/// One key of a record.
+/// The value type, merge rule and effect of one key in a ``Record``.
 struct SchemaField: Sendable {
     /// How Docker treats a service key.
     enum Effect: Sendable, Hashable {
@@ -84,9 +84,11 @@ enum MergeRule: Sendable, Hashable {
     /// Mappings are merged by key, lists are concatenated, and other values are replaced.
     case deep
     case replace
-    /// Lists are concatenated, and the last entry with a key takes the position of the first.
+    /// Lists are concatenated.
+    ///
+    /// The last duplicate wins, but keeps the position of the first.
     case unique(UniqueKey)
-    /// Options are merged only if the driver is the same.
+    /// Logging options are merged only if both files use the same logging driver.
     case logging
 }
 

@@ -1,6 +1,7 @@
 import Basics
 
-/// Validates a tree against a shape and converts it to canonical form.
+/// Validates a YAML tree against the expected types, a ``Shape``, and converts the tree to
+/// canonical form.
 ///
 /// Short syntax is expanded, numeric strings become numbers, and durations and sizes are
 /// normalized.
@@ -94,7 +95,7 @@ struct ShapeChecker {
 
     /// Validates a field.
     ///
-    /// A null value counts as absent, except that it resets a command.
+    /// A null value counts as absent, except that a null command resets the earlier file's command.
     private func check(
         _ value: YAMLNode,
         of field: SchemaField,

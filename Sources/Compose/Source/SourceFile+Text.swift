@@ -1,7 +1,7 @@
 import Basics
 
 extension SourceFile {
-    /// The maximum file size in bytes.
+    /// The maximum size of a Compose file in bytes.
     static let maximumSize = 1_048_576
 
     var text: String {

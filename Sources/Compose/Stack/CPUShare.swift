@@ -23,7 +23,7 @@ enum CPUShare {
         return Int64(truncatingIfNeeded: digits / share.divisor)
     }
 
-    /// A fraction multiplied by a power of ten.
+    /// The number `digits / divisor` multiplied by ten to the power of `exponent`.
     private typealias Rational = (digits: Int128, divisor: Int128, exponent: Int)
 
     private static func rational(_ text: String) -> Rational? {

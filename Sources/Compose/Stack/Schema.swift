@@ -31,7 +31,7 @@ struct Schema: Sendable {
     var kinds: [Kind] = []
     var fields: [String: Schema] = [:]
     var patterns: [(keys: Keys, schema: Schema)] = []
-    /// Whether additional keys are rejected.
+    /// Whether a key that matches neither `fields` nor `patterns` is rejected.
     var isClosed = false
     var required: [String] = []
     /// The schema for every list item; holds at most one element.

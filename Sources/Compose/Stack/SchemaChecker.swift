@@ -1,6 +1,6 @@
 import Basics
 
-/// A schema violation.
+/// A value in a stack file that violates the JSON Schema.
 struct SchemaFault {
     enum Kind: Hashable {
         case type, choice, other
@@ -19,7 +19,8 @@ struct SchemaFault {
 
 /// Validates a tree against a schema and selects the violation that Docker would report.
 ///
-/// If several forms are allowed, each is scored, and the violations of the closest match are used.
+/// If a `oneOf` allows several schemas, each is scored, and the violations of the closest match are
+/// used.
 ///
 /// - Source: gojsonschema `validation.go`; docker/cli `cli/compose/schema/schema.go`: `toError`.
 struct SchemaChecker {
@@ -46,7 +47,7 @@ struct SchemaChecker {
         check(node, schema, at: root, &verdict)
         guard let worst = mostSpecific(of: verdict.faults) else { return nil }
         let fault = verdict.faults[worst]
-        // For a `oneOf` violation, Docker reports the error of the closest form.
+        // For a `oneOf` violation, Docker reports the error of the closest alternative.
         let isInside = fault.kind == .choice && worst + 1 < verdict.faults.count
         let inner = isInside ? verdict.faults[worst + 1] : fault
         return .refused("\(fault.path) \(inner.description)", hint: inner.hint, at: fault.place)
@@ -124,7 +125,7 @@ struct SchemaChecker {
         }
     }
 
-    /// Checks that exactly one of the `oneOf` forms matches.
+    /// Checks that exactly one of the `oneOf` alternatives matches.
     private static func checkForms(
         _ node: YAMLNode,
         _ schema: Schema,
@@ -336,7 +337,7 @@ struct SchemaChecker {
 }
 
 extension YAMLNode {
-    /// The value of any numeric node as a `Double`.
+    /// The number as a `Double`; `nil` if the node is not a number.
     var double: Double? {
         switch content {
         case .integer(let value): Double(value)

@@ -23,7 +23,9 @@ struct StackService: Hashable, Sendable {
     var dns: [String]?
     var dnsSearch: [String]?
     var healthcheck: StackHealthcheck?
-    /// A name without a value is passed on unchanged.
+    /// The environment variables.
+    ///
+    /// `nil` is a name without a value, which is sent without `=`.
     var environment: [String: String?] = [:]
     var labels: [String: String] = [:]
     var folder = ""
@@ -50,7 +52,7 @@ struct StackService: Hashable, Sendable {
     var deploy = StackDeploy()
     /// Keys that start with `x-`.
     ///
-    /// They have no effect, but merging fails if their types differ between files.
+    /// These keys have no effect, but merging fails if their types differ between files.
     var extensions = YAMLMapping()
     var place: SourcePlace
     /// The source locations of the service's keys and network attachments.
@@ -188,7 +190,7 @@ struct StackVolume: Hashable, Sendable {
     var labels: [String: String] = [:]
 }
 
-/// A secret or a config.
+/// A top-level secret or config definition.
 struct StackObject: Hashable, Sendable {
     var name = ""
     var file = ""

@@ -2,10 +2,10 @@
 ///
 /// - Source: docker/cli `cli/compose/schema/data`.
 struct StackFormat {
-    /// The newest version that Docker supports, and the default for a file without a version.
+    /// The newest file format, `3.13`, which is also the default for a file without a version.
     static let newest = 13
 
-    /// The `x` of `3.x`.
+    /// The minor version of the file format: the `x` of `3.x`.
     let version: Int
 
     /// - Parameter version: The version in the file, or `nil` if the file has no version.
@@ -21,7 +21,6 @@ struct StackFormat {
 
     private init(version: Int) { self.version = version }
 
-    /// The format in its newest version.
     static let latest = StackFormat(version: newest)
 
     private func since(_ version: Int, _ fields: [String: Schema]) -> [String: Schema] {

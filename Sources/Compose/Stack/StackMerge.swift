@@ -1,8 +1,8 @@
 /// Merges a later file into an earlier file, as `docker stack deploy -c a -c b` does.
 ///
-/// Empty and zero values in the later file are ignored, except for counts. Lists are concatenated,
-/// except for commands, ports, mounts, secrets and configs. If both files define the service, only
-/// one entry is kept for each published port, target or source.
+/// Empty and zero values in the later file are ignored, except for counts such as `replicas`. Lists
+/// are concatenated, except for commands, ports, mounts, secrets and configs. If both files define
+/// the service, only one entry is kept for each published port, target or source.
 ///
 /// - Source: docker/cli `cli/compose/loader/merge.go`; mergo `merge.go`.
 enum StackMerge {
@@ -114,7 +114,7 @@ enum StackMerge {
 
     // MARK: - Service fields
 
-    /// Merges environments.
+    /// Merges the environment variables of a service that both files define.
     ///
     /// An empty value does not override a non-empty value.
     private static func environment(
@@ -142,7 +142,7 @@ enum StackMerge {
 
     /// Merges logging options only if the driver is the same.
     ///
-    /// They are dropped if the earlier file has no options.
+    /// If the earlier file has no options, the later file's options are dropped too.
     private static func logging(_ base: StackLogging, _ other: StackLogging) -> StackLogging {
         guard base.driver == other.driver || base.driver.isEmpty || other.driver.isEmpty else {
             return other

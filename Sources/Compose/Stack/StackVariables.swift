@@ -15,13 +15,13 @@ struct StackVariables {
         let template: String
     }
 
-    /// The maximum total number of characters that variable expansion may produce.
+    /// The maximum total size of all expanded variables, in bytes.
     private static let maximumLength = 4_194_304
 
     let environment: [String: String]
     /// The variables that were used but not set, in order and without duplicates.
     private(set) var unset: [String] = []
-    /// All variables that were referenced.
+    /// The names of all variables that the files reference, whether set or not.
     private(set) var used: Set<String> = []
     private var length = 0
     private(set) var isTooLong = false
@@ -89,9 +89,10 @@ struct StackVariables {
         ("a"..."z").contains(scalar) || ("A"..."Z").contains(scalar) || scalar == "_"
     }
 
-    /// Evaluates an expression.
+    /// Returns the value of a variable reference such as `NAME:-default`.
     ///
-    /// Operators are searched for in this order, regardless of their position.
+    /// The operators are tried in the order `:-`, `-`, `:?`, `?`, regardless of their position in
+    /// the text.
     private mutating func value(of expression: String) throws(Fault) -> String {
         if let (name, text) = Self.parts(of: expression, at: ":-") {
             let value = lookup(name) ?? ""

@@ -48,7 +48,7 @@ struct YAMLNode: Hashable, Sendable {
         return nil
     }
 
-    /// Returns a node with different content but the same location and directive.
+    /// Returns a node with different content but the same location and `!reset` or `!override` tag.
     func with(_ content: Content) -> YAMLNode { YAMLNode(content, at: place, directive: directive) }
 
     /// A description of the value for error messages.

@@ -45,7 +45,6 @@ struct YAMLReader {
         self.rules = rules
     }
 
-    /// Converts a YAML parser error to a `ComposeError`.
     private func error(_ fault: YAMLFault) -> ComposeError {
         let place = place(of: fault.place)
         if fault.kind == .tooDeep { return .tooDeep(limit: Self.maximumDepth, at: place) }

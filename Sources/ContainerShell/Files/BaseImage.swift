@@ -5,15 +5,15 @@ package enum BaseImage: String, Codable, Hashable, Sendable {
     case alpine, busybox
     /// Any other image.
     ///
-    /// It has the same small programs and no distribution-specific files.
+    /// Such an image gets the same BusyBox programs, but no distribution-specific files.
     case plain
     /// An empty file system, as in a new volume.
     case empty
 }
 
 extension FileTree {
-    /// Whether the simulator knows every program of an image, so that an unknown program is
-    /// missing.
+    /// Whether the simulator knows every program in the image, so that any other program can be
+    /// reported as not found.
     package static func isKnown(_ image: String) -> Bool { base(of: image).base != .plain }
 
     /// Returns the files of a small image such as alpine or busybox, or a generic set for other
@@ -33,7 +33,7 @@ extension FileTree {
         }
     }
 
-    /// An empty tree.
+    /// A placeholder for code that has no container files yet.
     package static let none = FileTree(
         root: FileNode(Entry(.directory, modified: made)),
         base: .empty

@@ -2,7 +2,7 @@
 package enum ContainerPath {
     /// Resolves a path against a directory.
     ///
-    /// The tree resolves `..` because that depends on links.
+    /// `..` is left for ``FileTree`` to resolve, because its meaning depends on symbolic links.
     package static func absolute(_ path: String, from directory: String) -> String {
         if path.hasPrefix("/") { return path }
         return directory.hasSuffix("/") ? directory + path : directory + "/" + path

@@ -1,4 +1,4 @@
-/// A failed file operation, with the error message that small images print.
+/// A failed file operation, with the error message that BusyBox prints.
 package enum FileError: Error, Hashable, Sendable {
     case notFound, exists, notDirectory, isDirectory, notEmpty, readOnly, noSpace, tooManyLinks
     case permissionDenied, notPermitted, invalid, busy, nameTooLong

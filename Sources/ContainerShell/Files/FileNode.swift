@@ -1,20 +1,21 @@
 import Basics
 
-/// An entry and its children.
+/// A file, link or directory in a ``FileTree``, with its children.
 ///
-/// Trees share the nodes that they have in common.
+/// Copies of a tree share their unchanged nodes.
 struct FileNode: Hashable, Sendable {
     var entry: FileTree.Entry
     /// The sorted names of the nodes in ``children``.
     private(set) var names: [String] = []
     private(set) var children: [FileNode] = []
 
-    /// The number of bytes charged per name, so that a tree of empty files is also limited.
+    /// The bytes that each entry counts toward ``FileTree/capacity``, so that the number of empty
+    /// files is also limited.
     private static let nameWeight = 64
 
     init(_ entry: FileTree.Entry) { self.entry = entry }
 
-    /// The total size in bytes, including all children.
+    /// The bytes that this node and its descendants count toward ``FileTree/capacity``.
     var weight: Int {
         let own = if case .file(let bytes) = entry.kind { bytes.count } else { 0 }
         return own + Self.nameWeight + children.reduce(0) { $0 + $1.weight }

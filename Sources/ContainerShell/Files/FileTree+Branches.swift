@@ -7,11 +7,10 @@ extension FileTree {
 
         fileprivate init(node: FileNode) { self.node = node }
 
-        /// Creates a branch from a single file.
         package init(_ entry: Entry) { node = FileNode(entry) }
 
         package var isDirectory: Bool { node.entry.isDirectory }
-        /// Whether the branch is an empty directory.
+        /// Whether this is a directory without entries.
         package var isBare: Bool { isDirectory && node.names.isEmpty }
         /// The total size of the branch's files in bytes.
         package var size: Int {
@@ -27,7 +26,7 @@ extension FileTree {
         }
     }
 
-    /// An empty tree.
+    /// A tree that contains only the root directory.
     package static let empty = FileTree(
         root: FileNode(Entry(.directory, modified: made)),
         base: .plain
@@ -36,12 +35,13 @@ extension FileTree {
     /// The total size of all files in bytes.
     package var contentSize: Int { Branch(node: root).size }
 
-    /// Returns the branch at a path, following links, or `nil` if the path does not exist.
+    /// Returns the file or directory at a path, following links, or `nil` if the path does not
+    /// exist.
     package func branch(at path: String) -> Branch? {
         (try? place(path))?.node.map { Branch(node: $0) }
     }
 
-    /// Returns the branch at a path without following a final link.
+    /// Returns the file or directory at a path without following a final link.
     package func branchItself(at path: String) -> Branch? {
         (try? place(path, followsLast: false))?.node.map { Branch(node: $0) }
     }
@@ -55,7 +55,7 @@ extension FileTree {
         return tree.archive(of: "/x")
     }
 
-    /// Replaces the entry at a path with a branch, regardless of mounts.
+    /// Replaces the entry at a path with a detached file or directory, even on a read-only mount.
     ///
     /// - Throws: if the parent directory does not exist.
     package mutating func graft(_ branch: Branch, at path: String) throws(FileError) {

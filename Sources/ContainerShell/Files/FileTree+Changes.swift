@@ -1,5 +1,5 @@
 extension FileTree {
-    /// A change at one path.
+    /// One line of `docker diff` output.
     package struct Change: Hashable, Sendable {
         /// The raw values match the Engine API.
         package enum Kind: Int, Sendable {
@@ -25,9 +25,9 @@ extension FileTree {
         }
     }
 
-    /// An entry that differs.
+    /// An entry that was added, changed or deleted compared with another tree.
     ///
-    /// `entry` is `nil` if it was deleted.
+    /// `entry` is `nil` for a deletion.
     struct Difference: Codable, Sendable {
         var path: String
         var entry: Entry?

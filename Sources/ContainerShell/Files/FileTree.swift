@@ -10,7 +10,9 @@ package struct FileTree: Hashable, Sendable {
             case directory
             /// A symbolic link.
             case link(String)
-            /// A file with encrypted content, which readers request from the cluster.
+            /// A mounted secret.
+            ///
+            /// Its content is not stored here, and is requested from the cluster on each read.
             case secret(SecretID)
             /// A character device, such as `/dev/null`.
             case device(major: UInt8, minor: UInt8)
@@ -85,7 +87,7 @@ package struct FileTree: Hashable, Sendable {
     private static let linksMaximum = 40
     /// Linux's maximum path length.
     ///
-    /// It also bounds the time needed to walk a tree.
+    /// The limit also bounds the time needed to walk a tree.
     private static let pathMaximum = 4_096
 
     var root: FileNode
@@ -95,9 +97,9 @@ package struct FileTree: Hashable, Sendable {
     /// The closest mount point applies.
     private(set) var mounts: [String: Bool] = [:]
     private(set) var size: Int
-    /// The user for subsequent operations.
+    /// The user whose permissions apply to subsequent operations.
     ///
-    /// Code that lends the tree to a process resets this to root.
+    /// ``ShellProcess`` resets this to root after each step.
     package var actor = Actor.root
 
     init(root: FileNode, base: BaseImage) {
@@ -255,7 +257,8 @@ extension FileTree {
 
     /// Checks that a file can be written.
     ///
-    /// It keeps no reference to the contents, to avoid a copy on write.
+    /// The result holds no reference to the file's bytes, so that the caller's write does not copy
+    /// them.
     ///
     /// - Returns: `nil` if the file does not exist yet.
     private func prepareWriting(

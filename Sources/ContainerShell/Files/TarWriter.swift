@@ -41,7 +41,7 @@ struct TarWriter {
         addData(data)
     }
 
-    /// Two empty blocks end an archive.
+    /// Returns the archive, terminated by the two empty blocks that tar requires.
     consuming func finished() -> [UInt8] {
         bytes + [UInt8](repeating: 0, count: 2 * Self.blockSize)
     }

@@ -6,7 +6,9 @@ struct ShellArithmetic {
     private let value: (String) -> String
     /// The assignments made so far, in order.
     private(set) var assigned: [(name: String, value: Int64)] = []
-    /// While this is nonzero, expressions are parsed without side effects.
+    /// The depth of skipped operands, such as the right side of `0 && x`.
+    ///
+    /// While it is nonzero, expressions have no side effects.
     private var idle = 0
 
     private static let depthMaximum = 60
@@ -123,7 +125,7 @@ struct ShellArithmetic {
 
     /// The operators from lowest to highest precedence.
     ///
-    /// Each operator comes before its own prefixes.
+    /// A longer operator comes before its prefix, such as `<=` before `<`.
     private static let levels: [[String]] = [
         ["||"], ["&&"], ["|"], ["^"], ["&"], ["==", "!="], ["<=", ">=", "<", ">"], ["<<", ">>"],
         ["+", "-"], ["*", "/", "%"],

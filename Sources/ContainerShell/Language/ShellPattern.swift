@@ -108,7 +108,7 @@ struct ShellPattern: Sendable {
         return found.isEmpty ? [text] : found.sorted()
     }
 
-    /// One element of a pattern.
+    /// One element of a pattern: `*`, `?`, a `[…]` set or a literal character.
     private enum Place {
         /// Any number of characters.
         case star

@@ -268,7 +268,7 @@ extension ShellReader {
         return .read
     }
 
-    /// The pseudo descriptor that redirects both stdout and stderr.
+    /// The pseudo file descriptor of `&>`, which redirects both stdout and stderr.
     static let both = -1
 
     private mutating func both() throws(ShellSyntaxError) -> Redirection {

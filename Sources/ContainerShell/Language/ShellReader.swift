@@ -1,4 +1,3 @@
-/// A syntax error in a command.
 enum ShellSyntaxError: Error, Hashable, Sendable {
     case unexpected(String)
     /// The input is incomplete, and more lines may complete it.

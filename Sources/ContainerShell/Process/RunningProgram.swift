@@ -4,7 +4,7 @@ import Basics
 indirect enum RunningProgram: Codable, Sendable {
     case sleep
     case text(TextRun)
-    /// Loading a secret's content for the reader of the channel.
+    /// Waiting for the cluster to return the secret that is open on this channel.
     case filling(ShellChannel)
     case reader(LineReading)
     case ping(PingRun)
@@ -14,7 +14,7 @@ indirect enum RunningProgram: Codable, Sendable {
     case asked
     /// The response has arrived and is printed after a short delay.
     case answered(ShellOutput)
-    /// Waiting to learn whether the image provides the program.
+    /// The shell lacks this program, and waits for the caller to run it or report it as not found.
     case missing(String)
     case yes([UInt8])
     case top
@@ -22,7 +22,7 @@ indirect enum RunningProgram: Codable, Sendable {
     case timed(job: Int, until: WallTime, signal: Int)
     case forever
 
-    /// The channel that the program has open.
+    /// The file or pipe that the program is reading, which must stay open.
     var channel: ShellChannel? {
         switch self {
         case .text(let run): run.channel

@@ -1,6 +1,7 @@
 // Word expansion.
 extension ShellJob {
-    /// The context that an expansion needs from outside the job.
+    /// The data that word expansion needs from outside the job: directory listings, `$(…)` output
+    /// and the random seed.
     struct Ground {
         /// Returns the names in a directory.
         var entries: (String) -> [String]

@@ -2,7 +2,7 @@ import Basics
 
 /// One of a shell's processes: the shell itself, a pipeline stage or a background job.
 ///
-/// Each job has a stack of pending work.
+/// A job is a stack of pending work, stored in `frames`.
 struct ShellJob: Codable, Sendable {
     struct Variable: Codable, Sendable {
         var value: String
@@ -53,7 +53,7 @@ struct ShellJob: Codable, Sendable {
     var options = Options()
     /// The trap commands by signal number.
     ///
-    /// 0 is the `EXIT` trap.
+    /// Signal 0 is the `EXIT` trap.
     var traps: [Int: String] = [:]
     /// Signals whose traps run after the current command.
     var pendingTraps: [Int] = []
@@ -88,7 +88,7 @@ struct ShellJob: Codable, Sendable {
 
     /// The maximum length of a value or a command line.
     ///
-    /// It stops values that grow exponentially.
+    /// The limit stops a script that doubles a value in a loop.
     static let lengthMaximum = 2_097_152
 
     func value(_ name: String) -> String? { variables[name]?.value }
@@ -166,7 +166,7 @@ indirect enum ShellFrame: Codable, Sendable {
         var next = 0
     }
 
-    /// A command whose substitutions run first.
+    /// A command that waits for its `$(…)` substitutions to run.
     struct Expansion: Codable, Sendable {
         var command: ShellCommand
         var wanted: [String]
@@ -179,11 +179,11 @@ indirect enum ShellFrame: Codable, Sendable {
     case command(ShellCommand)
     case script(ScriptText)
     case sequence([ShellCommand], next: Int)
-    /// The links of a chain from `next` onward.
+    /// The commands of an `&&` or `||` list from index `next` onward.
     ///
-    /// The previous link has run.
+    /// The preceding command has already run.
     case chain([ShellCommand.ChainLink], next: Int)
-    /// The condition at `next` has run.
+    /// An `if` command whose condition at index `next` has just run.
     case branches([ShellCommand.Branch], otherwise: ShellCommand?, next: Int)
     case loop(Loop)
     case each(Each)

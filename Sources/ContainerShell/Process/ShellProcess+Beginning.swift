@@ -97,7 +97,9 @@ extension ShellProcess {
         closeUnused()
     }
 
-    /// Runs the trap for a pending signal, unless a program must finish first.
+    /// Runs the trap for a pending signal.
+    ///
+    /// Returns `false` if the current program must finish first.
     mutating func runTrap(_ index: Int) -> Bool {
         if case .program = jobs[index].frames.last { return false }
         let signal = jobs[index].pendingTraps.removeFirst()

@@ -13,7 +13,7 @@ extension ShellProcess {
     }
 
     private static let pipeSize = 65_536
-    /// The number of bytes that an endless device returns per read.
+    /// The number of bytes that an endless device, such as `/dev/urandom`, returns per read.
     private static let devicePiece = 65_536
 
     // MARK: - Reading
@@ -87,7 +87,7 @@ extension ShellProcess {
 
     /// Returns bytes for `/dev/urandom`.
     ///
-    /// They are the same each time the simulation is replayed.
+    /// The bytes are the same each time the simulation is replayed.
     private mutating func randomBytes() -> [UInt8] {
         var bytes = [UInt8](repeating: 0, count: Self.devicePiece)
         for index in bytes.indices {
@@ -97,7 +97,7 @@ extension ShellProcess {
         return bytes
     }
 
-    /// Supplies a secret's content, which the channel then returns as the file's content.
+    /// Stores a secret's content, so that reads from the open file return it.
     mutating func fill(_ channel: ShellChannel, with bytes: [UInt8]) {
         if case .open(let number) = channel { handles[number] = .text(bytes) }
     }
@@ -153,7 +153,7 @@ extension ShellProcess {
         return count
     }
 
-    /// Whether any job still references a channel.
+    /// Whether any job still has this file or pipe end open.
     private func isUsed(_ channel: ShellChannel) -> Bool {
         jobs.contains { job in
             job.channels.values.contains(channel)

@@ -12,7 +12,7 @@ extension ShellProcess {
         )
     }
 
-    /// Runs a command whose substitutions have completed.
+    /// Runs a command after its `$(…)` substitutions have completed.
     mutating func perform(_ command: ShellCommand, _ found: [FoundOutput], _ index: Int) {
         do throws(ShellFailure) {
             var ground = ground(index, found)
@@ -74,7 +74,8 @@ extension ShellProcess {
         }
         let channels = jobs[index].channels
         try redirect(command.redirections, &ground, index)
-        // The closure retains the file tree, which would force a copy on every change.
+        // Drop the closure, because it retains the file tree and would force a copy on every
+        // change.
         ground.entries = { _ in [] }
         let isKept = words == ["exec"]
         if !command.redirections.isEmpty, !isKept { push(.restore(channels), index) }

@@ -2,7 +2,7 @@ import Basics
 
 // Programs that wait, query the cluster or run other programs.
 extension ShellProcess {
-    /// Starts a long-running program.
+    /// Starts a program that sleeps or waits for the cluster, such as `sleep` or `ping`.
     ///
     /// Returns `false` for other programs.
     mutating func startSlow(
@@ -70,7 +70,7 @@ extension ShellProcess {
         finish(index, 0)
     }
 
-    /// A hundred years.
+    /// The longest sleep, which is a hundred years.
     ///
     /// Longer sleeps could overflow the clock.
     private static let longestSleep = Duration.seconds(3_153_600_000)
@@ -230,7 +230,7 @@ extension ShellProcess {
     mutating func goOn(_ ping: PingRun, _ index: Int) {
         var ping = ping
         guard let answer = jobs[index].answer else {
-            // The interval has elapsed.
+            // The pause between pings has elapsed, so send the next ping.
             push(.program(.ping(ping)), index)
             return reach(ping.address, index)
         }
@@ -261,7 +261,7 @@ extension ShellProcess {
         jobs[index].state = .sleeping(until: now + ping.pause)
     }
 
-    /// `getent hosts`.
+    /// Prints a resolved address in the format of `getent hosts`.
     private mutating func show(_ answer: ShellOutput, of host: String, _ index: Int) {
         let address = String(decoding: answer.out.prefix { $0 != 0x0A }, as: UTF8.self)
         guard answer.code == 0, !address.isEmpty else { return finish(index, 2) }

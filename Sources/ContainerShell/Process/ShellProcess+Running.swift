@@ -5,7 +5,7 @@ extension ShellProcess {
     private static let framesMaximum = 4_000
     private static let jobsMaximum = 64
 
-    /// The exit code after a broken pipe.
+    /// The exit code after SIGPIPE: 128 + 13.
     private static let brokenPipe: Int32 = 141
 
     mutating func advance(_ index: Int) {

@@ -22,7 +22,9 @@ package struct ProcessSetting: Codable, Hashable, Sendable {
     package var isFirst: Bool
     /// The command of PID 1, which `ps` shows when this process is not PID 1.
     package var firstCommand: String
-    /// The maximum number of steps without blocking, after which the process is stopped.
+    /// The maximum number of steps without blocking.
+    ///
+    /// The limit stops a busy loop.
     package var patience = 400_000
 
     package init(
@@ -48,9 +50,8 @@ package struct ProcessSetting: Codable, Hashable, Sendable {
 
 /// A process in a container, executed step by step.
 ///
-/// This is a value type. Its owner supplies the container's files and the time, responds to its
-/// requests, and advances time while it sleeps. It contains all its child jobs, such as pipeline
-/// stages.
+/// The caller supplies the container's files and the time, responds to the process's requests, and
+/// wakes the process after a sleep. The value contains all child jobs, such as pipeline stages.
 package struct ShellProcess: Codable, Sendable {
     package enum Event: Hashable, Sendable {
         case begin
@@ -64,10 +65,10 @@ package struct ShellProcess: Codable, Sendable {
     }
 
     package enum Step: Hashable, Sendable {
-        /// The process resumes on ``Event/woke``.
+        /// The process wrote output, and resumes on ``Event/woke``.
         case wrote(ShellOutput)
         case asks(ShellQuestion)
-        /// Input and signals can still arrive during the sleep.
+        /// The process sleeps, but input and signals can still arrive.
         case sleeps(Duration)
         /// The process is waiting only for input.
         case reads
@@ -125,7 +126,7 @@ package struct ShellProcess: Codable, Sendable {
 
     /// Whether the shell can run a command with this name.
     ///
-    /// Other programs are left to the image.
+    /// The simulated behavior of the image handles all other commands.
     package static func knows(_ word: String, _ files: FileTree) -> Bool {
         ShellProgram.find(word, files, directory: "/", path: ShellProgram.path) != .missing
     }
@@ -185,7 +186,9 @@ package struct ShellProcess: Codable, Sendable {
         }
     }
 
-    /// On a terminal, end of input applies to one reader only.
+    /// Returns whether stdin has ended.
+    ///
+    /// On a terminal, Ctrl-D ends the input for one reader only.
     mutating func takeInputEnd() -> Bool {
         defer { if setting.isTerminal { hasInputEnded = false } }
         return hasInputEnded
@@ -274,7 +277,7 @@ package struct ShellProcess: Codable, Sendable {
         return .sleeps(due - now)
     }
 
-    /// Charges for bytes that are read, written or expanded, so that a few steps cannot process
+    /// Counts processed bytes toward the busy-loop limit, so that a few steps cannot process
     /// unlimited data.
     mutating func noteEffort(bytes: Int) { effort += bytes / Self.bytesPerStep }
 

@@ -48,7 +48,7 @@ package struct ShellFetch: Codable, Hashable, Sendable {
     /// `nil` for the default port.
     package let port: UInt32?
     package let path: String
-    /// Whether to print the response headers too.
+    /// Whether to print the response headers in addition to the body.
     package let showsHead: Bool
     /// Whether a status of 400 or more is a failure.
     package let failsOnStatus: Bool
@@ -76,7 +76,6 @@ package struct ShellFetch: Codable, Hashable, Sendable {
         self.failsOnStatus = failsOnStatus
     }
 
-    /// Copies a request with a different host.
     init(_ other: ShellFetch, host: String) {
         tool = other.tool
         self.host = host

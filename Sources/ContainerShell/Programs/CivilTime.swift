@@ -28,7 +28,7 @@ struct CivilTime {
         epoch = (time.nanoseconds - Int64(nanosecond)) / 1_000_000_000
     }
 
-    /// 0 = Sunday.
+    /// The day of the week, where 0 is Sunday.
     private var weekday: Int {
         let days = Int((epoch - Int64(hour * 3_600 + minute * 60 + second)) / 86_400)
         return ((days + 4) % 7 + 7) % 7

@@ -1,4 +1,4 @@
-/// `grep`.
+/// The options and state of a running `grep`.
 struct Grep: Codable, Sendable {
     var patterns: [TextPattern]
     var isInverted = false

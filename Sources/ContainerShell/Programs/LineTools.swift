@@ -1,4 +1,4 @@
-/// `sort`.
+/// The options and collected lines of a running `sort`.
 struct Sort: Codable, Sendable {
     var isNumeric = false
     var isHuman = false
@@ -60,7 +60,7 @@ struct Sort: Codable, Sendable {
     }
 }
 
-/// `uniq`.
+/// The options and state of a running `uniq`.
 struct Unique: Codable, Sendable {
     var showsCount = false
     var onlyRepeated = false
@@ -91,7 +91,7 @@ struct Unique: Codable, Sendable {
     }
 }
 
-/// `cut`.
+/// The options of a running `cut`.
 struct Cut: Codable, Sendable {
     var ranges: [ClosedRange<Int>]
     var isBytes: Bool
@@ -127,7 +127,7 @@ struct Cut: Codable, Sendable {
     }
 }
 
-/// `tr`.
+/// The options and state of a running `tr`.
 struct Translation: Codable, Sendable {
     private var from: [UInt8]
     private var to: [UInt8]

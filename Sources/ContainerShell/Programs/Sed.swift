@@ -25,7 +25,7 @@ struct Sed: Codable, Sendable {
     private var commands: [Command] = []
     private let isSilent: Bool
     private var number = 0
-    /// A line is buffered until it is known whether it is the last line.
+    /// The previous line, held back until the next read shows whether it is the last.
     private var held: [UInt8]?
     private(set) var hasQuit = false
 

@@ -26,7 +26,6 @@ enum ShellProgram: String, CaseIterable, Sendable {
     enum Found: Equatable {
         case program(ShellProgram)
         case shell
-        /// A shell script.
         case script(String)
         case denied
         case missing

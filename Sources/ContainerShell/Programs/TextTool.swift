@@ -57,7 +57,7 @@ struct TextTool: Codable, Sendable {
     var isDone = false
     /// Whether the output includes file names because there are several files.
     var hasNames = false
-    /// `grep -r`, `grep -s`, `sed -i`.
+    /// The flags `grep -r`, `grep -s` and `sed -i`, in that order.
     var isRecursive = false
     var hidesMissing = false
     var changesFiles = false

@@ -404,7 +404,7 @@ enum FileMode {
         return mode
     }
 
-    /// `drwxr-xr-x`.
+    /// Formats the file type and permissions as `ls -l` does, such as `drwxr-xr-x`.
     static func shown(_ entry: FileTree.Entry) -> String {
         let kind =
             switch entry.kind {

@@ -18,9 +18,9 @@ package struct TerminalLine: Sendable {
     private static let lengthMaximum = 4_096
     private static let historyMaximum = 100
 
-    /// The bytes of each character.
+    /// The line being edited, as the UTF-8 bytes of each character.
     ///
-    /// One character may still be incomplete.
+    /// The most recently typed character may still lack some bytes.
     private var text: [[UInt8]] = []
     private var cursor = 0
     private var history: [String] = []

@@ -13,14 +13,15 @@ package struct AskedEngine: Sendable {
     /// The error that currently prevents the engine from reading swarm state, or `nil` if there is
     /// none.
     package var refusal: EngineError?
-    /// The version of skep.
+    /// The version of skep, which `docker version` and `docker info` print as the client version.
     package var version: String
 
     /// - Parameters:
     ///   - snapshot: The cluster state.
     ///   - node: The node whose engine is queried; `nil` selects the leader.
     ///   - machine: The state of that node's host.
-    ///   - refusal: The result of ``MachineSession/readingRefusal(by:)``.
+    ///   - refusal: The error that prevents the engine from reading swarm state, from
+    ///     ``MachineSession/readingRefusal(by:)``.
     ///   - version: The version of skep.
     package init(
         _ snapshot: ClusterSnapshot,
@@ -43,7 +44,7 @@ package struct AskedEngine: Sendable {
     var member: Node? { node.flatMap { store.node($0) } }
     /// The node whose volumes are listed.
     ///
-    /// An attached engine lists only its own volumes.
+    /// A real engine lists only its own volumes, so the node comes from those volumes.
     var volumeNode: NodeID? {
         snapshot.source.isEmbedded ? node : store.volumes.first?.node ?? node
     }

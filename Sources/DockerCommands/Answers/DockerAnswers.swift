@@ -2,8 +2,8 @@ package import SwarmModel
 
 /// Produces the output of read-only docker commands.
 ///
-/// Inspect commands use the JSON from a cluster session. ``objects(for:by:)`` lists the objects to
-/// load, and ``answer(_:by:texts:)`` takes their JSON.
+/// Inspect commands need the objects' JSON, which the caller loads. ``objects(for:by:)`` lists the
+/// objects to load, and ``answer(_:by:texts:)`` takes their JSON.
 package enum DockerAnswers {
     /// Returns whether a command is read-only and handled here.
     package static func covers(_ line: Invocation) -> Bool {

@@ -6,7 +6,7 @@ package struct Invocation: Hashable, Sendable {
     ///
     /// A boolean flag has `true` or `false`.
     package let flags: [String: [String]]
-    /// The positional arguments, in order.
+    /// The positional arguments, without the command name and the flags.
     package let arguments: [String]
 
     package init(

@@ -1,7 +1,7 @@
 import SwarmModel
 import SwarmStore
 
-/// Looks up objects through the queried engine, which may not be a manager.
+/// Looks up objects as one node's engine does, where that node may be a worker.
 struct ObjectFinder {
     let engine: AskedEngine
     var lookup: ObjectLookup { ObjectLookup(store: engine.store) }

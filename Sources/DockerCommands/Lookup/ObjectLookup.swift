@@ -34,7 +34,7 @@ struct ObjectLookup {
         return try only("config", reference, \.name, store.findConfigs)
     }
 
-    /// Returns the single match.
+    /// Returns the only object with this name, or else the only object with this ID prefix.
     ///
     /// The store ignores the case of names, so the results are then compared exactly, as in an
     /// engine.

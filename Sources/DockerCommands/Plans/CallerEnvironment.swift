@@ -5,7 +5,7 @@ package import SwarmStore
 /// The environment that a docker command runs in: the cluster, the engine, files and variables.
 package struct CallerEnvironment: Sendable {
     package var store: Store
-    /// The node that volume commands apply to; `nil` selects ``engine``.
+    /// The node that volume commands apply to; `nil` selects the leader, ``engine``.
     package var volumeNode: NodeID?
     /// The base directory for relative paths.
     package var folder: String
@@ -15,7 +15,8 @@ package struct CallerEnvironment: Sendable {
     package var file: @Sendable (String) throws(CommandFailure) -> [UInt8]
     /// Returns the value of an environment variable, or `nil` if it is not set.
     package var variable: @Sendable (String) -> String?
-    /// Networks that the engine knows but the cluster does not list, by name.
+    /// The IDs, by name, of networks that the engine has but the swarm does not list, such as
+    /// `host`.
     package var unlistedNetworks: [String: NetworkID]
     /// The names of the hosts that started outside any swarm, where `swarm init` and `swarm join`
     /// run.

@@ -1,7 +1,8 @@
 package import SwarmStore
 
 extension CommandPlan {
-    /// Returns whether a command makes changes and therefore needs a plan.
+    /// Returns whether a command changes the cluster, and is therefore run through a
+    /// ``CommandPlan``.
     ///
     /// Some commands are read-only unless `--rotate` is set.
     package static func isFor(_ line: Invocation) -> Bool {
@@ -24,8 +25,8 @@ extension CommandPlan {
 
     /// Returns the networks that a command refers to but the cluster does not list.
     ///
-    /// The engine may still know them, such as `host`. The caller queries the engine and stores the
-    /// results in ``CallerEnvironment/unlistedNetworks``.
+    /// The engine may still have these networks, such as `host`. The caller queries the engine and
+    /// stores the results in ``CallerEnvironment/unlistedNetworks``.
     package static func unlistedNetworks(of line: Invocation, in store: Store) -> [String] {
         let typed = ["network", "network-add", "network-rm"].flatMap { line.values($0) }
         return typed.compactMap { try? NetworkFlag.read($0).name }.filter { name in

@@ -37,10 +37,10 @@ package struct CommandPlan: Hashable, Sendable {
         self.awaitsServices = awaitsServices
     }
 
-    /// The cluster commands, in order.
+    /// The requests that the steps send to the cluster, in order.
     package var commands: [ClusterCommand] { steps.compactMap(\.command) }
 
-    /// Skips all commands except those at the given indexes.
+    /// Skips every request whose index in ``commands`` is not in `places`.
     package mutating func keep(_ places: [Int]) {
         var place = 0
         for index in steps.indices where steps[index].command != nil {
@@ -52,7 +52,7 @@ package struct CommandPlan: Hashable, Sendable {
 
 /// The step of a plan that applies to one object.
 package struct CommandStep: Hashable, Sendable {
-    /// `nil` for a step that Docker handles without a request.
+    /// The request to send; `nil` for a step that the Docker CLI handles without a request.
     package var command: ClusterCommand?
     package var options = RequestOptions()
     /// The output that Docker prints on success.
@@ -77,7 +77,7 @@ package struct CommandStep: Hashable, Sendable {
     }
 }
 
-/// A planned change to one object.
+/// A change to one object, as the confirmation prompt shows it.
 package struct PlannedChange: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable {
         case create, update, rollback, remove, stop, signal, rotate

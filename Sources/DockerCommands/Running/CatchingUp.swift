@@ -4,13 +4,15 @@ import SwarmStore
 
 /// Waits until a command's changes are visible to later commands on the same line.
 ///
-/// The state of a real engine is reloaded shortly after a change.
+/// skep reloads the state of a real engine only after a short delay, so the next command could see
+/// outdated state.
 struct CatchingUp: Sendable {
     let session: any ClusterSession
     /// The versions of all user-modifiable objects before the command ran.
     private let before: [ObjectReference: UInt64]
 
-    /// Returns `nil` if the session shows changes immediately.
+    /// Returns `nil` for a cluster that runs in this process, where changes are visible
+    /// immediately.
     init?(_ session: any ClusterSession) async {
         let snapshot = await session.snapshot()
         if snapshot.source.isEmbedded { return nil }

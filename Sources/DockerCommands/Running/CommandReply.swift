@@ -11,7 +11,7 @@ package enum CommandReply: Hashable, Sendable {
     /// Confirms a swarm update, and includes the unlock key if autolock was just enabled.
     case swarmUpdated(showsKey: Bool)
     case swarmBegun(NodeID)
-    /// Like `swarmBegun`, when the command also creates the first node.
+    /// The "Swarm initialized" message, for a `swarm init` that also creates the first node.
     case swarmMade
     /// The new token and the command for joining through the queried manager.
     case joinToken(NodeRole, via: NodeID?, isQuiet: Bool)

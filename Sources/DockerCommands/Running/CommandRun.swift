@@ -36,8 +36,9 @@ package struct CommandRun: Sendable {
 
     /// Advances to the next cluster request.
     ///
-    /// Docker reads an object just before updating it. A change that the user was slow to confirm
-    /// therefore still applies, unless another client changed the spec in the meantime.
+    /// Docker reads an object just before updating it, so the request gets the object's current
+    /// version. A change that the user was slow to confirm therefore still applies, unless another
+    /// client changed the spec in the meantime.
     ///
     /// - Parameter store: The current cluster state.
     /// - Returns: The next request with its options, or `nil` at the end.
@@ -75,9 +76,9 @@ package struct CommandRun: Sendable {
 
     /// Returns the rejected step updated for a retry, or `nil` if the request would be identical.
     ///
-    /// A request waits while there is no leader, and the new leader rewrites the objects that it
-    /// finds. The version that was sent is then outdated, although the spec is unchanged. The same
-    /// applies to a plan built on a manager that had not yet received the previous change.
+    /// A version can be outdated although the spec is unchanged. This happens when a new leader
+    /// rewrites objects while the request waits, or when the plan was built on a manager that
+    /// lagged behind.
     ///
     /// - Parameters:
     ///   - store: The current cluster state.
@@ -117,9 +118,7 @@ package struct CommandRun: Sendable {
         if !text.isEmpty { printed.append(Printed(text: text, isError: isError)) }
     }
 
-    /// The complete stdout text.
     package var output: String { printed.filter { !$0.isError }.map(\.text).joined() }
-    /// The complete stderr text.
     package var errors: String { printed.filter(\.isError).map(\.text).joined() }
 }
 

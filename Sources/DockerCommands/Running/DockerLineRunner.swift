@@ -243,7 +243,8 @@ package struct DockerLineRunner: Sendable {
     private func store(telling reply: CommandReply, unlike before: Cluster) async -> Store {
         var store = await session.snapshot().store
         guard reply.tellsNewKey else { return store }
-        // The state of a real engine is reloaded shortly after a change.
+        // skep reloads the state of a real engine only after a short delay, so poll until the keys
+        // change.
         for _ in 0..<100
         where store.cluster.joinTokens == before.joinTokens
             && store.cluster.unlockKey == before.unlockKey

@@ -4,7 +4,7 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-/// The filters of a container list.
+/// The `filters`, `all` and `limit` parameters of `GET /containers/json`.
 package struct ContainerFilter: Sendable {
     private let filters: EngineFilters
     private let showsAll: Bool
@@ -15,7 +15,7 @@ package struct ContainerFilter: Sendable {
         "is-task", "network", "volume", "publish", "expose", "isolation",
     ]
 
-    /// Parses the query.
+    /// Parses the query of `GET /containers/json`.
     ///
     /// - Throws: 400 for an unknown key or state.
     package init(_ query: QueryItems) throws(EngineError) {

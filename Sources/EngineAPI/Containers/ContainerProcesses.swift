@@ -47,7 +47,8 @@ extension ContainerView {
         )
     }
 
-    /// The container's initial files.
+    /// The files that the container starts with: its image's files, plus its configs, secrets and
+    /// `/etc/hosts`.
     package var files: FileTree {
         FileTree.container(
             of: task.image,

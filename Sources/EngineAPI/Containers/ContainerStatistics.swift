@@ -36,7 +36,6 @@ package struct SimulatedUse: Sendable {
     let processorLimit: Int64
     let memoryLimit: Int64
     let load: SimulatedLoad
-    /// The number of requests that the container has served.
     let requests: Int
 
     package var now: Instant { Instant(moment: view.snapshot.now, requests: requests) }
@@ -95,7 +94,7 @@ package struct SimulatedUse: Sendable {
             ]
         }
         let age = age(at: instant.moment)
-        // A limit can be any number, so cap it at the node's capacity.
+        // The CPU limit may exceed the node's CPUs, so cap it at the node's capacity.
         let all = processors * 1_000
         let permille = processorLimit > 0 ? min(processorLimit / 1_000_000, all) : all
         let most = age / 1_000 * permille

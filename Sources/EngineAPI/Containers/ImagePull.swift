@@ -13,7 +13,7 @@ package struct ImagePull: Hashable, Sendable {
     private let repository: String
     private let tag: String
 
-    /// One line of the response and the delay before it.
+    /// One progress line of the pull and the delay before it is sent.
     package struct Step: Hashable, Sendable {
         package let after: Duration
         package let line: JSONValue

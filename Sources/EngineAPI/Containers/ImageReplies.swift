@@ -4,7 +4,8 @@ package import Machines
 package import SwarmModel
 import SwarmStore
 
-// A machine's images, both pulled from the catalog and built locally.
+// Responses for a machine's images, both those pulled from the simulated registry and those built
+// locally.
 extension EngineView {
     /// `GET /images/json`.
     package func imageList(
@@ -24,7 +25,7 @@ extension EngineView {
             let mark = try own.images.find(name)
             images = images.filter { $0.createdAt > mark.createdAt }
         }
-        // Older clients pass the repository in `filter`.
+        // Older clients pass the repository in the `filter` parameter instead of `filters`.
         let wishes = filters["reference"] + [query["filter"] ?? ""].filter { !$0.isEmpty }
         let showsAll = query.flag("all")
         let kept = images.compactMap { image -> EngineImage? in

@@ -86,7 +86,7 @@ package enum ListedContainer: Sendable {
         }
     }
 
-    /// The names, sources and targets of the container's mounts.
+    /// The names, sources and targets of the container's mounts, which the `volume` filter matches.
     package var mounts: [String] {
         switch self {
         case .task(let container): container.spec.mounts.flatMap { [$0.source, $0.target] }

@@ -13,7 +13,7 @@ struct SimulatedLoad: Sendable {
     private let answerBytes: Int64
     let bytesRead: Int64
 
-    /// The period of the oscillation in seconds.
+    /// The period of the idle CPU usage's oscillation, in seconds.
     private static let period = 90.0
     /// The relative amplitude of the idle load's oscillation.
     private static let swing = 0.6
@@ -39,7 +39,7 @@ struct SimulatedLoad: Sendable {
         bytesRead = Int64(size * between(0.05, 0.2)) / 4_096 * 4_096
     }
 
-    /// Returns the CPU time in nanoseconds.
+    /// Returns the total CPU time after running for `age`, both in nanoseconds.
     func processorTime(_ age: Int64, _ requests: Int) -> Int64 {
         let seconds = Double(age) / 1_000_000_000
         let turns = seconds / Self.period + phase
@@ -69,7 +69,7 @@ struct SimulatedLoad: Sendable {
         age / 1_000_000_000 * chatter + Int64(requests) * answerBytes
     }
 
-    /// Returns the log output written to disk, rounded down to whole pages.
+    /// Returns the number of log bytes written to disk, rounded down to whole pages.
     func bytesWritten(_ age: Int64, _ requests: Int) -> Int64 {
         (age / 1_000_000_000 * 40 + Int64(requests) * 120) / 4_096 * 4_096
     }

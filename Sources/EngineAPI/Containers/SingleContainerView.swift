@@ -231,7 +231,7 @@ package struct SingleContainerView: Sendable {
             "IPv6Gateway": .string(endpoint.gateway6),
             "GlobalIPv6Address": .string(endpoint.address6),
             "GlobalIPv6PrefixLen": JSONValue(endpoint.prefixLength6),
-            // Before an address is assigned, report the address that the user requested.
+            // Before a MAC address is assigned, report the MAC address that the user requested.
             "MacAddress": .string(
                 endpoint.hardwareAddress.isEmpty
                     ? endpoint.wishes.text("MacAddress") : endpoint.hardwareAddress

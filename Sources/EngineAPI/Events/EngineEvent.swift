@@ -30,7 +30,7 @@ package struct EngineEvent: Hashable, Sendable {
 
     /// Returns the event as JSON.
     ///
-    /// Three fields were removed in API 1.52.
+    /// `status`, `id` and `from` were removed in API 1.52.
     package func wireForm(_ form: APIForm) -> JSONValue {
         var event: JSONValue = [:]
         if form.keeps(until: 52), type == "container" || type == "image" {

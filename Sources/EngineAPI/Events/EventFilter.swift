@@ -2,13 +2,13 @@ package import Basics
 package import SwarmModel
 import SwarmStore
 
-/// The filters of an event stream.
+/// The `filters`, `since` and `until` parameters of `GET /events`.
 package struct EventFilter: Hashable, Sendable {
     private let filters: EngineFilters
     package let since: WallTime?
     package let until: WallTime?
 
-    /// Parses the query.
+    /// Parses the query of `GET /events`.
     ///
     /// Unknown keys are ignored, as in Docker.
     ///

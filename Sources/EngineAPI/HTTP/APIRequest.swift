@@ -11,7 +11,8 @@ package struct APIRequest: Hashable, Sendable {
     ///
     /// An empty list accepts any type.
     package var accepted: [String]
-    /// The machine whose engine should respond, overriding the machine that the address belongs to.
+    /// The hostname from the `Skep-Node` header, which selects a machine other than the one that
+    /// the socket serves.
     package var machine: String?
     /// The checksum of the `X-Registry-Auth` header, if the client sent one.
     package var registryAuthChecksum: UInt16?
@@ -50,12 +51,12 @@ package struct APIRequest: Hashable, Sendable {
         body.isEmpty ? .object([]) : try json()
     }
 
-    /// Decodes the body.
+    /// Decodes the JSON body, throwing 400 if it does not match the type.
     package func decode<Value: Decodable>(_ type: Value.Type) throws(EngineError) -> Value {
         try Self.decode(type, from: json())
     }
 
-    /// Decodes a JSON value.
+    /// Decodes part of a request body, throwing 400 if it does not match the type.
     package static func decode<Value: Decodable>(
         _ type: Value.Type,
         from value: JSONValue

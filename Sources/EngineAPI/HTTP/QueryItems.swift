@@ -5,7 +5,7 @@ package struct QueryItems: Hashable, Sendable {
     /// The maximum number of parameters in a query.
     private static let countMaximum = 256
     private var items: [String: String] = [:]
-    /// The additional values of repeated keys.
+    /// The second and later values of keys that appear more than once.
     private var more: [String: [String]] = [:]
 
     package init() {}

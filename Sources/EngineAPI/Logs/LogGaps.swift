@@ -3,11 +3,12 @@ package import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The gaps in the logs of a service or task, and the error with which Docker ends such logs.
+/// The tasks and nodes whose logs are unavailable, and the error with which Docker ends such
+/// incomplete logs.
 ///
 /// A manager requests logs from the nodes of the tasks that exist at the time of the request. It
-/// gets no logs from nodes without a session or for tasks that were never assigned. Clients that
-/// follow the logs never see the error, because their stream does not end.
+/// gets no logs from disconnected nodes or for tasks that were never assigned. Clients that follow
+/// the logs never see the error, because their stream does not end.
 ///
 /// - Source: swarmkit manager/logbroker: `match`, `registerSubscription`, `Err`; moby
 ///   daemon/server/httputils/logstream.

@@ -7,7 +7,7 @@ package struct LogQuery: Hashable, Sendable {
     package var stdout: Bool
     package var stderr: Bool
     package var follows: Bool
-    /// `nil` for all lines.
+    /// The number of most recent lines to return; `nil` for all lines.
     package var tail: Int?
     package var since: Moment?
     package var until: Moment?
@@ -52,7 +52,7 @@ package struct LogQuery: Hashable, Sendable {
         }
     }
 
-    /// Returns the request to send to the session.
+    /// Returns the request that loads these logs from the cluster.
     package func request(for target: LogRequest.Target) -> LogRequest {
         LogRequest(target: target, follow: follows, tail: tail, since: since)
     }
@@ -92,7 +92,8 @@ extension QueryItems {
     }
 }
 
-/// The source of log lines, which determines their details.
+/// Whether log lines come from a container or a service, which determines the IDs that `details=1`
+/// adds.
 package enum LogSource: Hashable, Sendable {
     case container
     case service(ServiceID)

@@ -2,7 +2,7 @@ package import Basics
 package import SwarmModel
 import Synchronization
 
-/// Identifies one encoding of an object by its version and the other inputs to the encoding.
+/// The cache validator for an object's JSON: the object's version and any other inputs to the JSON.
 package struct ObjectStamp: Hashable, Sendable {
     package var version: UInt64
     /// The versions of embedded objects, or counts that are computed per request.
@@ -14,7 +14,9 @@ package struct ObjectStamp: Hashable, Sendable {
     }
 }
 
-/// The scope within which object versions can be compared to detect changes.
+/// One history of a cluster, within which an object's version identifies its content.
+///
+/// Rewinding the cluster starts a new `era`.
 package struct TimeLine: Hashable, Sendable {
     package var era: UInt64
     package var epoch: WallTime
@@ -25,7 +27,8 @@ package struct TimeLine: Hashable, Sendable {
     }
 }
 
-/// A cache of the JSON of listed objects that have not changed since.
+/// A cache of the JSON of objects in list responses, so that unchanged objects are not encoded
+/// again.
 ///
 /// A cached result is always identical to a fresh encoding. The cache has a size limit and evicts
 /// the least recently used entries first.
@@ -46,13 +49,13 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
         var older: [ID: Entry] = [:]
     }
 
-    /// The most recently returned list.
+    /// The most recently returned JSON array, with the per-object buffers that it was built from.
     private struct List {
         let timeLine: TimeLine
         let pieces: [[UInt8]]
         let json: [UInt8]
 
-        /// Whether the list was built from the identical buffers.
+        /// Whether this array was built from the same buffers, compared by address.
         func isMade(of others: [[UInt8]], in timeLine: TimeLine) -> Bool {
             guard self.timeLine == timeLine, pieces.count == others.count else { return false }
             return zip(pieces, others).allSatisfy { $0.isSame(as: $1) }
@@ -73,9 +76,10 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
     ///
     /// - Parameters:
     ///   - objects: the objects to list.
-    ///   - timeLine: the timeline that the versions belong to.
+    ///   - timeLine: the cluster history that the versions belong to. A different history clears
+    ///     the cache.
     ///   - id: returns an object's cache key.
-    ///   - stamp: returns the stamp that a cached encoding must match.
+    ///   - stamp: returns the versions that an object's cached JSON must match.
     ///   - form: returns the value to encode. It is called only on a cache miss.
     /// - Returns: UTF-8.
     /// - Throws: 500 if a value cannot be encoded.
@@ -160,8 +164,7 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
         return bytes
     }
 
-    /// The approximate size of the cache in bytes, excluding the last list, which is as large as
-    /// its pieces.
+    /// The approximate size of the cache in bytes, excluding the most recently returned array.
     package var size: Int {
         memory.withLock { memory in
             memory.older.values.reduce(memory.size) { $0 + $1.json.count + Entry.overhead }

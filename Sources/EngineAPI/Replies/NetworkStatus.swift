@@ -46,7 +46,7 @@ struct NetworkStatus {
     }
 
     private static func form(_ used: Set<InternetAddress>, in range: InternetSubnet) -> JSONValue {
-        // Docker caps the count at this value.
+        // Docker caps the number of addresses in a large IPv6 range at `Int.max`.
         let room = range.hostBits < 63 ? 1 << range.hostBits : Int.max
         return [
             "IPsInUse": JSONValue(used.count),

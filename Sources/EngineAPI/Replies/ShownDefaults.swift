@@ -3,7 +3,7 @@ package import SwarmModel
 
 /// The defaults that `insertDefaults=true` adds to a service (OBJ-42, API-7).
 enum ShownDefaults {
-    /// Returns a service with its defaults filled in, including empty blocks.
+    /// Returns a service with its defaults filled in, including empty sections such as `Resources`.
     static func filled(in service: Service, epoch: WallTime) throws(EngineError) -> JSONValue {
         var shown = service
         shown.spec = service.spec.withDefaults

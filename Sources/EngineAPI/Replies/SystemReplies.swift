@@ -4,7 +4,7 @@ import Machines
 package import SwarmModel
 import SwarmStore
 
-/// The identity that the simulated engine reports.
+/// The version that the simulated engine reports in `/version` and `/info`.
 package struct EngineIdentity: Hashable, Sendable {
     /// skep's version.
     package var version: String

@@ -10,8 +10,8 @@ extension EngineView {
         let name: String
         let driver: String
         let labels: [String: String]
-        /// The node under which the swarm's store records the volume, or `nil` if only the engine
-        /// has it.
+        /// The node that the volume belongs to in the cluster state, or `nil` if only the machine's
+        /// engine has the volume.
         let node: NodeID?
         let form: JSONValue
     }
@@ -106,8 +106,8 @@ extension EngineView {
         return try APIRequest.decode([String: String].self, from: value)
     }
 
-    /// Returns the node under which the swarm's store records a volume, or `nil` if only the engine
-    /// has it.
+    /// Returns the node that a volume belongs to in the cluster state, or `nil` if only the
+    /// machine's engine has the volume.
     ///
     /// - Throws: 404 if the volume does not exist.
     package func keeper(ofVolume name: String) throws(EngineError) -> NodeID? {

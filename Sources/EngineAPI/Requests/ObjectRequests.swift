@@ -49,7 +49,8 @@ extension EngineView {
 
     /// Updates a secret's labels.
     ///
-    /// If `held` is `nil`, the data is compared only by size.
+    /// `held` is the secret's current data. If it is `nil`, the data in the request is compared
+    /// only by size.
     package func updateSecret(
         _ reference: String,
         _ request: APIRequest,

@@ -4,7 +4,7 @@ import SwarmStore
 
 // Converts swarm-level requests into cluster commands.
 extension EngineView {
-    /// Returns the first node of a new swarm.
+    /// Returns the node that `POST /swarm/init` creates as the first manager.
     ///
     /// - Throws: 400 for an invalid address, or 503 if the machine is already in a swarm.
     package func firstNode(_ body: JSONValue) throws(EngineError) -> NewNode {

@@ -3,8 +3,8 @@ package import SwarmModel
 package import SwarmStore
 
 extension ClusterSession {
-    /// Returns the page that the image catalog defines for a path, for the task that served a
-    /// request.
+    /// Returns the HTTP body that a simulated image serves at a path, filled in for the task that
+    /// handled the request.
     ///
     /// - Parameters:
     ///   - report: the report of a request with a single response.

@@ -1,12 +1,13 @@
 import EngineAPI
 
 extension EngineEndpoint {
-    /// The maximum body size of a command that is handled inline.
+    /// The maximum body size in bytes of a write request that is handled on the event loop.
     private static let bodyMaximum = 65_536
 
-    /// Whether the request is fast enough to handle inline without delaying other clients.
+    /// Whether the request is fast enough to handle on the event loop without delaying other
+    /// clients.
     ///
-    /// A command waits for the disk, but readers of the cluster would wait for that write anyway.
+    /// A write request waits for the disk, but concurrent reads would wait for that write anyway.
     func isBrief(_ request: APIRequest) -> Bool {
         switch Route.find(request.method, request.target.parts)?.cost {
         case .brief: true

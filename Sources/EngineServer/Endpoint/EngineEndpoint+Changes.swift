@@ -90,7 +90,9 @@ extension EngineEndpoint {
         return .empty(status)
     }
 
-    /// The service change has succeeded at this point, so an error here is not returned.
+    /// Stores the checksum of the client's registry credentials.
+    ///
+    /// Errors are ignored, because the service change has already succeeded.
     private func recordRegistryAuth(
         of request: APIRequest,
         _ service: ServiceID?,

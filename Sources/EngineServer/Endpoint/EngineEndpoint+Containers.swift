@@ -27,7 +27,6 @@ extension EngineEndpoint {
         return await machines.image(named: reference)
     }
 
-    /// Handles a container call.
     func containerReply(
         _ call: Route.Container,
         _ request: APIRequest,

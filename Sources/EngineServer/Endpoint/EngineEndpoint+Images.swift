@@ -7,7 +7,6 @@ import SwarmStore
 
 // Image calls. No image is downloaded, but locally created images are stored.
 extension EngineEndpoint {
-    /// Handles an image call.
     func imageReply(
         _ call: Route.Image,
         _ request: APIRequest,
@@ -233,7 +232,6 @@ extension EngineEndpoint {
     }
 }
 
-/// An iterator over the steps of a pull.
 private actor Walk {
     private var rest: ArraySlice<ImagePull.Step>
 

@@ -68,7 +68,8 @@ struct LogSubject {
     }
 }
 
-/// Converts a session's log lines into response chunks, one batch per request.
+/// Converts log lines into response chunks, reading one batch each time the client is ready for
+/// more.
 private actor FrameReader {
     private let session: any ClusterSession
     private let request: LogRequest
@@ -105,7 +106,7 @@ private actor FrameReader {
         return nil
     }
 
-    /// Whether a real engine would receive the line.
+    /// Whether a real engine would receive the line, which it would not from an unavailable node.
     private func isHad(_ line: LogLine) -> Bool {
         line.node.map { gaps?.nodes.contains($0) != true } ?? true
     }

@@ -20,7 +20,8 @@ extension EngineEndpoint {
         return await source.engine(of: view.machine)
     }
 
-    /// Loads the machine's state into the view, adding the images from its catalog and its tasks.
+    /// Loads the machine's local objects into the view, adding its preinstalled images and the
+    /// images of its tasks.
     func lookAtMachine(_ view: inout EngineView, _ route: Route) async {
         guard let engine = try? await engine(view) else { return }
         view.engine = await engine.reading()
@@ -78,7 +79,7 @@ extension EngineEndpoint {
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
         var names: [String] = []
-        // This comes first because it rejects unknown filters.
+        // List the swarm networks first, because that call rejects unknown filters.
         let unused = try view.unusedNetworks(query)
         let now = view.snapshot.wallTime(of: view.snapshot.now)
         let wish = try PruneFilter(try query.filters(), at: now)
@@ -90,7 +91,7 @@ extension EngineEndpoint {
                 }
                 names.append(network.name)
             } catch {
-                // The network is in use.
+                // Skip a network that is in use.
             }
         }
         for network in unused
@@ -104,8 +105,8 @@ extension EngineEndpoint {
 
     // MARK: - Volumes
 
-    /// Creates a volume in the swarm's store for a node, or only in the engine for any other
-    /// machine.
+    /// Creates a volume in the cluster state if the machine is a swarm node, or otherwise only in
+    /// the machine's engine.
     func createdVolume(
         _ request: APIRequest,
         _ view: EngineView

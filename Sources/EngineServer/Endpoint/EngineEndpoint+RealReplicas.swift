@@ -2,12 +2,13 @@ import EngineAPI
 import Replicas
 import SwarmModel
 
-// Handling for clusters with real replicas, which must not be mixed with simulated data.
+// Handling for clusters whose tasks run as real processes or containers, where responses must not
+// include simulated data.
 extension EngineEndpoint {
     private static let fileStatusHeader = "X-Docker-Container-Path-Stat"
 
-    /// Returns the response from the replicas' engine, or `nil` if the cluster can handle the call
-    /// itself.
+    /// Returns the response from the real engine that runs the tasks, or `nil` if skep handles the
+    /// call itself.
     ///
     /// - Throws: an error for calls that only simulated containers support.
     func realAnswer(

@@ -81,7 +81,7 @@ extension EngineEndpoint {
         )
     }
 
-    /// The delay before the first bytes.
+    /// The delay between the response headers and the first output of an attach or exec.
     ///
     /// Clients lose data that arrives together with the response headers.
     private static let settling = Duration.milliseconds(30)
@@ -269,7 +269,7 @@ extension EngineEndpoint {
         _ engine: any EngineAtWork
     ) async throws(EngineError) -> APIAnswer {
         let body = try request.jsonIfAny()
-        // The start request decides whether the output is framed.
+        // The `Tty` value of the start request decides whether stdout and stderr are multiplexed.
         let isRaw = body["Tty"]?.flag ?? exec.isTerminal
         let keys = try DetachKeys(exec.detachKeys)
         let isDetached = body["Detach"]?.flag ?? false

@@ -7,7 +7,6 @@ import SwarmStore
 
 // Streaming calls for containers: logs, statistics, wait and exec.
 extension EngineEndpoint {
-    /// Handles a streaming call.
     func streamAnswer(
         _ call: Route.Stream,
         _ request: APIRequest,
@@ -132,7 +131,6 @@ extension EngineEndpoint {
 
     // MARK: - Exec
 
-    /// Handles an exec call.
     func execAnswer(
         _ call: Route.Exec,
         _ request: APIRequest,

@@ -6,7 +6,6 @@ import SwarmStore
 
 // Initializing, joining, leaving and updating a swarm.
 extension EngineEndpoint {
-    /// Handles a swarm call.
     func swarmReply(
         _ call: Route.Swarm,
         _ request: APIRequest,

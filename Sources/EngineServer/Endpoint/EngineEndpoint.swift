@@ -15,7 +15,7 @@ struct EngineEndpoint: Sendable {
     var machine: String?
     var pause = Pause.real
 
-    /// How long a call waits for a leader.
+    /// How long a call waits for a leader, or for a joining node to become ready.
     static let patience = Duration.seconds(20)
 
     /// Handles one request.

@@ -9,7 +9,7 @@ import SwarmModel
 /// Recent events are kept for clients that request history. A slow client loses its oldest events
 /// and does not block other clients.
 actor EngineEventFeed {
-    /// The number of events that Docker keeps.
+    /// The number of past events kept for `--since`, the same as in Docker.
     private static let keptMaximum = 256
     private static let waitingMaximum = 1_024
 
@@ -113,7 +113,7 @@ actor EngineEventFeed {
     private func leave(_ number: Int) { listeners[number] = nil }
 }
 
-/// A listener and the events that it receives.
+/// Selects the events that one `GET /events` client receives.
 private struct EventAudience: Sendable {
     let filter: EventFilter
     let machine: String

@@ -1,7 +1,7 @@
 import ContainerShell
 import EngineAPI
 
-/// The environment of a command that runs in a container.
+/// The container that an exec runs in, which provides its files, clock and network.
 protocol ContainerGround: Sendable {
     /// Runs one step of a process with the container's files and clock.
     func step(
@@ -11,7 +11,7 @@ protocol ContainerGround: Sendable {
 
     func answer(_ question: ShellQuestion) async -> ShellOutput
 
-    /// Whether the container has a command with this name.
+    /// Whether the simulated container can run a command with this name.
     func knows(_ word: String) async -> Bool
 
     /// Waits until the container's main process exits or the task is canceled.
@@ -28,8 +28,8 @@ struct ExecRunner: Sendable {
     private static let killed: Int32 = 137
     /// The simulated startup time of a process.
     ///
-    /// Real processes take longer, and clients rely on a delay. docker-py loses data that arrives
-    /// together with the response headers.
+    /// The delay is needed because docker-py loses data that arrives together with the response
+    /// headers.
     private static let startTime = Duration.milliseconds(30)
 
     /// Runs the command to completion and records its exit code before the connection closes.

@@ -24,11 +24,13 @@ package final class MachineDirectory: Sendable {
 
     private let session: any ClusterSession
     private let machines: (any MachineSession)?
-    /// Machines whose membership is tracked here in addition to the cluster's state.
+    /// The swarm membership by hostname of machines that started outside the swarm, or joined or
+    /// left through this server.
     private let known: Mutex<[String: Membership]>
     /// The list cache is shared because all machines list the same objects.
     private let lists = EncodedLists()
-    /// The number of nodes or services at the last read, or `nil` before the first read.
+    /// The larger of the node count and the service count at the last read, or `nil` before the
+    /// first read.
     private let objectCount = Mutex<Int?>(nil)
     private static let shortList = 100
     private let root = Mutex<(of: RootKey, tls: EngineTLSInfo?)?>(nil)
@@ -41,7 +43,8 @@ package final class MachineDirectory: Sendable {
         known = Mutex(Dictionary(fresh.map { ($0, .outside) }) { first, _ in first })
     }
 
-    /// Whether the node and service lists were short at the last read.
+    /// Whether the node and service lists were short enough at the last read to encode on the event
+    /// loop.
     var listsAreShort: Bool {
         objectCount.withLock { $0.map { $0 <= Self.shortList } ?? false }
     }
@@ -49,7 +52,7 @@ package final class MachineDirectory: Sendable {
     /// Returns the cluster as a machine's engine sees it.
     ///
     /// - Parameter machine: a hostname, or `nil` for any available manager.
-    /// - Returns: the view.
+    /// - Returns: the cluster state together with that machine's role in it.
     /// - Throws: 503 if the machine is powered off.
     func view(of machine: String?) async throws(EngineError) -> EngineView {
         guard let machines else {

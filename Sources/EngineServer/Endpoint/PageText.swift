@@ -1,9 +1,10 @@
 import Basics
 import SwarmModel
 
-/// Expands the `{{…}}` placeholders in a page from the image catalog.
+/// Expands the `{{…}}` placeholders in an HTTP body that a simulated image serves.
 ///
-/// Logs support more placeholders (`LogTemplate`). Pages are expanded at request time.
+/// Simulated log lines support more placeholders; see `LogTemplate`. A body is expanded for each
+/// request.
 enum PageText {
     static func filled(_ body: String, _ task: SwarmTask) -> String {
         var text = ""

@@ -1,4 +1,4 @@
-/// The server's way to wait, which tests can replace.
+/// A sleep function that tests can replace to avoid real delays.
 struct Pause: Sendable {
     /// Waits for the duration.
     ///

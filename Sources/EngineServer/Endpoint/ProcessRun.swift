@@ -80,7 +80,7 @@ struct ProcessRun: Sendable {
         var events: [ShellProcess.Event] = []
     }
 
-    /// Handles a message from the mailbox.
+    /// Converts typed input, end of input or a timer into events for the process.
     ///
     /// Returns `false` if the client has disconnected.
     private func take(_ letter: Mailbox.Letter, _ state: inout State) async -> Bool {

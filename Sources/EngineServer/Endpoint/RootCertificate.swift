@@ -4,9 +4,9 @@ import SwarmModel
 
 /// The swarm's root CA certificate, which is a valid self-signed certificate.
 ///
-/// Simulated nodes have no keys (OBJ-35), so it signs no other certificate. Clients can see it and
-/// see it change after a rotation. It is derived from the swarm's ID and rotation count, so it is
-/// not stored.
+/// Simulated nodes have no keys (OBJ-35), so the CA signs no other certificate. The certificate
+/// exists so that clients can see it change after a rotation. It is derived from the swarm's ID and
+/// rotation count, so it is not stored.
 struct RootCertificate: Sendable {
     let tls: EngineTLSInfo
 
@@ -45,7 +45,7 @@ struct RootCertificate: Sendable {
         )
     }
 
-    /// Twenty years, the same as a real swarm's root certificate.
+    /// The certificate's validity of twenty years, the same as in a real swarm.
     private static let lifetime = Duration.seconds(20 * 365 * 86_400)
 
     /// The extensions that mark the certificate as a CA that may sign certificates.

@@ -5,15 +5,15 @@ import EngineAPI
 import SwarmModel
 import SwarmStore
 
-/// The environment of commands in a task's container.
+/// A task's container as the environment for `docker exec`.
 ///
-/// The simulated cluster handles their requests.
+/// The simulated cluster handles the command's DNS lookups, HTTP requests and secret reads.
 struct ServiceContainerGround: ContainerGround {
     let session: any ClusterSession
     let ledger: ExecRegistry
     let task: TaskID
     let container: ContainerID
-    /// The container's initial files.
+    /// The files that the container started with, before any exec changed them.
     let files: FileTree
 
     func step(

@@ -5,7 +5,7 @@ import NIOHTTP1
 /// Writes one response to a connection, no faster than the client reads it.
 struct AnswerWriter: Sendable {
     let channel: any Channel
-    /// Whether the request is a `HEAD` request.
+    /// Whether the request is `HEAD`, whose response has no body.
     let isHead: Bool
     let staysOpen: Bool
 

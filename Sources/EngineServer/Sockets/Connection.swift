@@ -57,7 +57,7 @@ final class BriefAnswers: Sendable {
 
     let executor: LoopExecutor
     private let isBrief: @Sendable (APIRequest) -> Bool
-    /// The number of upcoming requests to offload.
+    /// The number of upcoming requests to handle on other threads after a slow period.
     private let passedOn = Mutex(0)
     private let slowCount = Mutex(0)
 

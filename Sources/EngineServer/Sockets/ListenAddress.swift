@@ -1,8 +1,8 @@
 /// An address that the server listens on.
 package enum ListenAddress: Hashable, Sendable, CustomStringConvertible {
     case unix(path: String)
-    /// Restricted to loopback unless clients authenticate, because anyone who can reach the port
-    /// controls the cluster.
+    /// A TCP address, restricted to loopback unless clients authenticate, because anyone who can
+    /// reach the port controls the cluster.
     case tcp(host: String, port: Int)
 
     /// Parses a `--listen` value: `unix:///path`, a bare path or `tcp://HOST:PORT`.
@@ -60,7 +60,7 @@ package enum ListenAddress: Hashable, Sendable, CustomStringConvertible {
         return false
     }
 
-    /// The value of `DOCKER_HOST`.
+    /// The address in the format of `DOCKER_HOST`.
     package var description: String {
         switch self {
         case .unix(let path): "unix://\(path)"

@@ -3,7 +3,8 @@ import Synchronization
 
 /// Runs tasks on the connections' event loop.
 ///
-/// Work that is no slower than a thread switch runs there, which saves two wake-ups per request.
+/// Requests that take no longer than a thread switch run on the event loop, which saves two thread
+/// wake-ups each.
 final class LoopExecutor: TaskExecutor {
     private let loop: any EventLoop
     private let isOpen = Mutex(true)

@@ -31,7 +31,8 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         case handedOver
     }
 
-    /// The deadline for the client's current phase, and the action to take when it expires.
+    /// The deadline for the client to send its next headers or its body, and the action to take
+    /// when the deadline passes.
     private struct Patience {
         let end: NIODeadline
         let action: (RequestHandler, ChannelHandlerContext) -> Void
@@ -72,7 +73,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) { endTime() }
 
-    /// Sets the timeout for the client's current phase.
+    /// Sets the timeout for the client to send its next headers or its body.
     ///
     /// An earlier timer is kept and reschedules itself, which avoids creating a timer per request.
     private func limit(
@@ -239,7 +240,8 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
     ///
     /// Each chunk is written after the OS accepted the previous one.
     ///
-    /// A slow client therefore holds only one chunk of its own, while the full body may be shared.
+    /// A slow client therefore needs a private copy of only one chunk, while clients can share the
+    /// full body.
     private func write(
         _ body: ArraySlice<UInt8>,
         _ context: ChannelHandlerContext,

@@ -37,7 +37,8 @@ package final class ConnectionCount: Sendable {
         }
     }
 
-    /// Whether there are so few connections that one may briefly delay the others.
+    /// Whether there are so few connections that a request may run on the event loop and briefly
+    /// delay the others.
     var isFew: Bool { count.withLock { $0 <= Self.few } }
 
     package func leave() { count.withLock { $0 -= 1 } }

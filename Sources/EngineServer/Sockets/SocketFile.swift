@@ -50,8 +50,8 @@ package final class SocketFile: Sendable {
     /// Binds the socket so that it is never accessible to other users, even briefly.
     package func bind(_ bootstrap: ServerBootstrap) async throws -> any Channel {
         Self.binding.withLock { binding in
-            // Directories that other threads create during the bind must stay usable by their
-            // owner.
+            // This mask keeps the owner's permissions, because other threads may create directories
+            // during the bind.
             if binding.count == 0 { binding.mask = umask(0o077) }
             binding.count += 1
         }
@@ -118,7 +118,7 @@ package final class SocketFile: Sendable {
 }
 
 extension ListenAddress {
-    /// Returns the default listen address.
+    /// Returns the default listen address, `docker.sock` in skep's runtime directory.
     package static func standard(
         _ environment: [String: String]
     ) throws(ListenError) -> ListenAddress {

@@ -100,7 +100,9 @@ extension MachineEngine {
         }
     }
 
-    /// Returns the name in its stored form after checking that it is valid and unused.
+    /// Returns the container name without a leading slash, generating one if it is empty.
+    ///
+    /// Throws if the name is invalid or in use.
     func freeName(_ wish: String) throws(EngineError) -> String {
         let name = wish.hasPrefix("/") ? String(wish.dropFirst()) : wish
         var random = random

@@ -113,7 +113,8 @@ extension MachineEngine {
                 continue
             }
             guard let run = containers[id]?.run, run.startedAt != nil else { continue }
-            // Only the `unless-stopped` policy considers whether a user stopped the container.
+            // `always` restarts even a container that a user stopped, but `unless-stopped` does
+            // not.
             if container.restartPolicy.restarts(run) { wanted.append(id) }
         }
         return wanted

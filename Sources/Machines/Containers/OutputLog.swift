@@ -12,7 +12,8 @@ package struct OutputLog: Codable, Hashable, Sendable {
     }
 
     private static let sizeMaximum = 8 * 1_048_576
-    /// The overhead charged per line, because some programs write one character at a time.
+    /// The bytes that each line counts toward the size limit beyond its content, because some
+    /// programs write one character at a time.
     private static let lineSize = 64
 
     package private(set) var lines: [Line] = []
@@ -22,7 +23,7 @@ package struct OutputLog: Codable, Hashable, Sendable {
 
     package init() {}
 
-    /// The index of the next line.
+    /// The index that the next line will get, counting dropped lines.
     package var end: Int { gone + lines.count }
 
     /// Returns the lines from an index onward.

@@ -18,7 +18,7 @@ package struct SingleContainer: Codable, Sendable {
     /// The ports that the machine publishes while the container runs.
     package internal(set) var ports: [PublishedPort] = []
     package internal(set) var files: FileTree
-    /// The files of the container's image.
+    /// The files of the container's image, which `docker diff` compares with.
     let base: FileTree
     package internal(set) var output = OutputLog()
     package internal(set) var health: HealthRecord?
@@ -97,7 +97,7 @@ package struct ContainerRun: Codable, Hashable, Sendable {
     var delay = Duration.zero
 }
 
-/// A machine directory or tmpfs that is mounted into a container.
+/// A bind mount, volume or tmpfs in a standalone container.
 package struct MountPoint: Codable, Hashable, Sendable {
     package enum Kind: String, Codable, Hashable, Sendable {
         case bind, volume, tmpfs

@@ -5,9 +5,9 @@ package import SwarmModel
 
 /// An image on a machine, which was pulled, built, loaded or committed.
 package struct EngineImage: Codable, Sendable {
-    /// The layer that one step added.
+    /// The layer that one build step added to an image.
     package struct Layer: Codable, Hashable, Sendable {
-        /// The image that the step produced.
+        /// The ID of the image that the build step produced.
         package var image: String
         package var createdBy: String
         package var createdAt: WallTime
@@ -21,7 +21,7 @@ package struct EngineImage: Codable, Sendable {
 
     /// `sha256:` followed by 64 hexadecimal digits.
     package let id: String
-    /// Familiar names with their tags.
+    /// The image's names in short form with their tags, such as `nginx:latest`.
     package internal(set) var tags: [String] = []
     /// The `REPOSITORY@sha256:…` references that the image was pulled by.
     package internal(set) var digests: [String] = []
@@ -34,7 +34,8 @@ package struct EngineImage: Codable, Sendable {
     /// The layers, oldest first.
     package var layers: [Layer]
     package var files: FileTree
-    /// The catalog image that provides this image's programs, or an empty string for none.
+    /// The simulated registry image whose programs this image inherits, or an empty string for
+    /// none.
     package var origin = ""
     /// The build step that produced this image from its parent.
     package var step = ""
@@ -61,9 +62,9 @@ package struct EngineImage: Codable, Sendable {
     private static let path = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
     private static let shells = ["alpine", "busybox"]
 
-    /// Creates a simulated image from a catalog entry.
+    /// Creates an image from its description in the simulated registry.
     ///
-    /// Its files do not contain its programs.
+    /// The image's programs are simulated, so they are not among its files.
     package init(_ info: ImageInfo, at now: WallTime) {
         let name = FamiliarName.tagged(info.reference)
         let program = Self.program(of: name)
@@ -99,13 +100,13 @@ package struct EngineImage: Codable, Sendable {
         origin = name
     }
 
-    /// Returns the main program of a catalog image, derived from the image's name.
+    /// Returns the main program of a simulated image, such as `nginx` for `library/nginx:1.27`.
     private static func program(of name: String) -> String {
         let last = name.split(separator: "/").last ?? ""
         return String(last.prefix { $0 != ":" })
     }
 
-    /// Whether a command refers to the image's main program, which the catalog simulates.
+    /// Whether a command name refers to the image's main program, whose behavior skep simulates.
     package func isOwnProgram(_ word: String) -> Bool {
         let own = Self.program(of: origin)
         let name = word.split(separator: "/").last.map(String.init) ?? word

@@ -70,7 +70,7 @@ extension MachineEngine {
                 }
             ),
             "rootfs": ["type": "layers", "diff_ids": [.string(image.id)]],
-            // Record which catalog image provides the programs, because the files contain no
+            // Record which simulated image provides the programs, because the files contain no
             // machine code.
             "skep.origin": .string(image.origin),
         ]

@@ -26,7 +26,7 @@ package enum FamiliarName {
     }
 }
 
-/// The ID of a catalog image, which is derived from its name because it has no content.
+/// The ID of a simulated image, which is derived from its name because it has no content.
 package enum ImageID {
     package static func text(of reference: String) -> String {
         "sha256:" + StableDigits.text(of: "image " + FamiliarName.tagged(reference))

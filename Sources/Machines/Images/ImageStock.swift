@@ -94,7 +94,7 @@ package struct ImageStock: Codable, Sendable {
         }
     }
 
-    /// Hides a preinstalled image.
+    /// Records that a user removed an image name, so that a preinstalled image is not added again.
     mutating func hide(_ name: String) {
         edition += 1
         hidden.insert(name)

@@ -5,13 +5,13 @@ package import SwarmModel
 
 // Image operations. No image is downloaded, but locally created images are stored.
 extension MachineEngine {
-    /// One action performed by a removal.
+    /// One `Untagged` or `Deleted` line of `docker rmi` output.
     package enum Removal: Hashable, Sendable {
         case untagged(String)
         case deleted(String)
     }
 
-    /// Adds a catalog image that is preinstalled or was pulled.
+    /// Adds an image from the simulated registry that is preinstalled or was pulled.
     ///
     /// - Parameters:
     ///   - info: the image.
@@ -286,7 +286,8 @@ extension MachineEngine {
 }
 
 extension SingleContainer {
-    /// The container's files as an image stores them, without engine files or volume contents.
+    /// The container's files as an image stores them, without volume contents or generated files
+    /// such as `/etc/hosts`.
     package var imageFiles: FileTree {
         var files = files.unmounted
         for mount in mounts {

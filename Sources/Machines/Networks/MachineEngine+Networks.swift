@@ -241,7 +241,7 @@ extension MachineEngine {
         guard var endpoints = containers[id]?.endpoints else { return }
         for index in endpoints.indices where endpoints[index].id.isEmpty {
             endpoints[index] = try placed(endpoints[index], of: id, places)
-            // Store the endpoint now so that the next one does not get the same address.
+            // Store the endpoint now so that the next endpoint does not get the same address.
             containers[id]?.endpoints = endpoints
             tellMoves("connect", id, endpoints[index], at: now)
         }

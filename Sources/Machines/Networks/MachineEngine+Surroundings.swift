@@ -4,7 +4,7 @@ package import SwarmModel
 
 // A container's runtime environment: ports, names, links and the files that the engine writes.
 extension MachineEngine {
-    /// Checks that the container whose network stack is shared is running.
+    /// For `--network container:NAME`, checks that the other container is running.
     func checkShared(_ container: SingleContainer) throws(EngineError) {
         let mode = container.networkMode
         guard mode.hasPrefix("container:") else { return }
@@ -215,7 +215,7 @@ extension MachineEngine {
         return lines
     }
 
-    /// Writes the files that the engine adds to every container.
+    /// Writes `/etc/hostname`, `/etc/hosts` and `/etc/resolv.conf` in a container.
     mutating func writeEngineFiles(_ id: ContainerID, at now: WallTime) {
         guard let container = containers[id], let owner = networkOwner(of: id),
             container.files.entry(at: "/etc")?.isDirectory == true

@@ -67,7 +67,9 @@ package struct ContainerEndpoint: Codable, Hashable, Sendable {
     package internal(set) var networkID = ""
     /// The requested settings: `IPAMConfig`, `Links`, `Aliases`, `DriverOpts` and `MacAddress`.
     package internal(set) var wishes: StoredJSON
-    /// This and the following fields are empty while the container is not running.
+    /// The endpoint ID.
+    ///
+    /// It and the addresses below are empty while the container is not running.
     package internal(set) var id = ""
     package internal(set) var address = ""
     package internal(set) var prefixLength = 0

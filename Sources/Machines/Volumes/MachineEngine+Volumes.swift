@@ -146,7 +146,7 @@ extension MachineEngine {
         }
     }
 
-    /// Copies a container's changes to its mounts back to the disk.
+    /// Copies the files that a container changed in its writable mounts back to the machine's disk.
     package mutating func mountOut(_ id: ContainerID) {
         guard let container = containers[id] else { return }
         for mount in container.mounts where mount.kind != .tmpfs && mount.isWritable {

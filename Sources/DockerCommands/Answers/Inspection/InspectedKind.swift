@@ -90,7 +90,7 @@ extension InspectedKind {
 struct InspectedObject {
     enum Finding {
         case object(ObjectReference, name: String)
-        /// An object that is not in the cluster session, such as a container or an engine's
+        /// The JSON of an object that is not swarm state, such as a container or an engine's
         /// predefined network.
         case text(JSONValue)
         case missing(CommandFailure)

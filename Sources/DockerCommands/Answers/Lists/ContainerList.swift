@@ -48,7 +48,8 @@ struct ContainerList {
 
     /// Validates a template.
     ///
-    /// Docker does this before it requests the containers, with different error messages.
+    /// Docker validates the template before it lists containers, so the errors differ from those of
+    /// other lists.
     private func check(_ format: String) throws(CommandFailure) {
         let template: DockerTemplate
         do throws(TemplateError) { template = try DockerTemplate(format) } catch {

@@ -12,11 +12,10 @@ struct ListForm {
     /// The lines of `--format raw`, as pairs of a label and a field.
     var raw: [(String, String)] = []
 
-    /// The output options for a list.
+    /// The `--format` and `--quiet` flags of a list command.
     struct Wish {
         /// The value of `--format`; empty selects the table.
         var format: String
-        /// Whether `--quiet` is set.
         var isQuiet = false
         /// Whether `--quiet` overrides the format, as it does for containers.
         var prefersQuiet = false
@@ -27,7 +26,7 @@ struct ListForm {
             self.prefersQuiet = prefersQuiet
         }
 
-        /// Whether the output is a table, in which rows may be indented.
+        /// Whether the output is a table, the only format in which task history is indented.
         var isTable: Bool {
             format.isEmpty || format == "table" ? !isQuiet : format.hasPrefix("table")
         }

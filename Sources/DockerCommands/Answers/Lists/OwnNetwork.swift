@@ -18,7 +18,7 @@ struct OwnNetwork {
 
     /// Returns the predefined networks of a simulated host.
     ///
-    /// A session does not load them from a real engine.
+    /// skep does not load these networks from a real engine.
     static func all(on machine: String) -> [Self] {
         known.map { name, driver, prefix in
             Self(

@@ -12,9 +12,9 @@ struct TaskContainer {
     let task: SwarmTask
     let id: ContainerID
     private let info: ContainerInfo?
-    /// Whether the state of the container's host is available.
+    /// Whether skep has the container list of the task's node.
     ///
-    /// A host does not track containers that have exited.
+    /// That list omits containers that have exited.
     private let isKnown: Bool
     private let now: Moment
 

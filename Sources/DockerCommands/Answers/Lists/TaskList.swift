@@ -91,8 +91,8 @@ struct TaskList {
 
     /// Lists the tasks of a stack's services.
     ///
-    /// The engine filters by the labels that a service had when the task was created. Tasks from
-    /// other sources lack these labels, so the current service is used.
+    /// The engine filters by the labels that a service had when the task was created. If a task has
+    /// no record of those labels, the service's current labels are used.
     func answer(_ line: Invocation, stack: String) throws(CommandFailure) -> ShellRun.Outcome {
         let tasks = try tasks(line.filters()).filter { task in
             let label = task.serviceLabels[StackLabel.namespace]

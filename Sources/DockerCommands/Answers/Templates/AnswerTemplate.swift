@@ -1,7 +1,7 @@
 package import GoTemplate
 package import SwarmModel
 
-/// A user's `--format` template for the output of commands other than docker commands.
+/// A `--format` template for skep's own commands, as opposed to its docker commands.
 ///
 /// The template operates on untyped JSON, as Docker's templates do for `inspect`.
 package struct AnswerTemplate: Sendable {

@@ -3,8 +3,8 @@ import GoTemplate
 
 /// A template for `--format`.
 ///
-/// GoTemplate validates the template and produces the parse errors. Execution happens here, because
-/// GoTemplate's values cannot hold lists or nested structs.
+/// GoTemplate validates the template and produces the parse errors. This type executes the
+/// template, because GoTemplate's values cannot hold lists or nested structs.
 struct DockerTemplate {
     let source: String
     /// The template name used in errors.
@@ -14,7 +14,7 @@ struct DockerTemplate {
 
     /// Stubs for Docker's functions, so that GoTemplate accepts their names.
     ///
-    /// They are never called.
+    /// The stubs are never called.
     private static let known = Dictionary(
         uniqueKeysWithValues: TemplateCalls.arities.keys.map { ($0, idle) }
     )

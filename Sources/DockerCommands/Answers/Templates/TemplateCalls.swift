@@ -4,7 +4,7 @@ import SwarmModel
 /// The functions available to Docker templates: Docker's own and Go's built-ins.
 struct TemplateCalls {
     enum Fault: Error {
-        /// The call itself is invalid.
+        /// The call is malformed, for example because it has the wrong number of arguments.
         case use(String)
         /// The argument at this index has the wrong type.
         case argument(Int, wanted: String, found: String)

@@ -2,9 +2,9 @@ import Basics
 import GoTemplate
 import SwarmModel
 
-/// A value in a Docker CLI template.
+/// A value that a `--format` template operates on.
 enum TemplateItem {
-    /// No value.
+    /// An absent value, which prints as `<no value>`.
     case missing
     case data(JSONValue, GoType)
     /// One object in a list, with its formatted column values.

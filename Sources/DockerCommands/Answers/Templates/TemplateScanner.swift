@@ -1,6 +1,6 @@
 import SwarmModel
 
-/// A template token.
+/// One token of a `--format` template, with its position for error messages.
 struct TemplatePiece {
     enum Kind: Equatable {
         /// Text outside `{{` and `}}`.

@@ -4,7 +4,7 @@ import SwarmModel
 
 /// One execution of a template.
 struct TemplateWalk {
-    /// A limit far above the needs of any legitimate template.
+    /// The maximum number of nodes to execute, far above the needs of any legitimate template.
     private static let stepMaximum = 1_000_000
     private static let outputMaximum = 64_000_000
     private static let depthMaximum = 100

@@ -47,9 +47,9 @@ private struct CandidateFinder {
     private let half: HalfLine
     private let names: (NameKind, String) -> [DockerCompletion.Name]
     private let table = CommandTable.docker
-    /// The candidates.
+    /// The completions found so far.
     ///
-    /// The caller removes any that do not start with the typed word.
+    /// The caller removes those that do not start with the typed word.
     private(set) var found: [Candidate] = []
 
     init(_ half: HalfLine, names: @escaping (NameKind, String) -> [DockerCompletion.Name]) {

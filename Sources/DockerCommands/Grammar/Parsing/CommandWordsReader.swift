@@ -18,7 +18,8 @@ struct CommandWordsReader {
         if rest.first == "help" { return try help(rest.dropFirst(), width: width) }
         while let word = rest.popFirst() {
             if word.hasPrefix("-"), let group = table.command(path) {
-                // Groups have no flags of their own, so the subcommand is missing.
+                // A group such as `docker service` has no flags of its own, so the subcommand is
+                // missing.
                 var flag = FlagWordsReader([word], of: group)
                 do {
                     try flag.read()

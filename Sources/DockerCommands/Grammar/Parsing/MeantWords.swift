@@ -30,7 +30,8 @@ enum MeantWords {
         return NearestWord.nearest(to: name, among: command.flags.map(\.name)).map { "--\($0)" }
     }
 
-    /// Suggests a complete line when a group is followed by a flag of one of its commands.
+    /// Suggests a complete line when a flag follows a group without a subcommand, as in `docker
+    /// service --name web`.
     static func command(
         in group: [String],
         with flag: String,
@@ -74,7 +75,8 @@ enum MeantWords {
         return group.isEmpty && groups.count == 1 ? line(groups[0].path, rest, table) : nil
     }
 
-    /// Suggests the line for the first argument when a command accepts only one.
+    /// Suggests a line with only the first argument when a command that accepts one argument was
+    /// given several.
     static func single(
         _ rest: ArraySlice<String>,
         _ arguments: [String],

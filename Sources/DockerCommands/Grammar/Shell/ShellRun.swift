@@ -34,7 +34,7 @@ package struct ShellRun: Sendable {
         case finished([Piece], status: Int32)
     }
 
-    /// Text to display.
+    /// A piece of stdout or stderr text to display.
     package struct Piece: Hashable, Sendable {
         package let text: String
         package let isError: Bool
@@ -50,7 +50,9 @@ package struct ShellRun: Sendable {
 
     package init(_ script: ShellScript) { self.script = script }
 
-    /// Returns the next request, which stays the same until it is answered.
+    /// Returns the next program to run or file to write.
+    ///
+    /// The result stays the same until `answer(_:)` is called.
     package func next() -> Need {
         var pass = ShellPass(outcomes[...])
         do {

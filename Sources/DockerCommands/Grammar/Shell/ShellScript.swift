@@ -17,7 +17,7 @@ package struct ShellScript: Hashable, Sendable {
     /// The file that output is redirected to.
     package struct Target: Hashable, Sendable {
         package let file: ShellWord
-        /// Whether the output is appended to the file.
+        /// Whether the operator is `>>` rather than `>`.
         package let isAppended: Bool
     }
 

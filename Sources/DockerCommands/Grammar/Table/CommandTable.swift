@@ -59,7 +59,8 @@ private struct CommandTextReader {
             } else if line.hasPrefix("  @") {
                 let words = line.split(separator: " ")
                 let more = shared[String(words[0])] ?? []
-                // A second word means `without defaults`.
+                // A second word, as in `@service without defaults`, drops the flags' default
+                // values.
                 flags += words.count > 1 ? more.map(\.withoutStandard) : more
             } else {
                 flags.append(Self.flag(line))

@@ -3,10 +3,10 @@
 ///
 /// A command is a line `names : usage : summary`. The names are its path, with aliases of the last
 /// word after slashes and additional paths after commas. The indented lines below it are its flags,
-/// each in the form `-l --name kind {words} =default : summary`. A word with `=` is followed by its
-/// possible values, separated by slashes. `<service>` stands for all service names, and `...` means
-/// that other values are allowed. A flag without a summary is hidden, as in Docker. `@tasks`
-/// inserts the flags defined in ``shared``.
+/// each in the form `-l --name kind {words} =default : summary`, where `{words}` lists the
+/// completions. A word with `=` is followed by its possible values, separated by slashes.
+/// `<service>` stands for all service names, and `...` means that other values are allowed. A flag
+/// without a summary is hidden, as in Docker. `@tasks` inserts the flags defined in ``shared``.
 ///
 /// Names, types and defaults match Docker's, but the summaries are skep's own.
 ///

@@ -1,12 +1,13 @@
-/// A docker command or a group of commands.
+/// A docker command, or a group of commands such as `docker service`.
 struct DockerCommand: Hashable, Sendable {
-    /// The paths that invoke the command; the first is its canonical name.
+    /// The word sequences that invoke the command, such as `container ls` and `ps`; the first is
+    /// canonical.
     ///
     /// Alternatives for the last word are in `aliases`.
     let paths: [[String]]
-    /// Alternatives for the last word of the first path.
+    /// Alternatives for the last word of the canonical name, such as `list` for `ls`.
     let aliases: [String]
-    /// The text after the path in the usage line.
+    /// The text after the command name in the usage line, such as `[OPTIONS] SERVICE`.
     let usage: String
     let summary: String
     let flags: [DockerFlag]

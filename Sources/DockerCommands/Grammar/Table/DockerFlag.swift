@@ -45,11 +45,11 @@ struct DockerFlag: Hashable, Sendable {
     let letter: Character?
     let kind: Kind
     let words: [WordChoice]
-    /// Whether Docker also accepts values that are not listed.
+    /// Whether the flag also accepts values that are not listed in `words`.
     let isOpen: Bool
     /// The default value, as Docker's help shows it.
     let standard: String?
-    /// Empty for a hidden flag.
+    /// The description that help shows; empty for a hidden flag.
     let summary: String
 
     /// The name as it appears in Docker's errors, including the short form.
@@ -71,8 +71,8 @@ struct DockerFlag: Hashable, Sendable {
     var isHidden: Bool { summary.isEmpty }
 }
 
-/// The possible values at one position: a word, the names of one object type, or `key=` followed by
-/// one of several values.
+/// One set of completions for an argument or flag value: a literal word, the names of one object
+/// type, or `key=` followed by one of several values.
 struct WordChoice: Hashable, Sendable {
     /// A literal word, or a placeholder for all names of one object type.
     enum Word: Hashable, Sendable {
@@ -88,7 +88,7 @@ struct WordChoice: Hashable, Sendable {
     /// A prefix such as `name=`; empty for a plain word.
     let key: String
     let words: [Word]
-    /// The suffix that must follow each word.
+    /// The text that completion appends to a name, such as the `=` of `SERVICE=REPLICAS`.
     let ending: String
 
     init(key: String = "", words: [Word], ending: String = "") {

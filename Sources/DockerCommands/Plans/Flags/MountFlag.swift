@@ -16,7 +16,8 @@ enum MountFlag {
         var type = "volume"
         var mount = Mount(target: "")
         var given: Set<String> = []
-        /// Any other value of `bind-recursive`, which the engine does not pass to the swarm.
+        /// The `bind-recursive` value if it is `writable` or `readonly`, which is validated but not
+        /// sent to the swarm.
         var recursion = ""
     }
 
@@ -137,7 +138,8 @@ enum MountFlag {
         }
     }
 
-    /// Docker sends the entire options block, with an empty driver, if any option is set.
+    /// Records that a `volume-*` option is set, after which Docker sends `VolumeOptions` with an
+    /// empty driver.
     private static func noteVolume(_ reading: inout Reading) {
         reading.given.insert("volume")
         reading.mount.emptyBlocks.shown.insert(.volumeOptions)

@@ -27,7 +27,7 @@ enum NumberFlag {
         throw fault("ParseUint", text, .range)
     }
 
-    /// Parses a signed integer in the same forms.
+    /// Parses a signed integer, including forms such as `0x10`, `0b11`, `017` and `1_000`.
     static func signed(_ text: String) throws(FlagFault) -> Int64 {
         do throws(Trouble) {
             return try withSign(text, magnitude)

@@ -81,7 +81,8 @@ enum QuantityFlag {
     }
 }
 
-/// Parses the same amounts outside of flags, returning `nil` for invalid input.
+/// Parses memory and CPU amounts in Docker's syntax outside of flags, returning `nil` for invalid
+/// input.
 package enum DockerQuantity {
     package static func bytes(_ text: String) -> Int64? { try? QuantityFlag.bytes(text) }
     package static func nanoCPUs(_ text: String) -> Int64? { try? QuantityFlag.nanoCPUs(text) }

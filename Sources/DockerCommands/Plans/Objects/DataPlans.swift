@@ -92,7 +92,7 @@ enum DataPlans {
 }
 
 extension SpecDifference {
-    /// Returns the differences for the labels of a new object.
+    /// Returns the labels of a new object as rows for the confirmation prompt.
     static func labels(_ labels: [String: String]) -> [SpecDifference] {
         labels.sorted { $0.key < $1.key }.map { SpecDifference("label \($0.key)", "", $0.value) }
     }

@@ -171,7 +171,7 @@ enum SwarmPlans {
             )
         }
         guard line.isOn("force-new-cluster"), let node = caller.engine else { throw alreadyIn }
-        // The address flags are accepted, but the host keeps its addresses.
+        // The address flags are accepted but ignored, because the host keeps its addresses.
         let known = [
             "force-new-cluster", "advertise-addr", "listen-addr", "data-path-addr",
         ]

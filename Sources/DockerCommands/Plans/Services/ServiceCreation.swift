@@ -60,7 +60,7 @@ struct ServiceCreation {
         )
         try fillLists()
         try fillFiles()
-        // Docker sends these blocks even when they are empty.
+        // Docker sends these sections of the spec as empty objects even when no flag sets them.
         editor.spec.task.emptyBlocks = EmptyBlocks([
             .resources, .limits, .reservations, .placement,
         ])
@@ -88,7 +88,7 @@ struct ServiceCreation {
         )
         container.capabilitiesAdded = capabilities.addedList
         container.capabilitiesDropped = capabilities.droppedList
-        // The engine fills in this default and returns it to clients.
+        // The engine sets an empty isolation to `default` and returns that value to clients.
         let isolation = flags.text("isolation") ?? ""
         container.isolation = isolation.isEmpty ? "default" : isolation
         editor.spec.task.container = container
@@ -200,7 +200,7 @@ struct ServiceCreation {
 }
 
 extension ServiceSpec {
-    /// A blank spec with the same empty blocks, used as the baseline for a new service.
+    /// A spec with no settings, which a new service is compared with to list its fields.
     fileprivate var withoutContents: ServiceSpec {
         var bare = ServiceSpec(
             name: "",

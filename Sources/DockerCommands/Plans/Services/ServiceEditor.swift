@@ -85,7 +85,9 @@ struct ServiceEditor {
         spec.rollback = try pace("rollback", spec.rollback)
     }
 
-    /// Docker fills in all defaults if any of these flags is set.
+    /// Returns the update or rollback config with its flags applied.
+    ///
+    /// Docker fills in all defaults if any of those flags is set.
     private mutating func pace(
         _ kind: String,
         _ present: UpdateConfig?

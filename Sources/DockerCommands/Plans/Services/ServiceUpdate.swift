@@ -78,7 +78,8 @@ struct ServiceUpdate {
         return try editor.finished()
     }
 
-    /// Marks the blocks that Docker sends when any of their flags is set.
+    /// Marks the spec sections that Docker sends, even if they are empty, when any of their flags
+    /// is set.
     private mutating func noteBlocks() {
         if flags.hasAny(
             "limit-cpu",
