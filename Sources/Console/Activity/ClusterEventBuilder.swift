@@ -8,7 +8,7 @@ import SwarmStore
 /// Converts the differences between two snapshots into readable events.
 struct ClusterEventBuilder {
     let cluster: ClusterState
-    /// The update time of the object that is being processed.
+    /// The time at which the object being compared last changed, used as the time of its events.
     private var writtenAt: Moment
     private(set) var events: [ClusterEvent] = []
 
@@ -390,7 +390,7 @@ extension ClusterState {
             .safe
     }
 
-    /// `web.3`, or `agent@node2` for a global service.
+    /// Returns a task's full name, such as `web.3`, or `agent@node2` for a global service.
     func placeName(of task: SwarmTask) -> SafeText {
         switch store.shownPlace(of: task) {
         case .slot(let slot): "\(task.serviceName).\(slot)".safe

@@ -5,7 +5,7 @@ import SwarmModel
 /// A change in the cluster, with a readable description.
 struct ClusterEvent: Hashable, Sendable {
     let moment: Moment
-    /// The affected object.
+    /// The node, service or task that the event is about.
     let subject: ObjectReference
     let phrase: LocalizedText
     let slot: StyleRole
@@ -28,7 +28,7 @@ struct ClusterEventLog: Sendable {
 
     private static let limit = 1_000
 
-    /// Removes the events after `moment`, which did not occur on the current timeline.
+    /// Removes the events after `moment`, because the cluster was rewound to that time.
     mutating func forget(after moment: Moment) { events.removeAll { $0.moment > moment } }
 
     mutating func add(_ new: [ClusterEvent]) {

@@ -1,7 +1,8 @@
 import Basics
 import SwarmModel
 
-// Multi-step operations: stack deployment, stack removal and rotation.
+// Handles the progress of multi-step operations: stack deployment, stack removal, and config or
+// secret rotation.
 extension ConsoleModel {
     mutating func handle(_ id: OperationID, progress: [SafeText], ended: OperationEnd?) {
         plans[id]?.progress += progress

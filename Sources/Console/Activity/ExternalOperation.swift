@@ -16,7 +16,7 @@ package struct ExternalOperation: Hashable, Codable, Sendable {
     /// The error message, or `nil` if the operation succeeded.
     package let refusal: String?
 
-    /// The stored field names.
+    /// Keeps the field names that saved data already uses.
     private enum CodingKeys: String, CodingKey {
         case action = "deed"
         case asker, at, finishedAt, refusal

@@ -31,7 +31,7 @@ struct Operation: Sendable {
     var hasSteps = false
     /// Whether the user requested a stop.
     var isStopped = false
-    /// The object as it was shown to the user.
+    /// The target object as the confirmation dialog showed it, to list what another client changed.
     var known: RowSubject?
 }
 

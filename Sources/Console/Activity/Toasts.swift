@@ -6,7 +6,7 @@ struct Toast: Hashable, Sendable {
     let words: SafeText
     let severity: Severity
     var until: WallTime
-    /// Whether the toast applies only to the current screen and the last key press.
+    /// Whether the toast is feedback on the last key press, which the next key press dismisses.
     var isRemark = false
 
     /// Returns how long a toast is shown.
@@ -45,7 +45,6 @@ struct ToastQueue: Sendable {
         for index in toasts.indices { toasts[index].until = toasts[index].until + (now - start) }
     }
 
-    /// Removes expired toasts.
     mutating func expire(at now: WallTime) { toasts.removeAll { $0.until <= now } }
 }
 

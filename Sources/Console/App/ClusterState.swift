@@ -10,7 +10,7 @@ struct ClusterState: Sendable {
     private(set) var snapshot: ClusterSnapshot
     /// The real time at which the snapshot arrived.
     private(set) var receivedAt: WallTime
-    /// Sorted by name, in natural order.
+    /// The nodes and services are sorted by name in natural order, so `node2` precedes `node10`.
     private(set) var nodeOrder: [NodeID] = []
     private(set) var serviceOrder: [ServiceID] = []
     private(set) var nodeNames: [NodeID: SafeText] = [:]
@@ -23,9 +23,10 @@ struct ClusterState: Sendable {
     private(set) var stacks = StackIndex()
     private(set) var hues = VersionHues()
     private(set) var restarts = RestartLoops()
-    /// Counts changes that leave the store version unchanged, as in a mirror or a recording.
+    /// Counts changes that leave the store version unchanged, as happens with a live cluster or a
+    /// recording.
     private var uncounted: UInt64 = 0
-    /// The disk contents that each node's engine reported.
+    /// The images and disk usage that each node's engine reported.
     var held = HeldImages()
 
     init(_ snapshot: ClusterSnapshot, receivedAt: WallTime) {

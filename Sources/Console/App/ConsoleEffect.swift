@@ -2,7 +2,8 @@ package import Basics
 package import ClusterSession
 package import SwarmModel
 
-/// A side effect that the console requests.
+/// Work that the console model asks its caller to perform, such as sending a request to the
+/// cluster.
 package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Run the command and reply with ``ConsoleMessage/outcome(_:_:)``.
     case perform(ClusterCommand, OperationID)
@@ -11,11 +12,11 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Deliver lines with ``ConsoleMessage/logLines(_:_:ended:)`` until closed.
     case openLogs(LogRequest, LogStreamID)
     case closeLogs(LogStreamID)
-    /// Reply with ``ConsoleMessage/json(_:_:)``.
+    /// Load the object's Engine API JSON and reply with ``ConsoleMessage/json(_:_:)``.
     case loadJSON(ObjectReference)
     /// Load the JSON of the objects that make up a composite object, such as a stack.
     case loadParts(ObjectReference, [ObjectReference])
-    /// Reply with ``ConsoleMessage/swarmJSON(_:)``.
+    /// Load the swarm's Engine API JSON and reply with ``ConsoleMessage/swarmJSON(_:)``.
     case loadSwarm
     /// Read the Compose files and reply with ``ConsoleMessage/stackPlan(_:_:)``.
     case planStack(StackCall, OperationID)
@@ -35,7 +36,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case editSpec(ObjectReference)
     /// Send the edited spec and reply with ``ConsoleMessage/outcome(_:_:)``.
     case changeSpec(ObjectReference, version: UInt64, SpecEdit, OperationID)
-    /// Create the new object and switch services to it.
+    /// Create the new config or secret and switch the services to it.
     ///
     /// Progress is reported as for a deployment.
     case rotateData(DataRotation, OperationID)
@@ -45,14 +46,15 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case openTerminal(TaskID, [String], end: String? = nil)
     /// Unlock the attached engine and reply with ``ConsoleMessage/outcome(_:_:)``.
     case unlock(key: String, OperationID)
-    /// Reply with ``ConsoleMessage/nameAnswer(_:_:)``.
+    /// Look up a name in the embedded DNS server and reply with
+    /// ``ConsoleMessage/nameAnswer(_:_:)``.
     case resolve(NameQuery)
     /// Compute a forecast and reply with ``ConsoleMessage/forecast(_:_:)`` until canceled.
     case forecast(ForecastRequest, ForecastID)
     /// Like `forecast`, for an operation that consists of several commands.
     case rehearse(DryRun, ForecastID)
     case cancelForecast(ForecastID)
-    /// Reply with ``ConsoleMessage/placement(_:_:)``.
+    /// Load the scheduler's report on a task and reply with ``ConsoleMessage/placement(_:_:)``.
     case askPlacement(PlacementQuestion)
     case setClock(ClockState)
     /// Advance a paused clock by one step.
@@ -61,7 +63,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case seek(ReplaySeek)
     /// Rewind the cluster to a moment and reply with ``ConsoleMessage/outcome(_:_:)``.
     case branch(Moment, OperationID)
-    /// Reply with ``ConsoleMessage/themeChanged(name:error:)``.
+    /// Apply the named color theme and reply with ``ConsoleMessage/themeChanged(name:error:)``.
     case setTheme(String)
     /// Run a plugin in the background and report with ``ConsoleMessage/pluginOutput(_:_:status:)``.
     case runPlugin(PluginCall, OperationID)
@@ -82,7 +84,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Query the nodes' engines and reply with ``ConsoleMessage/nodes(_:_:)`` until canceled.
     case askNodes(NodeCall, NodeCallID)
     case stopAsking(NodeCallID)
-    /// Record that the user no longer needs hints.
+    /// Record that the user has followed all tips for new users, so they are not shown again.
     case hintsFollowed
     /// Save the table layouts for the next start.
     case remember(ViewMemory)

@@ -25,7 +25,7 @@ package indirect enum ConsoleMessage: Sendable {
     case editedSpec(ObjectReference, Result<SpecEdit, EngineError>)
     /// The response from the embedded DNS server.
     case nameAnswer(NameQuery, Result<NameAnswer, EngineError>)
-    /// The expected result of commands.
+    /// The predicted result of a change that has not been applied yet.
     case forecast(ForecastID, Result<Forecast, EngineError>)
     /// The reason that a task is pending or was placed on its node.
     case placement(PlacementQuestion, Result<PlacementReport, EngineError>)
@@ -65,7 +65,6 @@ package indirect enum ConsoleMessage: Sendable {
     var isSnapshot: Bool { if case .snapshot = self { true } else { false } }
 }
 
-/// The severity of a message to the user.
 package enum Severity: Hashable, Comparable, Sendable {
     case information, success, warning, failure
 }

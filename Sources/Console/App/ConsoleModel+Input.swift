@@ -66,7 +66,7 @@ extension ConsoleModel {
         remark("\(key) has no action on this screen; press \(help) to list the keys")
     }
 
-    /// Performs an action unless a guard rejects it.
+    /// Performs an action, or shows the reason that the action is currently unavailable.
     mutating func perform(_ action: Action, origin: SafeText) -> [ConsoleEffect] {
         if let reason = action.whyNot(in: situation) {
             toast("\(action.hint ?? action.title): \(reason)", .warning)

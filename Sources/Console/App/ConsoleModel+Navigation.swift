@@ -6,7 +6,9 @@ extension ConsoleModel {
     /// The kind of the current screen, which determines the key bindings.
     var surface: ScreenKind { surface(of: pages.top) }
 
-    /// A deployed or empty plan has different keys from a plan that awaits confirmation.
+    /// Returns the kind of screen that a page is.
+    ///
+    /// A stack plan that is deployed or empty has different keys from one that awaits confirmation.
     func surface(of page: Page) -> ScreenKind {
         guard page.surface == .plan, case .text(let text) = page.body,
             case .plan(let id) = text.content, let plan = plans[id]

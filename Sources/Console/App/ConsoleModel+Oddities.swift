@@ -6,7 +6,7 @@ extension ConsoleModel {
     /// The rest go to the message log.
     private static let mostNamed = 3
 
-    /// Reports a live cluster's unreadable objects and warnings, once each.
+    /// Reports the objects that skep cannot parse and the engine's warning, once each.
     mutating func tellOddities(of snapshot: ClusterSnapshot) {
         if let caution = snapshot.caution, caution != toldCaution {
             toast(caution.safe, .warning)

@@ -134,7 +134,7 @@ extension ClusterState {
 extension StoreDifferences {
     /// The number of changed objects.
     ///
-    /// All volumes count as one.
+    /// Changes to any number of volumes count as one changed object.
     fileprivate var objectCount: Int {
         nodes.count + services.count + tasks.count + networks.count + secrets.count
             + configs.count + (volumesDiffer ? 1 : 0)

@@ -112,7 +112,7 @@ extension ConsoleModel {
         return ticks.min().map { (now + $0).nextWholeSecond }
     }
 
-    /// Returns the time until the last failure disappears from the map.
+    /// Returns the time until the last failed task disappears from the dashboard's replica map.
     private func fadingFailure(in cluster: ClusterState) -> [Duration] {
         guard let last = events.events.last(where: { $0.slot == .bad }) else { return [] }
         let left = ClusterState.failureStays - (clusterNow - last.moment)

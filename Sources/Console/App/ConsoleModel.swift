@@ -32,17 +32,18 @@ package struct ConsoleModel: Sendable {
     var transcript = DockerTranscript()
     var requestRuns: [OperationID: RequestRun] = [:]
     var forecasts = ForecastRequests()
-    /// The forecast for the open dialog.
+    /// The predicted result of the change in the open dialog.
     var dialogForecast: DialogForecast?
     var whatIfs: [ForecastID: WhatIf] = [:]
-    /// Whether this is a copy that previews the dialog a command would open.
+    /// Whether this model is a temporary copy that `:whatif` uses to find the dialog a command
+    /// would open.
     var isTrial = false
     var placements: [PlacementQuestion: PlacementAnswer] = [:]
     var inquiry: PostMortemInquiry?
     var forwards = ForwardList()
-    /// The snapshot history, and the moment being viewed.
+    /// The earlier snapshots, and the earlier moment that the user is viewing.
     ///
-    /// `past` is `nil` in the present.
+    /// `past` is `nil` while the current state is shown.
     var pastBook = SnapshotHistory()
     var past: PastView?
     var drains: [NodeID: SafeDrain] = [:]
@@ -68,9 +69,7 @@ package struct ConsoleModel: Sendable {
     /// Container resource usage, and the nodes being polled for it.
     var usageBook = UsageBook()
     var usageWatch = UsageWatch()
-    /// Whether this console is visible.
-    ///
-    /// It may be in a background tab.
+    /// Whether this console is visible, rather than in a background tab.
     private(set) var isSeen = true
     /// The stream and service of the dashboard's log pane.
     var deckStream: (id: LogStreamID, service: ServiceID)?
@@ -215,7 +214,7 @@ package struct ConsoleModel: Sendable {
         statistics.rowsListed += list.looked
     }
 
-    /// The context that guards evaluate for the current screen.
+    /// The state that determines which actions are available on the current screen.
     var situation: ActionContext { situation(in: cluster) }
 
     func situation(in cluster: ClusterState?) -> ActionContext {

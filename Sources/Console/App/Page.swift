@@ -19,7 +19,7 @@ indirect enum PageBody: Sendable {
 struct PageStack: Sendable {
     var path: [Page]
     private(set) var history: [[Page]]
-    /// The index of the current path in the history.
+    /// The index in `history` of the stack of screens that is currently open.
     private(set) var position = 0
     private var nextNumber = 1
 
@@ -61,7 +61,6 @@ struct PageStack: Sendable {
         advanceHistory()
     }
 
-    /// Replaces the top text page.
     mutating func replaceText(with page: TextPage) {
         path.removeLast()
         if let index = textIndex(of: page.content.surface) { path.remove(at: index) }

@@ -4,16 +4,16 @@ import SwarmModel
 
 /// A shareable address of a view, such as `services/web/logs` or `tasks?failed`.
 struct ViewAddress: Hashable, Sendable {
-    /// A view of an object.
+    /// A view of one object, such as its logs.
     ///
-    /// Without a part, the address selects the object's row in its list.
+    /// An address without a view selects the object's row in its list.
     enum Part: String, Hashable, Sendable, CaseIterable {
         case tasks, services, volumes, logs, rollout, describe, json, why
     }
 
     /// The addressed object's name and view.
     ///
-    /// `place` gives its kind.
+    /// The object's kind comes from the list name in `place`.
     struct Subject: Hashable, Sendable {
         var name: String
         var part: Part?

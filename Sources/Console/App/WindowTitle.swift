@@ -26,9 +26,9 @@ extension ConsoleModel {
 }
 
 extension RolloutTrackers {
-    /// The title prefix, such as `web 4/10 · `.
+    /// The start of the window title that shows rollout progress, such as `web 4/10 · `.
     ///
-    /// It is empty when there is no rollout.
+    /// The text is empty when there is no rollout.
     fileprivate var titleWords: String {
         var open: [RolloutTracker] = []
         for tracker in trackers.values {

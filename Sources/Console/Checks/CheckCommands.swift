@@ -17,7 +17,7 @@ enum CheckCommands {
 
 /// The keys that open the cluster checks.
 ///
-/// In tables, the same control key filters for problem rows.
+/// In tables, Ctrl-Z filters for problem rows instead.
 enum CheckActions {
     static let all: [Action] = [
         Action(
@@ -42,7 +42,7 @@ struct CheckMemory: Sendable {
     /// Checking 1,000 nodes takes tens of milliseconds.
     private static let rest = Duration.seconds(2)
 
-    /// The cluster state that the checks depend on.
+    /// The parts of the cluster state that are compared to decide whether cached results are stale.
     private struct Ground: Equatable {
         let version: UInt64
         let era: UInt64

@@ -2,9 +2,9 @@ import SwarmModel
 
 /// A problem in a swarm, with its reason and fix.
 package struct CheckFinding: Hashable, Sendable {
-    /// An affected object.
+    /// An object that the problem affects.
     package struct Subject: Hashable, Sendable {
-        /// `node`, `service`, `task` or `network`.
+        /// The object's kind: `node`, `service`, `task` or `network`.
         package let kind: String
         package let id: String
         package let name: String

@@ -42,7 +42,9 @@ extension SwarmCheck {
         }
     }
 
-    /// A cheap upper bound from counts alone, because most networks are nearly empty.
+    /// Returns whether a network could be 90% full, judging by task counts alone.
+    ///
+    /// This avoids listing the addresses of most networks, which are nearly empty.
     private static func mayBeCrowded(_ network: Network, _ ground: CheckGround) -> Bool {
         guard let text = network.subnets.first.map({ $0.range.isEmpty ? $0.subnet : $0.range }),
             let range = InternetSubnet(text), (2...24).contains(range.hostBits)

@@ -37,7 +37,7 @@ extension SwarmCheck {
         let topology: [(Node) -> String] = [{ ground.cluster.zone(of: $0.id) }]
         let labels = zoneLabels.map { label in { (node: Node) in node.spec.labels[label] ?? "" } }
         for zone in topology + labels {
-            // Skip this source of zones unless every node has a value.
+            // Skip this label, or the simulated topology, unless it assigns a zone to every node.
             let zones = Set(ground.nodes.map(zone))
             guard zones.count > 1, !zones.contains("") else { continue }
             guard Set(managers.map(zone)).count == 1 else { return [] }

@@ -70,7 +70,7 @@ extension SwarmCheck {
         wayOut: "pin a version or digest: docker service update --image IMAGE:VERSION SERVICE"
     ) { ground in
         ground.services.compactMap { service in
-            // A digest pins the image.
+            // An image that is pinned by digest does not change when its tag moves.
             guard let image = ImageReference(service.spec.task.container.image),
                 image.digest == nil, (image.tag ?? "latest") == "latest"
             else { return nil }

@@ -46,7 +46,7 @@ struct SwarmCheck: Sendable {
     static let all: [SwarmCheck] = managers + nodes + networks + services + tasks
 }
 
-/// The input to the checks.
+/// The cluster state that every ``SwarmCheck`` inspects.
 struct CheckGround: Sendable {
     let cluster: ClusterState
     let nodes: [Node]
@@ -73,7 +73,7 @@ struct CheckGround: Sendable {
         reservedMemory = reserved
     }
 
-    /// Creates a finding subject for a service.
+    /// Returns a service as an entry in a finding's list of affected objects.
     func subject(_ service: Service, _ detail: LocalizedText = "") -> CheckFinding.Subject {
         CheckFinding.Subject(.service(service.id), service.name, detail)
     }

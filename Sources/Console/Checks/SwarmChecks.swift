@@ -17,7 +17,8 @@ package struct SwarmChecks: Sendable {
     init(_ cluster: ClusterState) {
         let ground = CheckGround(cluster)
         let found = SwarmCheck.all.compactMap { $0.look(ground) }
-        // Drop availability findings that the more detailed check already covers.
+        // Drop the generic finding for a drained or paused node if `forgottenNodes` already reports
+        // that node.
         let forgotten = found.first { $0.check == SwarmCheck.forgottenNodes.name }
         let ids = Set((forgotten?.subjects ?? []).map(\.id))
         let troubles = ClusterFindings(cluster).all
@@ -31,7 +32,7 @@ package struct SwarmChecks: Sendable {
     /// The highest severity, or `nil` if there are no findings.
     package var severity: ClusterFinding.Severity? { all.first?.severity }
 
-    /// A one-sentence summary.
+    /// A one-sentence summary that counts the findings and names the most severe one.
     package var answer: LocalizedText {
         let failures = all.count { $0.severity == .failure }
         let warnings = all.count { $0.severity == .warning }
@@ -53,7 +54,7 @@ package struct SwarmChecks: Sendable {
 }
 
 extension CheckFinding {
-    /// Converts a current problem, adding the standard fix for its kind.
+    /// Converts a ``ClusterFinding`` and adds the standard fix for its kind.
     fileprivate init(_ finding: ClusterFinding) {
         var reference: ObjectReference?
         if finding.kind.isAboutNode { reference = NodeID(finding.id).map { .node($0) } }

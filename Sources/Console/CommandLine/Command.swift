@@ -170,13 +170,14 @@ extension ConsoleModel {
         return try run(line: line)
     }
 
-    /// Returns a resolver for the names in the latest snapshot.
+    /// Returns a ``NameResolver`` that finds objects by name in the latest snapshot.
     func resolver() throws(CommandRefusal) -> NameResolver {
         guard let cluster else { throw CommandRefusal("the cluster has not responded yet") }
         return NameResolver(cluster: cluster)
     }
 
-    /// Opens the confirmation dialog for a typed change, unless a guard rejects it.
+    /// Opens the confirmation dialog for a typed command, or throws if changes are currently
+    /// blocked.
     mutating func ask(
         _ change: Change,
         input: String? = nil,
@@ -185,7 +186,8 @@ extension ConsoleModel {
         if let reason = situation.standstill(needsQuorum: change.needsQuorum) {
             throw CommandRefusal(reason)
         }
-        // Simulation-only changes can still be forecast on any cluster.
+        // `:whatif` can preview a simulation-only change on any cluster, because it applies
+        // nothing.
         if change.isSimulationOnly, !isTrial { try requireSimulation() }
         return ask(change, input: input, origin: (":" + call.line).safe)
     }

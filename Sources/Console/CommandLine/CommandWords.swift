@@ -2,7 +2,8 @@
 ///
 /// Quotes preserve spaces.
 ///
-/// It works on Unicode scalars, because a combining mark would hide the quote or space before it.
+/// The line is read as Unicode scalars, because a combining mark would hide the quote or space
+/// before it.
 enum CommandWords {
     static func split(_ line: String) -> [String] { read(line).words }
 

@@ -44,7 +44,6 @@ struct Prompt: Sendable {
         }
     }
 
-    /// Whether the cursor is at the end of the line.
     var isAtEnd: Bool { editor.cursor == editor.text.count }
 
     mutating func edited() {

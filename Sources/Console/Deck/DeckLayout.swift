@@ -7,7 +7,8 @@ struct DeckLayout: Hashable, Sendable {
     private var places: [DeckPage.Pane: Rect] = [:]
 
     init(_ deck: DeckPage, in content: Rect) {
-        // Use 99 so that each half of a split 200-column screen qualifies despite the divider.
+        // Require 99 columns, not 100, so that each half of a split 200-column screen shows all
+        // panes despite the divider.
         if content.columns >= 99, content.rows >= 18 {
             spread(
                 content,

@@ -4,7 +4,7 @@ import Cells
 struct MapLayout {
     let scale: MapScale
     let body: Rect
-    /// Empty if the legend does not fit.
+    /// The area of the legend, which is empty if the legend does not fit.
     let legend: Rect
     /// The total number of rows, and the number of visible rows.
     let rowCount: Int
@@ -23,7 +23,7 @@ struct MapLayout {
             }
     }
 
-    /// The maximum scroll offset.
+    /// The maximum scroll offset, in rows.
     var lastTop: Int { max(0, rowCount - height) }
 }
 

@@ -4,7 +4,8 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The replica map's level of detail.
+/// The level of detail of the replica map, the dashboard pane that shows which tasks run on which
+/// nodes.
 enum MapScale: Hashable, Sendable {
     /// One row per service, one column per node and one symbol per task.
     case matrix(nodeWidth: Int)

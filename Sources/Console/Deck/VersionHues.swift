@@ -4,11 +4,12 @@ import SwarmModel
 
 /// Assigns a color to each spec version of a service, to make an update's progress visible.
 ///
-/// Consecutive versions always differ in color. A version keeps its color until it is evicted.
+/// Consecutive versions always differ in color. Only a service's last eight versions have a color.
 struct VersionHues: Sendable {
     private struct Versions: Sendable {
         var known: [UInt64] = []
-        /// The number of old versions that were evicted.
+        /// The number of old versions that were dropped from `known`, which keeps the other colors
+        /// stable.
         var forgotten = 0
     }
 
@@ -31,7 +32,7 @@ struct VersionHues: Sendable {
 
     /// Returns the color for a task's spec version.
     ///
-    /// Evicted versions use the inactive style.
+    /// A version that is too old to have a color uses the inactive style.
     func slot(service: ServiceID, version: UInt64?) -> StyleRole {
         guard let versions = services[service], let version,
             let index = versions.known.firstIndex(of: version)

@@ -7,7 +7,8 @@ import SwarmModel
 /// A change that needs the user's confirmation: an action and its target.
 indirect enum Change: Hashable, Sendable {
     case availability(NodeID, NodeAvailability)
-    /// skep's safe drain, which moves `parallelism` tasks of a service at a time.
+    /// Drains a node by starting replacement tasks first, moving `parallelism` tasks of a service
+    /// at a time.
     case safeDrain(NodeID, parallelism: UInt64)
     /// Balances the nodes by moving as few tasks as possible.
     case rebalance(RebalancePlan)
@@ -29,11 +30,13 @@ indirect enum Change: Hashable, Sendable {
     case serviceLabels(ServiceID)
     case forceUpdate(ServiceID)
     case resumeUpdate(ServiceID)
-    /// Rolls back to the release with this number, or to the previous good release.
+    /// Rolls back to the numbered release in skep's history of the service, or to the previous good
+    /// release.
     case rollback(ServiceID, to: Int? = nil)
     /// Rolls back to Swarm's previous spec, as `docker service rollback` does.
     case swarmRollback(ServiceID)
-    /// Removes the markers of one node's moves, or all leftover markers.
+    /// Reverts the temporary spec changes (``ServiceMarker``) that interrupted operations left
+    /// behind, for one node or the whole cluster.
     case cleanup(NodeID?)
     case removeService(ServiceID)
     /// A service change with additional `docker service update` flags.
@@ -57,11 +60,12 @@ indirect enum Change: Hashable, Sendable {
     case storage(StorageChange)
     /// Rewinds the cluster to an earlier moment, undoing everything between then and `asked`.
     ///
-    /// If `isForgotten` is set, the saved journal is deleted with the cluster when its console
+    /// If `isForgotten` is set, the saved copy of the discarded history is deleted when the console
     /// exits.
     case branch(Moment, asked: Moment, isForgotten: Bool)
 
-    /// The object whose version is checked, or `nil` if the change creates an object.
+    /// The object that is checked for changes by other clients, or `nil` if the change has no
+    /// single existing target.
     var subject: ObjectReference? {
         switch self {
         case .availability(let id, _), .safeDrain(let id, _), .role(let id, _), .nodeLabels(let id),
@@ -151,7 +155,7 @@ enum AlternativeAction: Hashable, Sendable {
         }
     }
 
-    /// The equivalent standalone change.
+    /// The change that performs this alternative on its own, without the dialog's main action.
     var change: Change {
         switch self {
         case .safeDrain(let id, _): .safeDrain(id, parallelism: ConsoleModel.drainParallelism)
@@ -182,7 +186,7 @@ struct DialogContent: Sendable {
     var verb: LocalizedText
     /// Whether the change permanently destroys data or work.
     var isDestructive = false
-    /// The reason that the change is rejected by default.
+    /// The reason that the change is rejected, or `nil` if it is allowed.
     var refusal: LocalizedText?
     /// The name that the user must type to confirm.
     var confirmName: String?

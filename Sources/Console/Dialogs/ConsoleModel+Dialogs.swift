@@ -83,7 +83,7 @@ extension ConsoleModel {
         }
     }
 
-    /// Performs a dialog's action unless a guard rejects it.
+    /// Performs a dialog's action, unless changes are currently blocked or its input is incomplete.
     mutating func accept(_ dialog: Dialog) -> [ConsoleEffect] {
         let needsQuorum = dialog.parts.contains { $0.change.needsQuorum }
         if let reason = situation.standstill(needsQuorum: needsQuorum) {
@@ -210,7 +210,8 @@ extension ConsoleModel {
         return []
     }
 
-    /// Describes where the history discarded by a branch is saved, and for how long.
+    /// Returns a message that says where the history discarded by a rewind is saved, and for how
+    /// long.
     private func words(of outcome: CommandOutcome, _ id: OperationID) -> [String] {
         guard let path = outcome.createdID,
             case .branch(_, _, let isForgotten)? = operations[id]?.change

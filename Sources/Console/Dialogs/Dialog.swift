@@ -1,7 +1,7 @@
 import Basics
 import Cells
 
-/// One change in a dialog, bound to an object and its version.
+/// One change in a dialog, with the version of its object that the user saw.
 struct DialogItem: Sendable {
     let change: Change
     /// The object's name, kept in case the object is removed.
@@ -38,7 +38,8 @@ struct DialogItem: Sendable {
     }
 }
 
-/// A confirmation dialog for one or more changes, each bound to an object and its version.
+/// A confirmation dialog for one or more changes, which tracks whether other clients modify their
+/// objects.
 struct Dialog: Sendable {
     enum Focus: Hashable, Sendable {
         case field, cancel, accept
@@ -61,9 +62,9 @@ struct Dialog: Sendable {
     private(set) var isUnread = false
     /// Whether the user has moved the focus.
     ///
-    /// Enter works without moving it.
+    /// Enter confirms the dialog even if the focus was never moved.
     private(set) var hasMoved = false
-    /// The changes that occurred while the dialog was open.
+    /// Messages shown at the top of the dialog, such as the fields that changed while it was open.
     private(set) var notice: [String] = []
     var scroll = 0
     private(set) var contents: DialogContent
@@ -196,7 +197,7 @@ extension DialogContent {
         let possible = parts.filter(\.isPossible)
         let kind = first.change.subject.map { ClusterState.kindWord(of: $0) } ?? "object"
         let count = Amount.count(parts.count, kind)
-        // All parts of a typed docker command line carry the same line.
+        // The changes from one typed docker command line all carry that line, so list it only once.
         var seen: Set<QuotedCommand> = [""]
         let commands = possible.map(\.contents.docker).filter { seen.insert($0).inserted }
         self.init(

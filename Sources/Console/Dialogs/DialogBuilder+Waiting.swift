@@ -5,8 +5,8 @@ import SwarmStore
 
 /// Warnings about how a change affects pending tasks.
 ///
-/// After a service change that replaces no tasks, the scheduler retries the pending tasks once and
-/// then never again (NSN-3), even if resources become available.
+/// After a service change that replaces no tasks, the scheduler retries the pending tasks only once
+/// (NSN-3). They then stay pending even if resources become available.
 extension DialogBuilder {
     func tellWaiting(_ contents: inout DialogContent) {
         switch contents.action {

@@ -81,7 +81,8 @@ extension ConsoleModel {
         return []
     }
 
-    /// Confirms the changes of a docker command line.
+    /// Confirms the changes of a docker command line, or returns `nil` if the dialog is not for
+    /// one.
     mutating func agree(to dialog: Dialog) -> [ConsoleEffect]? {
         let parts = dialog.parts.filter(\.isPossible)
         let agreed = parts.compactMap(\.dockerChange)

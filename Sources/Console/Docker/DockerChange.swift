@@ -31,7 +31,8 @@ struct DockerChange: Hashable, Sendable {
         return indices.map { plan.commands[$0] }
     }
 
-    /// Returns the equivalent key-driven change, if there is one.
+    /// Returns the change that the equivalent console key would request, or `nil` if there is no
+    /// such key.
     func byKey(in store: Store) -> Change? {
         switch question {
         case .deployStack(let call, _): .deployStack(run, call)
@@ -40,7 +41,8 @@ struct DockerChange: Hashable, Sendable {
         }
     }
 
-    /// The object whose version is checked.
+    /// The object that is checked for changes by other clients, or `nil` if there is no single
+    /// target.
     var subject: ObjectReference? {
         if case .removeStack(let name) = question { return .stack(name) }
         guard commands.count == 1 else { return nil }
@@ -74,7 +76,8 @@ struct DockerChange: Hashable, Sendable {
 }
 
 extension ConfirmedAction {
-    /// The equivalent key-driven action for stack changes, which involve more than plain commands.
+    /// The action with a typed `docker stack` command replaced by the console's own stack
+    /// deployment or removal.
     var byKey: ConfirmedAction {
         guard case .docker(let change) = self else { return self }
         switch change.question {
@@ -86,8 +89,8 @@ extension ConfirmedAction {
 }
 
 extension Change {
-    /// Creates the key-driven change that sends the same command, or returns `nil` if there is
-    /// none.
+    /// Creates the change that a console key would request for the same command, or returns `nil`
+    /// if there is none.
     init?(sameAs command: ClusterCommand, in store: Store) {
         switch command {
         case .removeService(let id): self = .removeService(id)
@@ -120,7 +123,8 @@ extension Change {
 }
 
 extension DialogBuilder {
-    /// Builds the equivalent key's dialog with the typed command line.
+    /// Builds the dialog that the equivalent console key would open, but shows the typed command
+    /// line.
     ///
     /// Without an equivalent key, the dialog lists the planned changes.
     func dockerContents(_ change: DockerChange) -> DialogContent {

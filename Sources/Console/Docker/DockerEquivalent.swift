@@ -61,7 +61,7 @@ struct DockerEquivalent {
             zip(values, call.values(flag)).contains { Self.fits($1, $0) }
         }
         guard isSame, CommandPlan.isFor(call) else { return isSame }
-        // An entry that covers only part of the change is not equivalent.
+        // A console action that covers only some of the typed flags is not equivalent.
         return Set(call.flags.keys).subtracting(Self.neutral)
             == Set(own.flags.keys).subtracting(Self.neutral)
     }

@@ -27,7 +27,7 @@ package struct DockerCall: Hashable, Sendable {
     package let line: String
     /// The width available for help output.
     package let width: Int
-    /// skep's version.
+    /// skep's version string.
     package let version: String
     /// The language for skep's own messages, captured when the line was typed.
     package let language = Wording.language

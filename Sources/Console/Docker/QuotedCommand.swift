@@ -8,7 +8,8 @@ import DockerCommands
 ///     let command: QuotedCommand = "docker service update --env-add \(entry) \(name)"
 package struct QuotedCommand: Hashable, Sendable, ExpressibleByStringInterpolation {
     private var code: String
-    /// Kept apart from the code, because a comment would swallow the commands joined after it.
+    /// The trailing shell comments, kept apart because a comment would swallow the commands joined
+    /// after it.
     private var comments: [String] = []
 
     package init(stringLiteral text: String) { code = text }
@@ -28,7 +29,7 @@ package struct QuotedCommand: Hashable, Sendable, ExpressibleByStringInterpolati
 
     /// Adds a trailing comment.
     ///
-    /// Its values are quoted too, as interactive zsh has no comments.
+    /// The comment's values are quoted too, because interactive zsh does not recognize comments.
     package func commented(_ comment: QuotedCommand) -> QuotedCommand {
         var copy = self
         copy.comments.append(comment.code)

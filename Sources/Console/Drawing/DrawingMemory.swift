@@ -11,8 +11,7 @@ import SwarmStore
 package struct DrawingMemory: Sendable {
     private var last: [KeptPart] = []
     private var current: [KeptPart] = []
-    // The base for cursor-only redraws: the frame, the console within it, the focused table and the
-    // hints.
+    // The last frame and its parts, which are reused when only the cursor moves.
     var frame: Grid?
     var console: Grid?
     var table: DrawnTable?
@@ -39,7 +38,6 @@ package struct DrawingMemory: Sendable {
         current.append(part)
     }
 
-    /// The cells of the most recently cached part.
     var newestCells: Grid? { current.last?.cells }
 }
 
@@ -61,7 +59,8 @@ enum PartContent: Equatable, Sendable {
     case table(TableContent)
 }
 
-/// The cache key for any cluster content: the displayed snapshot and the time.
+/// Identifies the displayed snapshot and time, so that cached drawings are reused only while both
+/// are unchanged.
 struct ClusterLook: Equatable, Sendable {
     let source: ClusterSource
     let era: UInt64
@@ -69,9 +68,9 @@ struct ClusterLook: Equatable, Sendable {
     let moment: Moment
     /// Distinguishes two snapshots with the same cluster time.
     let receivedAt: WallTime
-    /// Ages change on whole seconds of real time.
+    /// The real time in whole seconds, because displayed ages change once per second.
     let second: Int64
-    /// The version of the disk contents that the nodes reported.
+    /// The version of the images and disk usage that the nodes reported.
     let held: Int
     let language: Language
 }
@@ -104,7 +103,8 @@ extension Painter {
     /// Draws a part, or copies it from the previous frame.
     ///
     /// `content` must include everything that the part depends on. Pass `nil` to always draw.
-    /// `draw` must stay inside `rect`. Its result is cached with the part and returned.
+    /// `draw` must stay inside `rect`. The number that `draw` returns is cached with the part and
+    /// returned.
     mutating func drawKept(
         _ content: PartContent?,
         in rect: Rect,

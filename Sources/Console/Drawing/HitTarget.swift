@@ -10,7 +10,7 @@ enum HitTarget: Hashable, Sendable {
     case event(Int)
     /// A line of a text page.
     case line(Int)
-    /// A key hint, by its action ID.
+    /// A key shown in the bottom bar, by its action ID.
     case hint(String)
     /// A breadcrumb, by the number of screens above it in the stack.
     case crumb(Int)

@@ -4,7 +4,8 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// The inputs to the header while the present is shown.
+/// The values that the header is drawn from, used as its cache key while the current state is
+/// shown.
 struct HeaderContent: Equatable, Sendable {
     let look: ClusterLook
     let connection: ConnectionState
@@ -158,7 +159,7 @@ extension Painter {
                 : Line("\(name) and \(absent.count - 1) more are not ready", .bad)
         }
         guard cluster.runningTasks < cluster.store.taskTally.wanted else { return Line() }
-        // Use only the tallies, because there may be thousands of services.
+        // Use only the precomputed task counts, because there may be thousands of services.
         for id in cluster.serviceOrder {
             let tally = cluster.store.tally(of: id)
             guard tally.running < tally.wanted, let service = cluster.store.service(id) else {
@@ -315,9 +316,9 @@ extension Painter {
         )
     }
 
-    /// Draws the screen's key hints.
+    /// Draws the bar that lists the screen's keys.
     ///
-    /// Actions that a guard currently rejects are dimmed.
+    /// Actions that are currently unavailable are dimmed.
     private mutating func drawHints(_ hinted: [HintedAction], in rect: Rect) {
         memory.hints = hinted
         guard !rect.isEmpty else { return }
@@ -348,7 +349,8 @@ extension Painter {
         }
     }
 
-    /// Returns the hints that end every hint bar: hidden panes, the command line and help.
+    /// Returns the keys that are always shown at the end of the bottom bar: next pane (if some are
+    /// hidden), command line and help.
     private func standingHints(width: Int) -> [(id: String, line: Line)] {
         var hints: [(String, LocalizedText)] = [("help", "help")]
         if width >= 60 { hints.insert(("command", "command"), at: 0) }

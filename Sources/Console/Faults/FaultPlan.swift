@@ -2,9 +2,9 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// A machine or link fault to inject or remove.
+/// A machine or link fault to inject into a simulated cluster, or to remove from it.
 enum FaultPlan: Hashable, Sendable {
-    /// A link fault.
+    /// The way in which a network link fails.
     enum Trouble: Hashable, Sendable {
         case cut
         case latency(Duration, jitter: Duration)
@@ -18,7 +18,7 @@ enum FaultPlan: Hashable, Sendable {
     case links([LinkEnd], [LinkEnd], Trouble)
     /// Removes the faults on exactly these links.
     ///
-    /// If the second side is empty, it ends an isolation.
+    /// If the second list is empty, the isolated nodes in the first list are reconnected.
     case mend([LinkEnd], [LinkEnd])
     case heal
 

@@ -53,7 +53,7 @@ struct LinkStatus: Sendable {
 
     /// Returns the link quality between two machines.
     ///
-    /// A cut at any level takes precedence.
+    /// If the link is cut between the machines or between their zones, the cut takes precedence.
     func quality(between one: NodeID, and other: NodeID) -> LinkQuality {
         if one == other { return .immediate }
         if topology.isolated.contains(one) || topology.isolated.contains(other) { return .cut }
@@ -84,7 +84,7 @@ struct LinkStatus: Sendable {
         }
     }
 
-    /// Returns the machines that an endpoint includes.
+    /// Returns the machines at one end of a link: a single node, or all nodes of a zone.
     func nodes(of end: LinkEnd) -> [NodeID] {
         switch end {
         case .node(let node): [node]

@@ -22,8 +22,8 @@ struct PlacementAnswer: Sendable {
 extension ConsoleModel {
     /// The minimum interval between refreshes of a dialog's forecast while the cluster changes.
     private static let refreshTime = Duration.seconds(3)
-    /// Limits CPU use: the refresh interval is at least this multiple of the last forecast's
-    /// duration.
+    /// The minimum refresh interval as a multiple of the time the last forecast took, which limits
+    /// CPU use.
     private static let rest = 3
     private static let whatIfLimit = 10
 
@@ -169,8 +169,8 @@ extension ConsoleModel {
         }
     }
 
-    /// Expands shorthands: `kill` and `start` with node names are faults, and `node rm` is `rm
-    /// node`.
+    /// Expands `whatif` shorthands: `kill NODE` and `start NODE` become `fault` commands, and `node
+    /// rm` becomes `rm node`.
     private func whatIfLine(_ words: [String]) -> String {
         var words = words
         if words.count == 2, ["kill", "start"].contains(words[0]),
@@ -238,8 +238,8 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// Returns the placement to explain for a service: its first pending task, or else its next
-    /// replica.
+    /// Returns the task whose placement to explain: the service's first unassigned task, or else
+    /// its next replica.
     func openQuestion(about service: ServiceID) -> PlacementQuestion {
         let waiting = store.tasks(of: service).first {
             $0.nodeID == nil && $0.isLive && $0.isWanted

@@ -4,12 +4,14 @@ package import Operations
 import SwarmModel
 import SwarmStore
 
-/// An operation with several commands, each of which depends on the results of the previous ones.
+/// A multi-step operation to simulate on a copy of the cluster, because each step depends on
+/// earlier results.
 package enum DryRun: Hashable, Sendable {
     case safeDrain(NodeID, parallelism: UInt64)
     case rebalance(RebalancePlan)
     case rotation(DataRotation)
-    /// The deployment plan of the given operation, which is stored outside the console model.
+    /// A stack deployment, whose plan is stored outside the console model under the given operation
+    /// ID.
     case deployment(OperationID)
 
     /// The script to run on a copy of the cluster, or `nil` if it is built outside the console
@@ -25,11 +27,11 @@ package enum DryRun: Hashable, Sendable {
     }
 }
 
-/// The method that is used to forecast a change.
+/// How a change's result is predicted: by simulating fixed commands, or a multi-step operation.
 enum ForecastPlan: Hashable, Sendable {
     case commands(ForecastRequest)
     case rehearsal(DryRun)
-    /// The change has no forecast.
+    /// The change has no forecast, for the given reason.
     case without(ForecastOmission)
 
     func effect(_ id: ForecastID) -> ConsoleEffect? {

@@ -28,7 +28,6 @@ struct ForecastRequests: Sendable {
 
     subscript(_ id: ForecastID) -> ForecastEntry? { entries[id] }
 
-    /// The ID for the next request.
     var nextID: ForecastID { ForecastID(number: nextNumber) }
 
     mutating func ask(_ id: ForecastID, at now: WallTime, version: UInt64) {
@@ -63,9 +62,9 @@ struct DialogForecast: Sendable {
     var id: ForecastID
     /// The forecast to show until the latest request completes.
     var shown: ForecastID?
-    /// The changes that were forecast.
+    /// The changes and input that the forecast is for.
     ///
-    /// Different changes or input need a new forecast.
+    /// A new forecast is requested when either differs.
     let changes: [Change]
     let input: String
 }

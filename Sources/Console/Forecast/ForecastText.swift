@@ -105,8 +105,8 @@ struct ForecastText {
     }
 
     private func replicaLines(_ forecast: Forecast, limit: Int) -> [Line] {
-        // List problems first so that they are visible in a small dialog, and tasks that complete
-        // last.
+        // List problems first, so that they are visible in a small dialog. List tasks that run to
+        // completion last.
         let others = forecast.replicas.filter { !$0.outcome.isTrouble }
         let sorted =
             forecast.replicas.filter(\.outcome.isTrouble)
@@ -305,7 +305,7 @@ struct ForecastText {
         localized("after \(length(duration))").safe
     }
 
-    /// Formats a duration as `3.2s` below one minute, and as `2:03` otherwise.
+    /// Formats a duration as `3.2s` below one minute, and as `02:03` otherwise.
     static func length(_ duration: Duration) -> String {
         duration < .seconds(60) ? Age.tenths(duration) + "s" : Age.clock(duration)
     }

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-/// Summarizes which filters reject a task on how many nodes, and suggests a fix.
+/// Summarizes how many nodes each scheduler filter rejects for a task, and suggests a fix.
 struct PlacementObstacles {
     /// The number of rejected nodes per filter, highest first.
     private let counts: [(filter: PlacementFilter, nodes: Int)]

@@ -7,12 +7,11 @@ import SwarmModel
 struct ForwardList: Sendable {
     struct Entry: Sendable {
         let id: NodeCallID
-        /// The remote port.
+        /// The container port or published port that connections are forwarded to.
         let port: Int
         /// The requested local port, or `nil` to use any free port.
         let localPort: Int?
-        /// The slot name (`web.2`), which outlives the task, or the service name for a published
-        /// port.
+        /// The task's slot name, such as `web.2`, or the service name for a published port.
         let name: SafeText
         /// Whether this is a published port, which any replica can serve and which opens in a
         /// browser.

@@ -34,7 +34,7 @@ package struct PortForward: Hashable, Sendable {
 /// The status of a forwarded port.
 package struct ForwardedPort: Hashable, Sendable {
     package var localPort: Int
-    /// The transport that relays the data: `perl`, `ssh` or the simulation.
+    /// How the data is relayed to the container: by `perl`, by `ssh` or within the simulation.
     package var way: String
     /// The number of open connections.
     ///

@@ -19,7 +19,8 @@ final class Action: Sendable {
     /// A stable ID, such as `node.drain`.
     let id: String
     let title: LocalizedText
-    /// A short title for the hint bar, or `nil` to omit the action from the bar.
+    /// A short title for the bar of keys at the bottom of the screen, or `nil` to omit the action
+    /// from the bar.
     let hint: LocalizedText?
     /// The default keys, which the user can override.
     let keys: [Key]
@@ -27,20 +28,22 @@ final class Action: Sendable {
     let risk: Risk
     /// The equivalent docker command.
     ///
-    /// It is empty for navigation.
+    /// The command is empty for actions that only navigate.
     let docker: String
     /// Whether the action applies to the selected object when it is used in an object list.
     let isAboutSelection: Bool
     /// Whether the action requires a selected object.
     ///
-    /// Actions that also work on the zones page do not.
+    /// Actions that also work on the zones page do not require one, because that page has no
+    /// selection.
     let needsSelection: Bool
     let isOnEnter: Bool
-    /// Whether the action supports only one object, and is rejected while others are marked.
+    /// Whether the action supports only one object, so it is unavailable while other rows are
+    /// marked.
     let isForOne: Bool
-    /// The action's own guard, checked after the common guards.
+    /// An availability check that is specific to this action and runs after the common checks.
     ///
-    /// It returns a reason to reject the action, or `nil`.
+    /// The closure returns the reason that the action is unavailable, or `nil`.
     let refusal: @Sendable (ActionContext) -> LocalizedText?
     let perform: @Sendable (inout ConsoleModel) -> [ConsoleEffect]
 

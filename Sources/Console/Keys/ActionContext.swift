@@ -3,19 +3,21 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// The input to guards: the cluster, the session and the selection.
+/// The state that determines whether an action is available: the cluster, the connection and the
+/// selection.
 struct ActionContext: Sendable {
     let cluster: ClusterState?
     let isReadOnly: Bool
     let connection: ConnectionState
     let selection: ObjectReference?
-    /// Whether actions apply to the marked objects, which are then checked individually.
+    /// Whether the user has marked rows, so that actions apply to those objects instead of the
+    /// selection.
     let isAboutMarks: Bool
     /// Whether any object other than the selection is marked.
     var marksOthers = false
     /// Whether history or a recording is shown.
     let isPast: Bool
-    /// The stack plan on the current page.
+    /// The stack deployment plan on the current page, or `nil` on other pages.
     var plan: StackDeploymentState?
     /// Whether the plugin on the current page is still running.
     var isPluginAtWork = false
@@ -33,7 +35,8 @@ struct ActionContext: Sendable {
     /// The reason that all changes are currently blocked, or `nil` if changes are allowed.
     var standstill: LocalizedText? { standstill(needsQuorum: true) }
 
-    /// Like `standstill`, for a change that may not need a quorum.
+    /// Returns the reason that changes are blocked, ignoring a lost quorum unless `needsQuorum` is
+    /// set.
     func standstill(needsQuorum: Bool) -> LocalizedText? {
         if cluster?.snapshot.replay != nil, let reason = cluster?.readOnlyReason { return reason }
         if isReadOnly { return "this console is read-only" }
@@ -89,7 +92,8 @@ struct ActionContext: Sendable {
 extension ClusterState {
     /// The reason that the cluster is read-only.
     ///
-    /// Only the console's own reason, for viewing history, is translated.
+    /// Only the message for viewing the history is translated. Other reasons are shown as the
+    /// cluster reports them.
     var readOnlyReason: LocalizedText? {
         snapshot.readOnlyReason.map {
             $0 == ConsoleModel.pastReason.english
@@ -101,8 +105,7 @@ extension ClusterState {
 extension Action {
     /// Returns the reason that the action is unavailable, or `nil` if it is available.
     ///
-    /// All guards are evaluated here. Pass `hasObject` to avoid repeating the lookup when checking
-    /// many actions.
+    /// Pass `hasObject` to avoid looking up the selected object again when checking many actions.
     func whyNot(in situation: ActionContext, hasObject: Bool? = nil) -> LocalizedText? {
         if risk != .none, let reason = situation.standstill { return reason }
         if needsSelection {

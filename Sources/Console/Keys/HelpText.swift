@@ -1,7 +1,7 @@
 import Basics
 import Cells
 
-/// Generates the help page from the registries: the screen's keys and all commands.
+/// Generates the help page, which lists the current screen's keys and all commands.
 enum HelpText {
     private static let keyWidth = 16
     private static let commandWidth = 28

@@ -1,7 +1,7 @@
 extension ConsoleModel {
-    /// Returns an action's hint.
+    /// Returns an action's label for the bar of keys at the bottom of the screen.
     ///
-    /// For a toggle that is on, the hint describes turning it off.
+    /// For a toggle that is on, the label describes turning it off.
     func hint(of action: Action) -> LocalizedText? {
         switch (action.id, pages.top.body) {
         case ("logs.follow", .logs(let page)) where page.view.follows: "stop following"

@@ -1,6 +1,7 @@
 import Cells
 
-/// Generates the key and command reference from the registries, so that it matches the code.
+/// Generates the key and command reference from the lists of actions and commands, so that it
+/// matches the code.
 package enum KeyDocs {
     /// The contents of `docs/keys.md`.
     package static var markdown: String {
@@ -38,7 +39,7 @@ package enum KeyDocs {
             text + String(repeating: " ", count: max(0, width - text.count))
         }
         let idWidth = rows.map(\.0.count).max() ?? 0
-        // Ignore the long list of nine tab keys when sizing the column.
+        // Ignore long key lists, such as Alt-1 to Alt-9 for the tabs, when sizing the column.
         let keyWidth = rows.map(\.1.count).filter { $0 <= 20 }.max() ?? 0
         return rows.map { padded($0.0, idWidth) + "  " + padded($0.1, keyWidth) + "  " + $0.2 }
     }

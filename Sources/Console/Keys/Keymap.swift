@@ -16,10 +16,10 @@ package struct Keymap: Sendable {
     private let byID: [String: Action]
     /// The actions for each screen, most specific first.
     private let bySurface: [ScreenKind: [Action]]
-    /// The actions for each screen that can appear in the hint bar.
+    /// The actions for each screen that can appear in the bar of keys at the bottom.
     private let withHints: [ScreenKind: [Action]]
 
-    /// Actions whose default key was unbound in an earlier release.
+    /// The IDs of actions whose default key was free in an earlier release.
     ///
     /// If the user has bound that key, the user's binding takes precedence.
     private static let yielding = ["service.pause"]
@@ -68,7 +68,7 @@ package struct Keymap: Sendable {
     /// Returns a screen's actions, most specific first.
     func actions(on surface: ScreenKind) -> [Action] { bySurface[surface] ?? [] }
 
-    /// Returns the actions for a hint bar of the given width, in display order.
+    /// Returns the actions for the bar of keys at the bottom of the screen, in display order.
     ///
     /// Plugins come first, limited to two in a narrow bar. They are followed by the Enter action,
     /// the suggested next steps, other available actions and finally unavailable actions.
@@ -97,7 +97,7 @@ package struct Keymap: Sendable {
         return own + possible + refused
     }
 
-    /// The IDs of the actions that end every hint bar.
+    /// The IDs of the actions that are always shown at the end of the bar of keys.
     static let standing = ["command", "help"]
 
     func action(for key: Key, on surface: ScreenKind) -> Action? {
@@ -105,7 +105,7 @@ package struct Keymap: Sendable {
         return byKey[key]?.last { $0.works(in: places) }
     }
 
-    /// Returns an action's first key, formatted for hints.
+    /// Returns the name of an action's first key for display, or an empty string if it has no key.
     func words(for id: String) -> String {
         byID[id]?.keys.first?.description ?? ""
     }
@@ -150,7 +150,8 @@ extension Keymap: Hashable {
     }
 }
 
-/// An action in the hint bar.
+/// An action in the bar of keys at the bottom of the screen, and whether it is currently
+/// unavailable.
 struct HintedAction: Equatable, Sendable {
     let action: Action
     let isRefused: Bool

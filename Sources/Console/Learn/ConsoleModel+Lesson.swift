@@ -138,8 +138,8 @@ extension ConsoleModel {
         return !isRunning && !isPlanning && operations.inFlight == 0
     }
 
-    /// Records the key or command that the lesson must have taught for this input, such as `s` or
-    /// `:scale`.
+    /// Records the key or command that a solution uses, such as `s` or `:scale`, to verify that the
+    /// lesson teaches it.
     private mutating func noteLessonWord(for key: Key) {
         switch layer {
         case nil:

@@ -19,7 +19,8 @@ extension ConsoleModel {
         }
     }
 
-    /// The index, within the step, of the mistake that the lesson is currently responding to.
+    /// The index of the anticipated mistake that the learner has made in this step, or `nil` if
+    /// there is none.
     package var lessonWrongTurn: Int? { lesson?.wrongTurn }
 
     /// The result of the latest goal check.

@@ -6,7 +6,7 @@ import Lessons
 struct KeyScript: Sendable {
     enum Item: Hashable, Sendable {
         case key(Key)
-        /// A pause in cluster time.
+        /// A pause, measured on the simulated cluster's clock.
         case pause(Duration)
     }
 

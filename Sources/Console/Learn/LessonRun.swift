@@ -16,7 +16,8 @@ package enum LessonWish: Hashable, Sendable {
     case undo(since: Moment)
     /// Rewinds to the given moment and applies the step's solution.
     case skip(step: Int, from: Moment)
-    /// Runs the given lines against the cluster.
+    /// Runs lines from the lesson file against the cluster, to show the outcome of a question's
+    /// scenario.
     case happen([LessonLine])
     /// Saves the current cluster to the given path as the start of a new lesson.
     case write(String)
@@ -48,23 +49,25 @@ struct LessonRun: Sendable {
     var phase = Phase.working
     private(set) var judge: LessonJudge
     private(set) var verdict = LessonVerdict()
-    /// The index of the mistake that the learner has made, while its conditions hold.
+    /// The index in the step's `wrongTurns` of the anticipated mistake that the learner has made,
+    /// if any.
     private(set) var wrongTurn: Int?
     var hints = 0
-    /// Whether the lesson panel handles the next key.
+    /// Whether F2 was just pressed, so that the next key is a lesson key.
     var isListening = false
     /// Whether the lesson text is collapsed.
     var isSmall = false
     /// The first visible line of the text.
     var top = 0
-    /// The request in progress.
+    /// The lesson's request that is in progress, such as a rewind.
     ///
-    /// Lesson keys are unavailable until it completes.
+    /// Lesson keys are unavailable until the request completes.
     var pending: LessonWish?
     /// Whether to play the solution after the cluster is rewound to the start of the step.
     var playsSolution = false
     var script = KeyScript()
-    /// The time at which the verdict can change without a new snapshot.
+    /// The time at which to check the goal again, because its result can change without a new
+    /// snapshot.
     var due: WallTime?
     /// The text, wrapped to the width of the lesson panel.
     var lines: [Line] = []

@@ -203,7 +203,7 @@ extension Painter {
         func width(_ others: [(String, LocalizedText)]) -> Int {
             others.reduce(line.width) { $0 + $1.0.count + $1.1.safe.width + 3 }
         }
-        // The timer and text hints can be dropped because pressing F2 lists all keys.
+        // The `c` (timer) and `t` (text) keys can be left out, because pressing F2 lists all keys.
         for key in ["c", "t"] where !run.isListening && width(others) - others.count - 1 > columns {
             others.removeAll { $0.0 == key }
         }

@@ -16,9 +16,9 @@ struct LogEntry: Sendable {
 /// timestamp. Displayed lines never move. A line that arrives even later is appended and marked as
 /// late.
 ///
-/// Each line has a number, counted from the start of the stream. Displayed lines are addressed by
-/// index (`places`), which is the line number, or the position among the filtered lines. Indices
-/// stay stable when lines are dropped and while older lines are being scanned.
+/// Each line has a number, counted from the start of the stream. A displayed line also has an index
+/// in `places`. Without a filter, the index is the line number. With a filter, it is the position
+/// among the matching lines. Indices stay stable when lines are dropped or older lines are scanned.
 struct LogBuffer: Sendable {
     /// The maximum number of lines to keep.
     static let capacity = 1_000_000
@@ -69,7 +69,8 @@ struct LogBuffer: Sendable {
 
     /// Adds lines.
     ///
-    /// In a merging buffer, they become visible after the watermark delay.
+    /// If the buffer merges several tasks, the lines are held for ``watermark`` before they become
+    /// visible.
     mutating func add(_ new: [LogLine], ended: Bool, at now: WallTime, names: LogNames = .none) {
         isEnded = isEnded || ended
         if !merges {

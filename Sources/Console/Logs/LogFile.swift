@@ -5,7 +5,7 @@ import SwarmStore
 
 /// Formats log lines for a file, with the timestamp, the task name and the text without colors.
 ///
-/// Formatting up to a million lines blocks the next frame, so the formatted second and the task
+/// Formatting up to a million lines blocks the next frame, so the last formatted date and the task
 /// names are cached.
 struct LogFile {
     private let cluster: ClusterState?

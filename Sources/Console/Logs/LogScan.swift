@@ -12,13 +12,15 @@ struct LogScan: Sendable {
     ///
     /// Unused without a filter.
     fileprivate(set) var kept: [Int] = []
-    /// The display index of the first element of ``kept``.
+    /// The index in ``LogBuffer/places`` of the first element of ``kept``.
     fileprivate(set) var firstPlace = 0
-    /// Lines with lower numbers have not been filtered yet.
+    /// The lowest line number that has been filtered so far.
+    ///
+    /// Scanning proceeds toward older lines.
     fileprivate(set) var filteredTo = 0
-    /// The display indices of the lines that match the search, in ascending order.
+    /// The indices in ``LogBuffer/places`` of the lines that match the search, in ascending order.
     fileprivate(set) var matches: [Int] = []
-    /// Lower display indices have not been searched yet.
+    /// The lowest index in ``LogBuffer/places`` that has been searched so far.
     fileprivate var searchedTo = 0
 
     /// The number of text bytes to scan per chunk.
@@ -60,7 +62,7 @@ extension LogBuffer {
     /// Returns the line at an index in ``places``.
     func entry(at place: Int) -> LogEntry { self[number(at: place)] }
 
-    /// The display indices of the lines that match the search, in ascending order.
+    /// The indices in ``places`` of the lines that match the search, in ascending order.
     var matches: [Int] { scan.matches }
 
     /// Whether older lines remain to be scanned.

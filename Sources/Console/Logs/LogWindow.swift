@@ -25,7 +25,7 @@ struct LogWindow {
         rows = max(1, area.rows)
     }
 
-    /// The indices that can be displayed.
+    /// The indices of the log lines that the view can scroll to.
     ///
     /// A frozen view ends at the line where it was frozen.
     var places: Range<Int> {
@@ -201,7 +201,8 @@ struct LogPrefix: Hashable, Sendable {
 }
 
 extension Array where Element == Int {
-    /// Returns the index of the first matching element.
+    /// Returns the index of the first matching element by binary search, or `endIndex` if none
+    /// matches.
     ///
     /// All later elements must also match.
     func firstPlace(where holds: (Int) -> Bool) -> Int {

@@ -22,11 +22,9 @@ enum LogTarget: Hashable, Sendable {
 struct LogsPage: Sendable {
     let target: LogTarget
     var view = LogView()
-    /// The time range to load.
     var span = LogSpan.tail
-    /// The filter for the displayed lines.
     var filter = LogFilter.none
-    /// Set while the stream is open.
+    /// The log stream that feeds this page, or `nil` until it is opened.
     var stream: LogStreamID?
 }
 
@@ -37,7 +35,7 @@ enum LogSpan: Int, Hashable, Sendable, CaseIterable {
     /// The number of lines to load per task if no time range is selected.
     static let tailLines = 1_000
 
-    /// The key that selects this range.
+    /// The digit key that selects this range.
     var key: Character { Character("\(rawValue)") }
 
     var duration: Duration? {
@@ -125,6 +123,6 @@ struct LogView: Sendable {
     var left = 0
     var search = TextSearch(words: "")
     var searchText = ""
-    /// The index of the match that `n` last selected.
+    /// The index of the search match that the `n` key last selected.
     var found: Int?
 }

@@ -122,7 +122,7 @@ extension ConsoleModel {
 
     /// Opens the prompt with `lookup` entered.
     ///
-    /// The selected task is the client.
+    /// The query is sent from the selected task.
     mutating func openLookupPrompt() -> [ConsoleEffect] {
         openPrompt(.command, text: "lookup ")
         return []

@@ -57,8 +57,8 @@ private struct AskingWords {
 }
 
 extension ConsoleModel {
-    /// Returns the client task: the named task, a service's first task, the selection, or any
-    /// suitable task.
+    /// Returns the task to send a query or request from: the named task, a service's first task,
+    /// the selection, or any suitable task.
     fileprivate func asker(
         _ word: String?,
         of name: String

@@ -99,7 +99,7 @@ extension ConsoleModel {
 
     /// Pulls an image on nodes.
     ///
-    /// A waiting update is sent after all nodes have the image.
+    /// If `update` is given, that service update is sent after all nodes have the image.
     mutating func beginPull(
         _ order: PullOrder,
         origin: SafeText,
@@ -243,9 +243,9 @@ extension ConsoleModel {
         return []
     }
 
-    /// Stops starting new work.
+    /// Stops the pull or prune that is in progress.
     ///
-    /// Nodes that have already started finish their work.
+    /// Nodes that have already started still finish.
     mutating func stopStorageWork() -> [ConsoleEffect] {
         defer { refreshText() }
         if let pull = storage.pull, !pull.run.isOver {

@@ -5,7 +5,6 @@ import SwarmModel
 struct HeldImages: Sendable {
     /// A version number that increases with each response.
     private(set) var edition = 0
-    /// The disk usage of each node that has responded.
     private(set) var nodes: [NodeID: NodeHoldings] = [:]
     private var holders: [String: Set<NodeID>] = [:]
     private var sizes: [String: Int64] = [:]

@@ -10,7 +10,7 @@ package import SwarmStore
 package struct PrunePlan: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable {
         case container, image, volume
-        /// The build cache.
+        /// The engine's build cache.
         case cache
     }
 
@@ -49,11 +49,11 @@ package struct PrunePlan: Hashable, Sendable {
         package var size: Int64 { items.reduce(0) { $0 + $1.size } }
     }
 
-    /// The plan for each node, sorted by name.
+    /// The items to remove and to keep on each node, sorted by node name.
     ///
     /// Nodes with nothing to report are omitted.
     package private(set) var shares: [Share] = []
-    /// The volumes that the user named.
+    /// The volumes that the user named for removal.
     package let volumes: [String]
     /// The named volumes that exist on no node.
     package private(set) var missing: [String] = []
@@ -240,7 +240,7 @@ extension ServiceSpec {
 package struct NeededImages: Sendable {
     private var reasons: [String: LocalizedText] = [:]
 
-    /// The specs that docker's rollback or skep's rollback would restore.
+    /// The service specs that `docker service rollback` or skep's own rollback would restore.
     fileprivate let rollbackSpecs: [ServiceSpec]
 
     package init(_ store: Store) {

@@ -53,7 +53,7 @@ extension PullOrder {
         }.sorted { NaturalOrder.isLess($0.name, $1.name) }
     }
 
-    /// Creates a pull request for the nodes that may need an image.
+    /// Creates a request to pull an image on the nodes that may need it.
     ///
     /// - Parameters:
     ///   - image: The image to pull.

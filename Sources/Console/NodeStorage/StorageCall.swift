@@ -55,7 +55,8 @@ package struct PullOrder: Hashable, Sendable {
 package enum PullStep: Hashable, Sendable {
     /// The number of downloaded bytes, and the total that is known so far.
     case pulling(done: Int64, total: Int64)
-    /// A swarm task pulls the image because the engine is unreachable for the given reason.
+    /// skep cannot reach the node's engine, for the given reason, so a swarm task pulls the image
+    /// instead.
     case byTask(String)
     case there(isNew: Bool)
     /// The service cannot run on the node for the given reason.

@@ -22,7 +22,7 @@ struct StorageMemory: Sendable {
             case done
         }
 
-        /// The current or most recent call.
+        /// The ID of the prune's current or most recent request to the nodes.
         var call: NodeCallID
         let begunAt: WallTime
         let origin: SafeText
@@ -40,7 +40,7 @@ struct StorageMemory: Sendable {
         let begunAt: WallTime
         var run: PullRun
         var operation: OperationID
-        /// The update to send after the pull.
+        /// The confirmed dialog of the service update to send after the pull, if any.
         var update: Dialog?
     }
 
@@ -65,7 +65,7 @@ struct StorageMemory: Sendable {
     }
 }
 
-/// The inputs of the disks page.
+/// The values that the disks page was last rendered from, used as its cache key.
 struct DrawnDisks: Hashable, Sendable {
     let node: NodeID?
     let edition: Int
@@ -74,7 +74,7 @@ struct DrawnDisks: Hashable, Sendable {
     let width: Int
 }
 
-/// A storage page.
+/// A page that shows disk usage, or the progress of a pull or prune.
 enum StorageView: Hashable, Sendable {
     /// The disk usage of one node, or of all nodes.
     case disks(NodeID?)

@@ -8,12 +8,12 @@ struct EmptyingNode: Sendable {
     let title: SafeText
     /// Whether a snapshot has shown the node as drained.
     ///
-    /// The response can arrive before the snapshot.
+    /// The engine's response to the drain request can arrive before that snapshot.
     var isSeen = false
 }
 
-// Tracks a standard drain, which Swarm accepts immediately but completes only when the node is
-// empty.
+// Tracks an ordinary `--availability drain`, which Swarm accepts immediately but which is complete
+// only when the node is empty.
 extension ConsoleModel {
     /// Starts tracking an accepted drain if the node still has tasks, and returns whether it does.
     mutating func awaitsEmptyNode(_ operation: Operation) -> Bool {

@@ -11,7 +11,8 @@ extension DialogBuilder {
         _ availability: NodeAvailability,
         leaving: Set<NodeID>
     ) -> DialogContent {
-        // Activating the node first would let the constraint enforcer stop tasks.
+        // Remove skep's temporary placement constraints too. Otherwise Swarm could stop tasks once
+        // the node is active.
         if availability == .active, node.marker != nil {
             return cleanupContents(of: node.id)
         }

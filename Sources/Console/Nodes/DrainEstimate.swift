@@ -10,7 +10,7 @@ struct DrainEstimate: Sendable {
     struct Share: Sendable {
         let service: Service
         let count: Int
-        /// The limit that prevents the tasks from moving.
+        /// The reason that no other node can take the tasks, if they cannot move.
         var limit = RoomElsewhere.Limit.constraints
     }
 
@@ -22,7 +22,8 @@ struct DrainEstimate: Sendable {
     private(set) var staying: [Share] = []
     /// The named local volumes that tasks on this node use.
     private(set) var volumes: [String] = []
-    /// Services that even a safe drain stops before their replacements start.
+    /// The services whose data does not allow two tasks at once, so even a safe drain stops them
+    /// before their replacements start.
     private(set) var stopFirst: [(service: Service, data: DataUse)] = []
     let otherNodes: Int
     private let unreplaced: UnreplacedTasks

@@ -3,10 +3,11 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// A request to a node for the details on a task's `why` page.
+/// A request to a node's engine for the container details that explain why a task ended.
 struct PostMortemInquiry: Sendable {
     let question: PlacementQuestion
-    /// The cluster version from which the task was selected.
+    /// The ``ClusterState/edition`` at which `task` was chosen, so it is chosen again only after a
+    /// change.
     var version: UInt64
     /// The task to inspect, or `nil` if no task has ended.
     var task: TaskID?
@@ -58,7 +59,8 @@ extension ConsoleModel {
 }
 
 extension ClusterState {
-    /// Returns the ended task that is relevant to a question, or `nil` if there is none.
+    /// Returns the ended task that the `why` page explains for a task or service, or `nil` if there
+    /// is none.
     func deceased(of question: PlacementQuestion) -> SwarmTask? {
         switch question {
         case .task(let id): return deceased(of: id)

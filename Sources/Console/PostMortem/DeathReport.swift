@@ -131,7 +131,7 @@ extension DeathReport {
         remains.map(\.memoryLimit) ?? task.spec.value.resources.limits.memoryBytes
     }
 
-    /// A one-sentence summary.
+    /// A one-sentence summary of why the task ended.
     var headline: LocalizedText {
         let time = lifetime.map { Self.text($0) }
         switch cause {

@@ -107,7 +107,6 @@ struct PostMortemText {
 // MARK: - JSON
 
 extension DeathReport {
-    /// The report as JSON.
     var json: JSONValue {
         let container = postMortem?.container
         var missing: [String] = []

@@ -9,7 +9,7 @@ struct ReachMemory: Sendable {
     var call: NodeCallID?
 }
 
-/// The subject of a node access page.
+/// The subject of a page that shows node connection tests or detached shells.
 enum ReachTopic: Hashable, Sendable {
     case node(NodeID)
     case everyNode
@@ -55,7 +55,7 @@ extension ConsoleModel {
         return [.stopAsking(call)]
     }
 
-    /// Returns the lines of a node access page.
+    /// Returns the lines of the page that shows node connection tests or detached shells.
     func lines(about topic: ReachTopic) -> [Line] {
         let width = layout.logArea.columns
         if topic == .shells {

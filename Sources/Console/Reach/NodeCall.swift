@@ -21,7 +21,7 @@ package enum NodeCall: Hashable, Sendable {
     case open(UInt32)
     /// Streams the resource usage of containers and nodes.
     case usage(UsageCall)
-    /// Images, volumes and disks.
+    /// Lists disk usage, pulls an image or prunes unused data.
     case storage(StorageCall)
 }
 
@@ -36,7 +36,7 @@ package enum NodeReply: Sendable {
     case storage(StorageReply)
 }
 
-/// Identifies a node call so that its responses can be matched to it.
+/// Identifies a ``NodeCall`` so that its responses can be matched to it.
 package struct NodeCallID: Hashable, Comparable, Sendable {
     package let number: Int
     package init(number: Int) { self.number = number }

@@ -5,7 +5,6 @@ package struct NodeSettings: Hashable, Sendable {
 
     /// A host to connect to with the default transports, or a full engine address.
     package var address: String?
-    /// The SSH user.
     package var user: String?
     /// The jump hosts, in the format of `ssh -J`.
     package var jump: String?

@@ -20,7 +20,7 @@ package struct ReachReport: Sendable {
 
     package init(_ entries: [Entry]) { self.entries = entries }
 
-    /// Returns the page for command-line output.
+    /// Returns the test results as lines for a subcommand to print.
     package func page(width: Int) -> [PageLine] { lines(width: width).map { PageLine($0) } }
 
     func lines(width: Int) -> [Line] {

@@ -5,7 +5,6 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
-    /// Starts a rebalance with the given plan.
     mutating func beginRebalance(_ plan: RebalancePlan, origin: SafeText) -> [ConsoleEffect] {
         if rebalance?.phase.isOver != false {
             rebalance = Rebalance(plan)
@@ -22,7 +21,7 @@ extension ConsoleModel {
 
     /// Runs the next step of the rebalance, if one is ready.
     ///
-    /// Like a safe drain, it continues while the user views the history or freezes the display.
+    /// The rebalance continues while the user views the history or freezes the display.
     mutating func stepRebalance() -> [ConsoleEffect] {
         guard var next = rebalance, !next.phase.isOver, let cluster = past?.present ?? cluster,
             situation(in: cluster).standstill == nil
@@ -62,7 +61,7 @@ extension ConsoleModel {
         return true
     }
 
-    /// Abandons the rebalance after the cluster switches to another timeline.
+    /// Abandons the rebalance after the cluster is rewound to an earlier time.
     mutating func leaveRebalance() {
         guard rebalance?.phase.isOver == false else { return }
         rebalance?.leave()

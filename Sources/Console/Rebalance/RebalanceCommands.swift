@@ -3,7 +3,6 @@ import Cells
 import Operations
 import SwarmModel
 
-/// The `rebalance` command.
 enum RebalanceCommands {
     static let all: [Command] = [
         Command(

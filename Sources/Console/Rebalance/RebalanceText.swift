@@ -73,7 +73,7 @@ extension RebalancePlan {
         }
     }
 
-    /// A one-sentence summary of the plan.
+    /// A one-sentence summary of the plan, with the number of tasks to move.
     var answer: LocalizedText {
         if moves.isEmpty {
             return refusals.isEmpty

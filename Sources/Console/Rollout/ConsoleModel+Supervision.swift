@@ -4,7 +4,8 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// The operations that the console runs without a page of their own.
+/// The operations that run without a page of their own: supervising rollouts and reverting
+/// temporary spec changes.
 struct BackgroundOperations: Sendable {
     var supervisor = RolloutSupervisor()
     var cleanup: MarkerCleanup?
@@ -137,7 +138,8 @@ extension DialogBuilder {
 }
 
 extension MarkerCleanup {
-    /// Cleans up one node, or the whole cluster.
+    /// Creates a cleanup of skep's temporary changes for one node, or for the whole cluster if
+    /// `node` is `nil`.
     init(_ node: NodeID?, in store: Store) {
         if let node = node.flatMap({ store.node($0) }) {
             self.init(of: node, in: store)

@@ -76,6 +76,8 @@ extension DialogBuilder {
         return contents
     }
 
+    /// Makes skep take over the automatic rollback if the service is updating.
+    ///
     /// Any change during an update overwrites the spec that Swarm would roll back to.
     func superviseIfUpdating(_ contents: inout DialogContent) {
         guard case .command(.updateService(let id, _, let spec))? = contents.action,
@@ -87,14 +89,16 @@ extension DialogBuilder {
         contents.warn(Self.supervision)
     }
 
-    /// Rolls back to the release with that number, or to the previous good release.
+    /// Builds the dialog that rolls back to a numbered release in skep's history of the service, or
+    /// to the previous good release.
     func rollbackContents(_ service: Service, to number: Int? = nil) -> DialogContent {
         let title: LocalizedText = "Roll back service \(service.name)"
         let rollback: Rollback
         do {
             rollback = try Rollback(of: service, to: number, in: store, now: now)
         } catch {
-            // Without a previous spec, the forecast shows that docker's rollback fails too.
+            // Without a previous spec, use the `docker service rollback` dialog, whose forecast
+            // shows that Docker fails too.
             var contents =
                 service.previousSpec == nil
                 ? swarmRollbackContents(service)

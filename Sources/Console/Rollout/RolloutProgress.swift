@@ -13,8 +13,8 @@ struct RolloutProgress: Sendable {
     let medianSpan: Duration?
     let standstill: RolloutTracker.Standstill?
 
-    /// Derives the progress from a tracker, or from the service and its tasks if there is no
-    /// tracker.
+    /// Derives the progress from the given ``RolloutTracker``, or else from the service and its
+    /// tasks.
     init(service: Service, tasks: [SwarmTask], now: Moment, tracker: RolloutTracker? = nil) {
         self.init(tracker: tracker ?? RolloutTracker(service: service, tasks: tasks), now: now)
     }
@@ -62,7 +62,7 @@ struct RolloutProgress: Sendable {
     var isActive: Bool { tracker.state?.isActive == true }
     /// Whether an operator paused the rollout through its update config.
     var isHeld: Bool { tracker.service.spec.isPausedByOperator }
-    /// Slots that still need their first running new task.
+    /// The number of slots that have no running updated task yet.
     var remaining: Int { total - up }
 
     /// The suggested fixes for a stalled rollout.
@@ -71,8 +71,8 @@ struct RolloutProgress: Sendable {
         let startsFirst = config.order == .startFirst
         // Adding a node does not help a global service, whose tasks are bound to their nodes.
         var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["add a node"]
-        // A stranded task ends when its node returns or is removed, but that counts as an update
-        // failure.
+        // Swarm waits for an abandoned task until its node returns or is removed, which then counts
+        // as an update failure.
         if !tracker.stranded.isEmpty { ways = ["force an update"] }
         if tracker.kind == .update, tracker.service.previousSpec != nil {
             ways.insert("roll back", at: 0)
@@ -118,7 +118,9 @@ struct RolloutProgress: Sendable {
         }
     }
 
-    /// The number of failures, which is a lower bound if Swarm has pruned some failed tasks.
+    /// The number of failed tasks.
+    ///
+    /// `isLeast` is set if it is only a lower bound, because Swarm has pruned some of them.
     var failures: (count: Int, isLeast: Bool) {
         let seen = tracker.failures.count
         guard config.failureAction == .pause, tracker.state?.isPaused == true,

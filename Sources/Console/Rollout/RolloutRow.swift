@@ -2,7 +2,7 @@ import Basics
 import Operations
 import SwarmModel
 
-/// One line of the rollout screen.
+/// One row of the rollout screen, which shows the progress of one slot.
 struct RolloutRow: Sendable {
     enum Phase: Int, Hashable, Comparable, Sendable, CaseIterable {
         case assign, prepare, start, watch

@@ -9,7 +9,6 @@ struct RolloutSummary {
     /// The number of slots in a restart loop.
     private let restarting: Int
 
-    /// Swarm's update status message.
     private let message: String
 
     init(_ reading: RolloutProgress, restarting: Int = 0, message: String? = nil) {

@@ -41,8 +41,8 @@ struct RolloutTrackers: Sendable {
 
     /// Applies the differences between two snapshots.
     ///
-    /// Task changes are applied before status changes, because a completed rollout ignores further
-    /// changes.
+    /// Task changes are applied before update status changes, because a completed
+    /// ``RolloutTracker`` ignores later task changes.
     mutating func record(_ differences: StoreDifferences, in cluster: ClusterState) {
         for change in differences.services { noteTarget(change, in: cluster) }
         if differences.nodes.contains(where: { $0.before?.status.state != $0.after?.status.state })

@@ -112,10 +112,9 @@ extension ConsoleModel {
         return true
     }
 
-    /// Abandons the drains in progress after the cluster switches to another timeline.
+    /// Abandons the drains in progress after the cluster is rewound to an earlier time.
     ///
-    /// A drain may not have started on the new timeline. If it is unfinished there, starting it
-    /// again resumes it.
+    /// The drain may not have started at that time. If it had, starting it again resumes it.
     mutating func leaveDrains() {
         for id in drains.keys.sorted() where drains[id]?.phase.isOver == false {
             drains[id]?.leave()

@@ -2,7 +2,7 @@ import Cells
 package import Operations
 
 extension MoveObstacle {
-    /// A clause that follows the service's name.
+    /// The reason that a service's tasks cannot move, worded to follow the service's name.
     var text: LocalizedText {
         switch self {
         case .globalService: "a global service runs one task on each node"

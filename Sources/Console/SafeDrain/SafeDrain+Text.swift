@@ -2,7 +2,8 @@ package import Operations
 
 // The progress of a safe drain as the subcommands print it.
 extension SafeDrain {
-    /// For example, `moving api and web: 2 of 5 tasks moved, 2 healthy elsewhere`.
+    /// The progress on one line, such as `moving api and web: 2 of 5 tasks moved, 2 healthy
+    /// elsewhere`.
     package var summary: String {
         switch phase {
         case .pausing: return "pausing the node"

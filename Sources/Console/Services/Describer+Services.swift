@@ -58,7 +58,7 @@ extension Describer {
 
     /// Describes the task template of a spec.
     ///
-    /// The fields come from a shared table, so none is omitted.
+    /// The fields come from `taskEntries`, so none is omitted.
     private func describeTasks(of spec: ServiceSpec, into text: inout Description) {
         text.section("Tasks")
         text.field("Restart", spec.task.restart.words)

@@ -19,7 +19,7 @@ struct RestartLoops: Sendable {
 
     init() {}
 
-    /// O(tasks).
+    /// Finds the restart loops among all tasks, in O(tasks).
     init(in store: Store) {
         guard store.taskTally.total > store.taskTally.live else { return }
         for task in store.allTasks where Self.endedByItself(task) { look(at: task, in: store) }

@@ -3,7 +3,7 @@ import SwarmModel
 
 /// Console commands for services.
 enum ServiceCommands {
-    /// The flag that every service update accepts.
+    /// `--with-registry-auth`, which every command that updates a service accepts.
     static let auth = [ServiceFlag.withRegistryAuth.rawValue]
 
     static let all: [Command] = [

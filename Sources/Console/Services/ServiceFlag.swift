@@ -34,7 +34,8 @@ extension DialogBuilder {
     func flaggedContents(_ change: Change, _ flags: [ServiceFlag], input: String) -> DialogContent {
         var contents = contents(of: change, input: input)
         if case .scale(let id) = change, let service = store.service(id) {
-            // docker service scale has no flags.
+            // `docker service scale` does not accept these flags, so show `docker service update`
+            // instead.
             contents.docker = "docker service update --replicas \(input) \(service.name)"
         }
         let words = flags.map(\.rawValue).joined(separator: " ")

@@ -11,7 +11,7 @@ struct ServiceHealth: Sendable {
     let tally: TaskTally
     /// The number of tasks that were last seen running on a node that is down.
     ///
-    /// They have been replaced, but Swarm counts them until the node returns or is removed.
+    /// These tasks have been replaced, but Swarm counts them until the node returns or is removed.
     let lost: Int
     /// The slots that will not get another task.
     let ended: EndedSlots
@@ -24,9 +24,9 @@ struct ServiceHealth: Sendable {
     /// scheduled.
     private var isRefusedJob = false
 
-    /// Computes only the counts.
+    /// Computes only the task counts.
     ///
-    /// The status requires the initializer that takes the cluster.
+    /// To get the status too, use the initializer that takes a ``ClusterState``.
     init(_ service: Service, in store: Store) {
         let tally = store.tally(of: service.id)
         self.service = service
@@ -68,8 +68,8 @@ struct ServiceHealth: Sendable {
         }
     }
 
-    /// The number of tasks that an update creates, including in slots that the restart policy no
-    /// longer fills.
+    /// The number of tasks that an update creates, including for slots whose task the restart
+    /// policy did not replace.
     var places: Int { service.isGlobal ? wanted + ended.failed + ended.complete : wanted }
 
     /// The number of running tasks as the engine counts them, including tasks on nodes that are

@@ -25,14 +25,12 @@ package struct ConsoleSettings: Hashable, Sendable {
     package var startScreen: String
     /// The skep version, shown in the header and the help.
     package var version: String
-    /// The user's command aliases.
     package var aliases: [CommandAlias] = []
     /// The Docker contexts that can be opened in a tab.
     package var contexts: [String] = []
     package var keymap = Keymap.standard
-    /// Whether hints for new users are shown.
+    /// Whether tips for new users, such as which key opens the help, are shown.
     package var showsHints = false
-    /// The language of the user interface.
     package var language = Language.english
     /// The offset of local time from UTC, in seconds.
     package var secondsFromGMT = 0

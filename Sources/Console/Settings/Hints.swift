@@ -1,13 +1,13 @@
 import Cells
 
-/// Hints for new users.
+/// Tips that teach new users the basic keys.
 ///
-/// They are shown one at a time, and each disappears once the user has followed it.
+/// The tips are shown one at a time, and each disappears once the user has pressed its key.
 struct Hints: Hashable, Sendable {
     enum Hint: Hashable, Sendable, CaseIterable {
         case open, back, help, command, filter, menu
 
-        /// The ID of the action that completes the hint, or `nil` for any action bound to Enter.
+        /// The ID of the action that dismisses this tip, or `nil` for any action bound to Enter.
         fileprivate var action: String? {
             switch self {
             case .open: nil
@@ -39,7 +39,7 @@ struct Hints: Hashable, Sendable {
 
     var current: Hint? { left.first }
 
-    /// Returns the first hint whose key has an effect on the given screen.
+    /// Returns the first remaining tip whose key works on the given screen.
     func current(on surface: ScreenKind, isRoot: Bool) -> Hint? {
         left.first { hint in
             switch hint {
@@ -52,9 +52,9 @@ struct Hints: Hashable, Sendable {
         }
     }
 
-    /// Dismisses the hints that an action completes.
+    /// Dismisses the tips that teach the given action's key.
     ///
-    /// - Returns: Whether the action completed the last remaining hint.
+    /// - Returns: Whether the action dismissed the last remaining tip.
     mutating func follow(_ action: Action) -> Bool {
         guard !left.isEmpty else { return false }
         left.removeAll { hint in
@@ -65,7 +65,7 @@ struct Hints: Hashable, Sendable {
 }
 
 extension Painter {
-    /// Draws the hint at the right end of the breadcrumbs, if it fits.
+    /// Draws the current tip for new users at the right end of the breadcrumbs, if it fits.
     mutating func drawHint(in rect: Rect, from column: Int) {
         let hint = model.hints.current(on: model.surface, isRoot: model.pages.isAtRoot)
         guard let hint else { return }

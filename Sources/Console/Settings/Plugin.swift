@@ -48,7 +48,7 @@ package struct Plugin: Hashable, Sendable {
         .nodes, .services, .tasks, .stacks, .networks, .configs, .secrets, .volumes, .images,
     ]
 
-    /// The action that represents the plugin in key bindings, hints and menus.
+    /// The ``Action`` that represents the plugin in key bindings, the bar of keys and the menu.
     var action: Action {
         Action(
             Self.idPrefix + name,
@@ -85,7 +85,6 @@ struct PluginRun: Sendable {
     var lines: [SafeText] = []
     /// Whether output was dropped because it exceeded the line limit.
     var isCut = false
-    /// Whether the user stopped the plugin.
     var isStopped = false
     /// The exit code, or `nil` while the plugin is running.
     var status: Int32?

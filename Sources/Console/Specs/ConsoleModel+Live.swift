@@ -21,7 +21,7 @@ extension ConsoleModel {
                 origin: origin,
                 cluster: cluster
             )
-            // The editor owned the terminal, so it received any keys typed before now.
+            // Keys typed before now went to the editor, so they are no reason to defer the dialog.
             open(late: dialog, after: now)
             return []
         case .failure(let error):

@@ -9,10 +9,11 @@ enum LabelText {
         value.isEmpty ? key : key + "=" + value
     }
 
-    /// Applies the difference between two lines to `labels`.
+    /// Applies the user's edits to `labels`, by comparing the edited text with the original text.
     ///
-    /// Entries that the user did not edit are never parsed. They survive whatever they contain, and
-    /// so do labels that another client changed in the meantime. Returns `nil` if a new entry has no key.
+    /// Entries that the user did not edit are never parsed, so they are kept whatever they contain.
+    /// Labels that another client changed in the meantime are kept too. Returns `nil` if a new
+    /// entry has no key.
     static func applying(
         _ edited: String,
         from original: String,

@@ -25,7 +25,7 @@ extension ConsoleModel {
         return []
     }
 
-    /// The plan that is on screen.
+    /// The stack deployment plan on the current page, or `nil` on other pages.
     var shownPlan: (id: OperationID, plan: StackDeploymentState)? {
         guard case .text(let page) = pages.top.body, case .plan(let id) = page.content,
             let plan = plans[id]
@@ -71,7 +71,8 @@ extension ConsoleModel {
     {
         let id = operations.takeID()
         var call = call
-        // The user may have edited the exported files, so do not write them again.
+        // The specs copied from another cluster are already in the stack file, and the user may
+        // have edited it. Do not overwrite it.
         call.moved = nil
         plans[id] = StackDeploymentState(call: call, line: plan.line)
         pages.top.body = .text(TextPage(.plan(id)))

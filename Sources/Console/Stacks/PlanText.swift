@@ -47,7 +47,7 @@ enum PlanText {
         return lines.flatMap { $0.wrapped(toWidth: max(20, width), indent: 4) }
     }
 
-    /// Returns a hint about the user's next step.
+    /// Returns a line that tells the user which key to press next.
     private static func next(_ plan: StackDeploymentState) -> LocalizedText? {
         if plan.whyNot == nil { return "press enter to confirm and deploy" }
         switch plan.end {

@@ -9,7 +9,6 @@ struct StackDeploymentState: Sendable {
     var progress: [SafeText] = []
     /// The result of the deployment, or `nil` until it ends.
     var end: OperationEnd?
-    /// Whether the user stopped the deployment.
     var isStopped = false
     var hasBegun = false
     /// Whether a revert of the deployment has been started.

@@ -50,7 +50,7 @@ struct StackSummary: Sendable {
     /// Completed tasks do not count as missing.
     private(set) var isMissing = false
 
-    /// O(services of the stack).
+    /// Sums the task counts of the stack's services, in O(services).
     init(name: String, members: StackIndex.Members, in store: Store) {
         self.name = name
         self.members = members

@@ -16,7 +16,7 @@ struct ImageSummary: Sendable {
     /// Completed tasks do not count as missing.
     private(set) var isMissing = false
 
-    /// O(services that use the image).
+    /// Sums the task counts of the services that use the image, in O(services).
     init(reference: String, services: [Service], in store: Store) {
         self.reference = reference
         self.services = services

@@ -7,14 +7,13 @@ import SwarmStore
 struct ManagerContact: Sendable {
     /// The round-trip timeout of a Raft call (RFT-2).
     static let raftPatience = Duration.seconds(2)
-    /// The round-trip timeout of an agent's call (AGT-1).
+    /// The round-trip timeout of a call from a node's agent to a manager (AGT-1).
     static let agentPatience = Duration.seconds(5)
 
     /// All managers, including those that are down.
     let managers: [NodeID]
     /// The managers that are running and unlocked.
     let up: [NodeID]
-    /// The current leader.
     let leader: NodeID?
     let links: LinkStatus
     /// The nodes that are running, as far as the managers know.

@@ -51,7 +51,7 @@ struct QuorumImpact: Sendable {
 
     /// Returns the impact of a manager failure.
     ///
-    /// The manager still counts as a member, and a failure cannot be rejected.
+    /// The failed manager still counts as a Raft member. The result is never a rejection.
     static func dying(_ node: Node, of managers: ManagersSummary) -> QuorumImpact {
         let isReachable = node.manager?.reachability == .reachable
         let after = ManagersSummary(

@@ -32,12 +32,11 @@ struct Column: Sendable {
     var isFlexible = false
     /// Whether the column is shown only in wide mode.
     var isWide = false
-    /// Whether the column shows an elapsed time.
+    /// Whether the column changes constantly, as ages and resource usage do.
     ///
-    /// Its updates do not count as changes to the row.
+    /// Changes in such a column are not highlighted, and filters ignore it.
     var isAge = false
 
-    /// The title in the user's language.
     var heading: SafeText { title.localized }
 
     init(
@@ -83,7 +82,6 @@ enum SortKey: Sendable {
     case number(Int64)
     case text(String)
 
-    /// Whether the key belongs to an empty cell.
     fileprivate var isEmpty: Bool {
         if case .text(let text) = self { return text.isEmpty }
         return false

@@ -4,9 +4,9 @@ import Localization
 
 /// The result of a key press that only moved a table's cursor.
 ///
-/// Cursor keys are the most frequent input, so they have a fast path. It produces the same result
-/// as ``ConsoleTabs/update(_:of:)`` and a full redraw, but skips the work that a cursor move cannot
-/// affect.
+/// Cursor keys are the most frequent input, so they have a fast path. The fast path produces the
+/// same result as ``ConsoleTabs/update(_:of:)`` and a full redraw, but skips the work that a cursor
+/// move cannot affect.
 package struct CursorStep: Sendable {
     package let frame: Grid
     package let effects: [TabEffect]

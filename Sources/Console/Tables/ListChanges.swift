@@ -13,7 +13,7 @@ enum ListChanges: Sendable {
 /// The slots in which tasks changed, and the change in the task count.
 struct SlotChanges: Sendable {
     private(set) var places: Set<ServiceSlot> = []
-    /// The change in the number of tasks.
+    /// The number of tasks added minus the number removed.
     private(set) var tasks = 0
     /// The change in the number of finished tasks.
     private(set) var finished = 0
@@ -23,7 +23,8 @@ struct SlotChanges: Sendable {
     /// Records that a task's row may move even though the task did not change.
     mutating func record(_ task: SwarmTask) { places.insert(ServiceSlot(task)) }
 
-    /// Records a change to a task within a scope.
+    /// Records a change to a task, if the task belongs to the list's scope before or after the
+    /// change.
     ///
     /// - Parameters:
     ///   - change: The task before and after the change.
@@ -46,7 +47,8 @@ struct SlotChanges: Sendable {
 }
 
 extension TaskScope {
-    /// Whether lists of this scope are built slot by slot for each service.
+    /// Whether lists of this scope are built slot by slot, so that they can be updated
+    /// incrementally.
     var isByPlace: Bool {
         if case .node = self { return false }
         return true

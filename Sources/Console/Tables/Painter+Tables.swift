@@ -8,7 +8,7 @@ struct TableContent: Equatable, Sendable {
     private let look: ClusterLook
     private let kind: TableKind
     private let entries: [RowEntry]
-    /// The list index of the first entry.
+    /// The index of the first visible row in the whole list.
     private let firstRow: Int
     private let isFocused: Bool
     private let columns: [ColumnID]
@@ -333,8 +333,9 @@ struct ColumnLayout {
     /// If they do not all fit, the least important columns are dropped, except those that the user
     /// chose.
     ///
-    /// With a `shift`, that many columns after the first are skipped instead. Columns that still do
-    /// not fit are dropped from the right, so the remaining ones are contiguous.
+    /// If `shift` is set, the table is scrolled horizontally, and that many columns after the first
+    /// are skipped instead. Columns that still do not fit are dropped from the right, so the
+    /// remaining ones are contiguous.
     init(
         columns: [Column],
         rows: [[CellText]],

@@ -17,7 +17,6 @@ struct RowFilter: Hashable, Sendable {
     /// The filter as typed.
     let text: String
     let isInverse: Bool
-    /// Whether the filter is a regular expression.
     let isExpression: Bool
     /// The terms, each of which must occur in some column.
     ///

@@ -105,7 +105,8 @@ struct RowListBuilder {
         case .stacks: return list(cluster.stacks.names.map { .stack($0) })
         case .networks: return list(store.networks.map { .network($0.id) })
         case .configs:
-            // There is a release record per service, so they go below the user's configs.
+            // skep stores each service's release history in a config. List those configs below the
+            // user's own.
             let configs =
                 store.configs.filter { !ReleaseRecord.isRecord($0) }
                 + store.configs.filter(ReleaseRecord.isRecord)

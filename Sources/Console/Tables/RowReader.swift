@@ -26,7 +26,7 @@ struct RowReader {
         self.usage = usage
     }
 
-    /// Returns a reader configured for the given kind of table.
+    /// Returns a copy that shows only the network's addresses if the table lists a network's tasks.
     func reading(_ kind: TableKind) -> RowReader {
         var reader = self
         if case .tasks(.network(let id)) = kind { reader.network = id }

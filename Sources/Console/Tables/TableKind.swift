@@ -73,7 +73,8 @@ extension TableKind {
         }
     }
 
-    /// The object that the table is scoped to, and that it depends on.
+    /// The object that the table is scoped to, such as the service of a task list, or `nil` if
+    /// there is none.
     var owner: ObjectReference? {
         switch self {
         case .tasks(.service(let id)): .service(id)

@@ -2,7 +2,8 @@ import SwarmModel
 import SwarmStore
 
 extension TablePage {
-    /// Records the differences that require the list to be updated.
+    /// Marks the list as stale if the differences between two snapshots may add, remove or move
+    /// rows.
     ///
     /// Most differences only change cells and need no update.
     mutating func record(_ differences: StoreDifferences, in cluster: ClusterState) {

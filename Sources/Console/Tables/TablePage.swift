@@ -30,14 +30,13 @@ struct TablePage: Sendable {
     private(set) var index = 0
     /// The index of the first visible row.
     private(set) var top = 0
-    /// The marked objects.
+    /// The objects whose rows the user has marked for a bulk action.
     ///
-    /// Actions apply to them instead of the selection.
+    /// Actions apply to these objects instead of the selection.
     var marks: Set<ObjectReference> = []
-    /// The number of marks that were cleared because their rows disappeared, and that have not been
-    /// reported yet.
+    /// The number of marked rows that disappeared from the list since the user was last warned.
     private var lostMarks = 0
-    /// The start of the next range of marks.
+    /// The row that was last marked or unmarked, which is where marking a range starts.
     private var lastMark: ObjectReference?
     var flashes: [ObjectReference: Flash] = [:]
     /// The cluster changes that the list does not reflect yet.
@@ -72,7 +71,8 @@ struct TablePage: Sendable {
         self.list = list
         pruneMarks()
         if let anchor, list.index(of: anchor) != nil { selection = anchor }
-        // Follow the top consumer, whichever object that is now.
+        // The first row has the highest usage, so keep that row selected even if another object
+        // takes it.
         if order?.column.isUsage == true, anchor == nil, index == 0 {
             selection = list.entries.first?.reference
         }
@@ -156,7 +156,7 @@ struct TablePage: Sendable {
         lostMarks += count - marks.count
     }
 
-    /// Returns the number of marks cleared by row removals since the last call.
+    /// Returns the number of marked rows that disappeared from the list since the last call.
     mutating func takeLostMarks() -> Int {
         defer { lostMarks = 0 }
         return lostMarks

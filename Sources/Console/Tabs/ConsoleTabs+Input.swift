@@ -31,7 +31,8 @@ extension ConsoleTabs {
             let bar = TabBar(tabs: summaries, width: size.columns)
             return bar.index(at: event.place.column).map { show($0) } ?? []
         }
-        // A drag belongs to the half in which it started until the button is released.
+        // A mouse drag belongs to the half of the split view in which it started, until the button
+        // is released.
         let under = places.first {
             $0.rect.contains(row: event.place.row, column: event.place.column)
         }

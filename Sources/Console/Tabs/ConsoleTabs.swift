@@ -60,7 +60,7 @@ package struct ConsoleTabs: Sendable {
     /// The tab that the user has tried to close once while operations are in progress.
     var asksToClose: TabID?
     var asksToQuit = false
-    /// The tabs that will be replaced once the clusters they requested are open.
+    /// The tabs that asked to open another cluster, and that the new tab will replace.
     var leaving: Set<TabID> = []
     var size: Size
     private var worn: String
@@ -110,13 +110,14 @@ package struct ConsoleTabs: Sendable {
 
     package var focusedID: TabID? { ofFocused { $0.id } }
     package var focusedTheme: String? { ofFocused { $0.model.settings.themeName } }
-    /// The title of the terminal window.
     package var windowTitle: SafeText { ofFocused { $0.model.windowTitle } ?? "skep" }
 
     /// The earliest time at which any tab needs to be redrawn without input.
     package var nextWake: WallTime? { tabs.indices.compactMap { tabs[$0].model.nextWake }.min() }
 
     /// Whether the given tab is visible.
+    ///
+    /// Returns `true` for `nil`, which stands for the terminal itself.
     package func isSeen(_ id: TabID?) -> Bool {
         guard let id else { return true }
         return places.contains { tabs[$0.index].id == id }

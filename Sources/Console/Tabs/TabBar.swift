@@ -12,7 +12,7 @@ struct TabSummary: Hashable, Sendable {
 }
 
 extension ConsoleTab {
-    /// The cluster's name.
+    /// The cluster's short name, or `?` before the first snapshot.
     var name: SafeText { model.cluster?.snapshot.source.shortName.safe ?? "?" }
 }
 

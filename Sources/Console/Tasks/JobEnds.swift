@@ -12,7 +12,7 @@ import SwarmStore
 struct JobEnds {
     /// The number of slots that stay empty until the job is updated.
     private(set) var failed = 0
-    /// The reason why those slots are not refilled.
+    /// The reason that the failed slots get no new task.
     private(set) var reason: RestartEnd?
     /// Whether tasks keep failing, with no successful completion in between.
     private(set) var isFailing = false
@@ -21,12 +21,12 @@ struct JobEnds {
     /// Swarm does not replace them (JOB-2).
     private(set) var cutOff = 0
 
-    /// The minimum number of consecutive failures.
+    /// The minimum number of consecutive failures for a job to count as failing.
     ///
     /// A single failure may be a coincidence.
     private static let least = 2
 
-    /// O(tasks of the job).
+    /// Examines the tasks of the job's current run, in O(tasks).
     init(of service: Service, in store: Store) {
         var last: [TaskSlot: SwarmTask] = [:]
         var failuresInARow = 0

@@ -16,8 +16,8 @@ extension RestartEnd {
 }
 
 extension RestartPolicy {
-    /// Whether the attempt limit is never reached, because each attempt leaves the window before
-    /// the next one (RST-15).
+    /// Whether the restart limit is never reached, because each attempt is older than the restart
+    /// window when the next one starts (RST-15).
     var neverAddsUp: Bool {
         guard maxAttempts > 0, let window, window > .zero else { return false }
         return window <= effectiveDelay
@@ -37,12 +37,13 @@ struct EndedSlots: Sendable {
     private(set) var isFailingJob = false
     /// The number of job tasks that remain on nodes that are down.
     private(set) var cutOff = 0
-    /// The reason for the first failed slot, or else for the first completed slot.
+    /// The reason that the first failed slot, or else the first completed slot, gets no new task.
     private(set) var reason: RestartEnd?
 
     init() {}
 
-    /// O(tasks of the service), or O(1) if the policy always restarts tasks.
+    /// Finds the ended slots in O(tasks of the service), or in O(1) if the policy always restarts
+    /// tasks.
     init(of service: Service, in store: Store) {
         if service.spec.mode.isJob {
             let job = JobEnds(of: service, in: store)

@@ -2,7 +2,7 @@ import Basics
 import SwarmModel
 import SwarmStore
 
-/// Identifies a slot of a service.
+/// Identifies a slot across services: the service, and the replica number or node.
 struct ServiceSlot: Hashable, Sendable {
     let service: ServiceID
     let place: TaskSlot
@@ -37,7 +37,7 @@ struct SlotOrder: Sendable {
     private var namedNodes: [NodeID: UInt64] = [:]
     private var nodes: [NodeID: UInt64] = [:]
 
-    /// O(services), plus O(nodes log nodes) if any service is not replicated.
+    /// Builds the order in O(services), plus O(nodes log nodes) if any service is not replicated.
     ///
     /// - Parameters:
     ///   - services: The services, in display order.

@@ -18,7 +18,8 @@ struct TaskListing {
     private var rows = TaskRows()
     private var total = 0
     private var hidden = 0
-    /// Whether every slot has a known position in the order.
+    /// Whether ``SlotOrder`` has a position for every listed slot, which incremental updates
+    /// require.
     private var knowsPlaces = true
 
     private var cluster: ClusterState { reader.cluster }

@@ -57,9 +57,7 @@ extension TaskRows {
         return left > right
     }
 
-    /// Returns the rows sorted.
-    ///
-    /// O(n log n).
+    /// Returns the rows sorted by a column, in O(n log n).
     func sorted(by order: SortOrder) -> TaskRows {
         var rows = TaskRows()
         rows.reserve(count, isSorted: true)

@@ -39,7 +39,7 @@ enum Age {
         return tenths % 10 == 0 ? "\(tenths / 10)ms" : "\(tenths / 10).\(tenths % 10)ms"
     }
 
-    /// `1:02:03` or `2:03`, for countdowns and estimates.
+    /// Formats a duration as `1:02:03` or `02:03`, for countdowns and estimates.
     static func clock(_ duration: Duration) -> String {
         let seconds = max(0, duration.components.seconds)
         let tail = "\(pair(seconds / 60 % 60)):\(pair(seconds % 60))"
@@ -71,7 +71,7 @@ enum Age {
         return "\(year)-\(pair(month))-\(pair(date)) " + timeOfDay(nanoseconds: nanoseconds)
     }
 
-    /// The day of the Gregorian calendar, counted from 1970-01-01.
+    /// Converts a number of days since 1970-01-01 to a date in the Gregorian calendar.
     private static func civil(days: Int64) -> (year: Int64, month: Int64, day: Int64) {
         let shifted = days + 719_468
         let era = (shifted >= 0 ? shifted : shifted - 146_096) / 146_097

@@ -4,7 +4,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-/// Sections of named values.
+/// Builds the lines of a text page from section headings and name-value pairs.
 struct Description {
     private(set) var lines: [Line] = []
 

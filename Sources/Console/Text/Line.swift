@@ -14,8 +14,8 @@ struct Span: Hashable, Sendable {
         self.attributes = attributes
     }
 
-    // Creates a span that is not translated. It is generic so that literals do not resolve to
-    // `String`.
+    // Creates a span that is not translated. The parameter is generic so that string literals use
+    // the translating initializer instead.
     @_disfavoredOverload
     init(_ text: some StringProtocol, _ slot: StyleRole = .text, _ attributes: CellAttributes = [])
     {

@@ -35,8 +35,8 @@ package struct LocalizedText: Sendable {
         self.init(key: constant, arguments: [], english: constant)
     }
 
-    /// Creates a word that is translated under a different key, such as a column name under its
-    /// title.
+    /// Creates a word whose translation is looked up under a different key, such as a column's name
+    /// under the column's title.
     init(_ english: String, foundBy key: String) {
         self.init(key: key, arguments: [], english: english)
     }
@@ -157,11 +157,11 @@ extension LocalizedText: ExpressibleByStringInterpolation {
 }
 
 extension String {
-    /// The translation of a runtime string into the user's language.
+    /// The translation of this string, for text that is not a literal.
     var localized: String { LocalizedText(self).localized }
 }
 
 extension SafeText {
-    /// The translation of a runtime string into the user's language.
+    /// The translation of this text into the user's language.
     var localized: SafeText { Wording.language == .english ? self : string.localized.safe }
 }

@@ -185,7 +185,6 @@ private struct Ways {
     }
 }
 
-/// A set of bytes.
 struct ByteSet: Hashable, Sendable {
     private var bits: SIMD4<UInt64> = .zero
 

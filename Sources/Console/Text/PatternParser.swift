@@ -2,7 +2,9 @@
 indirect enum PatternNode: Hashable, Sendable {
     case empty
     case byte(ByteSet)
-    /// A non-ASCII character, or a character from a set of ASCII characters.
+    /// Any one non-ASCII character.
+    ///
+    /// The associated set is unused.
     case character(ByteSet)
     case sequence([PatternNode])
     case either([PatternNode])
@@ -11,7 +13,7 @@ indirect enum PatternNode: Hashable, Sendable {
     case start, end, boundary
 }
 
-/// Parses a pattern.
+/// Parses a regular expression into a syntax tree.
 struct PatternParser {
     private var rest: Substring.UnicodeScalarView
 

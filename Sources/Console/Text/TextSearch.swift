@@ -44,7 +44,6 @@ struct TextSearch: Hashable, Sendable {
         }
     }
 
-    /// Whether the search is empty.
     var isEmpty: Bool {
         switch means {
         case .words(let search), .scattered(let search): search.isEmpty

@@ -12,7 +12,8 @@ extension ConsoleModel {
         return false
     }
 
-    /// Returns the lines of a raw view, or `nil` if the view keeps the lines that were loaded.
+    /// Returns the lines of a raw JSON page, or `nil` if the page keeps the JSON that the engine
+    /// returned.
     func rawLines(of raw: RawText) -> [Line]? {
         guard let cluster else { return nil }
         let reader = RawReader(cluster: cluster)
@@ -29,7 +30,7 @@ extension ConsoleModel {
 
     /// Shows the swarm JSON that the engine returned.
     ///
-    /// Hidden tokens are shortened before they are stored.
+    /// Unless the user revealed them, the join tokens are shortened before the text is stored.
     mutating func handle(swarm text: String?) {
         for index in pages.path.indices {
             guard case .text(var page) = pages.path[index].body,

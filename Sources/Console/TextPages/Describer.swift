@@ -38,7 +38,7 @@ struct Describer {
 extension Describer {
     /// Adds the object's metadata.
     ///
-    /// It comes last because it is mainly useful for commands and other tools.
+    /// The section comes last because it is mainly useful for commands and other tools.
     func meta(_ meta: ObjectMeta, id: String, into text: inout Description) {
         text.section("Metadata")
         text.field("ID", id)

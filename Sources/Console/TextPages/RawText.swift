@@ -11,7 +11,6 @@ enum RawText: Hashable, Sendable {
     case event(ClusterEvent)
     case events, operations, aliases
 
-    /// The name used in the page title.
     var noun: String {
         switch self {
         case .swarm: "swarm"

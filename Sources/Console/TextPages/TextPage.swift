@@ -59,7 +59,6 @@ struct TextPage: Sendable {
     var cursor: Int?
     /// The total number of events at the last refresh, including discarded events.
     var eventsSeen = 0
-    /// Whether the lines are still loading.
     var isLoading = false
     /// Whether a help page lists the commands first.
     var commandsFirst = false

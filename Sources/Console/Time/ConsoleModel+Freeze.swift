@@ -14,7 +14,6 @@ struct FrozenScreen: Sendable {
 }
 
 extension ConsoleModel {
-    /// Freezes or unfreezes the display.
     mutating func toggleFreeze() {
         if frozen == nil, let cluster {
             frozen = FrozenScreen(cluster: cluster, rollouts: rollouts, wall: now)

@@ -57,7 +57,7 @@ extension ConsoleModel {
         let order =
             forward ? moments.filter { $0 > shown } : moments.filter { $0 < shown }.reversed()
         for moment in order {
-            // The first snapshot that includes the event.
+            // Find the first stored snapshot that includes the event.
             guard let seen = pastBook.moments.first(where: { $0.snapshot.now >= moment }) else {
                 continue
             }
@@ -129,7 +129,7 @@ extension ConsoleModel {
         return true
     }
 
-    /// Resets the console's state for a snapshot from a different timeline.
+    /// Resets the console's state after the cluster is rewound to an earlier time.
     mutating func takeOtherEra(_ snapshot: ClusterSnapshot) {
         past = nil
         cutLogs()
@@ -156,7 +156,7 @@ extension ConsoleModel {
         return ask(.branch(moment, asked: clusterNow, isForgotten: settings.isForgotten))
     }
 
-    /// The reason why the simulation cannot branch at the displayed time, or `nil` if it can.
+    /// The reason that the simulation cannot be rewound to the displayed time, or `nil` if it can.
     var whyNoBranch: LocalizedText? {
         if replay != nil {
             return "a recording contains only snapshots, so it cannot be resumed as a cluster"

@@ -2,11 +2,11 @@ import Basics
 import Cells
 import ClusterSession
 
-/// The training bar, which groups the controls of a simulated cluster under one prefix key.
+/// The bar of keys that controls a simulated cluster: its clock, faults and test requests.
 struct TrainingBar: Sendable {
     /// The most recently requested clock state.
     ///
-    /// The cluster may take a moment to apply it.
+    /// The cluster may take a moment to apply the request.
     var clock: ClockState
 
     /// The speeds that the keys step through.
@@ -94,7 +94,7 @@ extension ConsoleModel {
 }
 
 extension Painter {
-    /// Draws the training bar in place of the key hints.
+    /// Draws the keys that control a simulated cluster, in place of the usual bar of keys.
     mutating func drawTrainingBar(_ bar: TrainingBar, in rect: Rect) {
         let pace: LocalizedText = bar.clock.isPaused ? "paused" : "×\(Self.pace(bar.clock.speed))"
         var line: Line = [Span(" clock \(pace) ", .bannerTraining), Span(" ")]

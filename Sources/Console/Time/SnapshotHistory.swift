@@ -12,11 +12,11 @@ struct PastMoment: Sendable {
 struct SnapshotHistory: Sendable {
     /// The maximum number of snapshots.
     ///
-    /// Beyond this limit, the least useful snapshot is discarded.
+    /// Beyond this limit, ``Thinning`` chooses a snapshot to discard.
     static let limit = 96
     /// The minimum interval between snapshots, in cluster time.
     private static let spacing = Duration.milliseconds(250)
-    /// The minimum interval for very large clusters.
+    /// The minimum interval between snapshots of a very large cluster.
     private static let hugeSpacing = Duration.seconds(1)
 
     private(set) var moments: [PastMoment] = []
@@ -54,7 +54,7 @@ struct SnapshotHistory: Sendable {
 
 /// The state of the history view, including the present state that keeps updating behind it.
 struct PastView: Sendable {
-    /// The displayed time.
+    /// The earlier cluster time that the user is viewing.
     var moment: Moment
     /// The rollout progress at the displayed time.
     var rollouts: RolloutTrackers

@@ -15,15 +15,17 @@ package struct ClusterFinding: Hashable, Sendable {
         case replicas
         /// An update is paused or stalled, or was rolled back.
         case rollout
-        /// A safe drain is unfinished.
+        /// A safe drain, which moves a node's tasks before draining it, is in progress or was
+        /// interrupted.
         case drain
         /// A rebalance of a service is unfinished.
         case rebalance
-        /// A service has a temporary change that needs attention.
+        /// A temporary change that skep made to a service's spec (``ServiceMarker``) needs
+        /// attention.
         case marker
-        /// A maintenance run is in progress or was interrupted.
+        /// A run of `skep maintenance` is in progress or was interrupted.
         case maintenance
-        /// A warning about the attached engine.
+        /// A warning about the engine that skep is connected to.
         case caution
     }
 
@@ -45,11 +47,11 @@ package struct ClusterFinding: Hashable, Sendable {
 
     package let kind: Kind
     package private(set) var severity: Severity
-    /// Whether an active maintenance run causes the condition on purpose.
+    /// Whether a running `skep maintenance` causes the condition on purpose.
     package private(set) var isPlanned = false
     /// The object's ID, or an empty string for a finding about the whole cluster.
     package var id = ""
-    /// The object's name.
+    /// The object's name, or an empty string for a finding about the whole cluster.
     package var name = ""
     /// The message in English, such as `1/3 running, 2 missing`.
     package var words: String { text.english }

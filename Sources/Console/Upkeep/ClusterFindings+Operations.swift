@@ -3,7 +3,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-// Findings about skep's own operations: their markers, and maintenance.
+// Findings about skep's own operations: temporary changes to service specs, and `skep maintenance`.
 extension ClusterFinding {
     static func aboutMarker(of service: Service, in store: Store) -> ClusterFinding? {
         guard let marker = service.spec.marker else { return nil }
@@ -55,16 +55,16 @@ extension ClusterFinding {
                 "is pinned to \(node) by a maintenance run that did not finish",
                 "run skep activate \(QuotedCommand.quoted(node)), then skep cleanup"
             )
-        // The node's finding or the rollout's finding covers these.
+        // The finding for the node or for the rollout already reports these temporary changes.
         case .drain, .rebalance, .maintenance, .pause: return nil
         }
     }
 }
 
 extension [ClusterFinding] {
-    /// Reports a maintenance run.
+    /// Adds a finding for a `skep maintenance` run.
     ///
-    /// While it is active, its own effects are marked as planned.
+    /// While the run is active, the findings that it causes are marked as planned.
     mutating func addMaintenance(in store: Store, now: Moment) {
         guard let record = MaintenanceRecord(in: store), let stop = record.plan.current else {
             return

@@ -222,11 +222,12 @@ extension ClusterFindings {
         }
         guard let status = service.updateStatus else { return }
         var message = cluster.updateWords(of: service)
-        // The finding already names the state. Docker's unmodified message has no such prefix.
+        // Strip the state from the message, because the finding already names it. Only
+        // `updateWords` produces these prefixes.
         for prefix in ["update paused: ", "update rolled back: ", "rollback paused: "] {
             message = String(message.trimmingPrefix(prefix))
         }
-        // The task that paused the update may have left the history, so use the errors of the other
+        // Swarm may have pruned the task that paused the update, so use the errors of the other
         // tasks.
         if message == status.message, status.state.isPaused {
             message = [message, waiting(of: service)].filter { !$0.isEmpty }.joined(separator: ": ")

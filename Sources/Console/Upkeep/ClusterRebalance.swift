@@ -54,15 +54,16 @@ package struct ClusterRebalance: ClusterOperation {
         rebalance.plan.refusals.map { Stay(service: $0.name, reason: $0.obstacle.message) }
     }
 
-    /// Whether there are no tasks to move and no leftovers of an earlier rebalance to restore.
+    /// Whether there are no tasks to move, and no temporary changes from an earlier rebalance to
+    /// revert.
     package var isEmpty: Bool { rebalance.plan.isEmpty }
-    /// Whether the leftovers of an interrupted rebalance are restored first.
+    /// Whether the temporary spec changes of an interrupted rebalance are reverted first.
     ///
-    /// Those services may move afterward.
+    /// The affected services may move afterward.
     package var takesBack: Bool { rebalance.plan.hasLeftovers }
     /// A one-sentence summary of the plan, with the number of tasks to move.
     package var answer: String { rebalance.plan.answer.english }
-    /// Set if the user named a service whose tasks must stop before they move.
+    /// A warning if the user named a service whose tasks must stop before they move, or `nil`.
     package var downtimeWarning: String? { rebalance.plan.downtimeWarning?.english }
     /// The script that simulates the rebalance on a copy of the cluster.
     package var script: any ForecastScript { RebalanceDryRun(rebalance.plan) }

@@ -21,7 +21,7 @@ package struct DrainRisk: Hashable, Sendable {
         words.prefixMatch(of: #/([^\s:]+): /#).map { String($0.1) }
     }
 
-    /// The options that accept exactly these risks.
+    /// Returns the `--accept` options that allow a drain despite exactly these risks.
     package static func acceptFlags(for risks: [DrainRisk], node: String) -> String {
         risks.map { RiskAcceptance($0.kind, name: $0.service ?? node).description }.uniqued()
             .map { "--accept " + QuotedCommand.quoted($0) }.joined(separator: " ")

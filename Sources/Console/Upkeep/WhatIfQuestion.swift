@@ -3,9 +3,9 @@ import Cells
 package import ClusterSession
 import SwarmModel
 
-/// A what-if question, answered in the same way as on the page of ``ConsoleModel``.
+/// A what-if query from a subcommand, answered by the same code as the console's `:whatif` page.
 package struct WhatIfQuestion: Sendable {
-    /// The method that computes the answer.
+    /// How the result is predicted: by simulating fixed commands, or a multi-step operation.
     package enum Work: Sendable {
         case forecast(ForecastRequest)
         case rehearsal(any ForecastScript)

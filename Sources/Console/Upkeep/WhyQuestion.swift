@@ -8,7 +8,7 @@ import SwarmStore
 /// be placed.
 package struct WhyQuestion: Sendable {
     package let question: PlacementQuestion
-    /// The service in question.
+    /// The service that was named, or the service of the named task.
     package let service: ServiceID
     private let cluster: ClusterState
 
@@ -43,7 +43,7 @@ package struct WhyQuestion: Sendable {
     ///
     /// - Parameters:
     ///   - answer: The scheduler's placement report.
-    ///   - postMortem: The diagnostics collected for ``deceased``.
+    ///   - postMortem: The container details and last log lines of the ended task, ``deceased``.
     ///   - findings: The service's problems, which are listed first.
     ///   - width: The page width.
     /// - Returns: The lines of the page.
@@ -79,6 +79,5 @@ package struct WhyQuestion: Sendable {
         return DeathReport(task: task, cluster: cluster, postMortem: postMortem).json
     }
 
-    /// Returns a node's name.
     package func name(of node: NodeID) -> String { cluster.nodeName(node).string }
 }

@@ -61,9 +61,10 @@ extension ConsoleModel {
         }
     }
 
-    /// Returns a request that finds the top consumers.
+    /// Returns a request that finds the objects with the highest usage.
     ///
-    /// A large cluster is sampled one part at a time, in addition to the consumers found so far.
+    /// A large cluster is sampled one part at a time. The top objects found so far are always
+    /// included.
     private func search(
         for subjects: [ObjectReference],
         in surroundings: UsageCall.Surroundings
@@ -171,7 +172,7 @@ extension ConsoleModel {
 }
 
 extension TableKind {
-    /// The set of tasks to search for this table's top consumers.
+    /// The tasks to sample when this table is sorted by usage.
     fileprivate var usageSurroundings: UsageCall.Surroundings {
         switch owner {
         case .service(let id): .tasks(of: .service(id))

@@ -25,7 +25,6 @@ extension TableKind {
         ]
     }
 
-    /// Whether the table has usage columns.
     var hasUsage: Bool { columns.contains { $0.id.isUsage } }
 }
 
@@ -110,7 +109,8 @@ extension RowReader {
         }
     }
 
-    /// Returns `≥` if the total covers only some of the running tasks.
+    /// Returns `≥` as a prefix if the total covers only some of the running tasks, or else an empty
+    /// string.
     private func least(_ usage: Usage, of reference: ObjectReference) -> String {
         let all =
             switch reference {

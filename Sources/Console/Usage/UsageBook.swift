@@ -9,7 +9,8 @@ package struct UsageBook: Sendable {
         let service: ServiceID
         let node: NodeID
         var reading: UsageReading
-        /// `nil` until there are two readings to compare.
+        /// The rates between the last two readings, or `nil` until there are two readings to
+        /// compare.
         var usage: Usage?
         let since: WallTime
         var heardAt: WallTime
@@ -31,7 +32,8 @@ package struct UsageBook: Sendable {
     private(set) var refusals: [NodeID: EngineError] = [:]
     private var services: [ServiceID: Usage] = [:]
     private var nodes: [NodeID: Usage] = [:]
-    /// Increases whenever the displayed data may have changed.
+    /// A counter that increases whenever the displayed usage may have changed, for use as a cache
+    /// key.
     private(set) var generation = 0
 
     package init() {}

@@ -19,7 +19,8 @@ private struct UsagePlan {
                 if known.insert(task.id).inserted { tasks.append(task) }
             }
         }
-        // Give each subject an equal share, regardless of how many tasks the others have.
+        // Measure at most the same number of tasks for each requested object, so that a large one
+        // does not crowd out the rest.
         let share = max(1, UsageCall.most / max(1, call.subjects.count))
         for subject in call.subjects { add(Array(running(subject).prefix(share))) }
         add(around)
@@ -39,7 +40,7 @@ private struct UsagePlan {
         return tasks.filter { $0.state == .running }
     }
 
-    /// The part of the search scope that is sampled in this turn.
+    /// The additional tasks to sample in this request, to find the objects with the highest usage.
     private var around: [SwarmTask] {
         switch call.surroundings {
         case .nothing: return []

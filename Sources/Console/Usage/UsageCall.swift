@@ -3,7 +3,7 @@ package import SwarmModel
 
 /// A request for resource usage, which stays active while the data is displayed.
 package struct UsageCall: Hashable, Sendable {
-    /// The set of tasks to search for the top consumers.
+    /// The additional tasks to sample, to find the objects with the highest usage.
     package enum Surroundings: Hashable, Sendable {
         case nothing
         case tasks(of: ObjectReference)
@@ -12,7 +12,7 @@ package struct UsageCall: Hashable, Sendable {
 
     /// The maximum number of tasks per request.
     ///
-    /// Larger sets are sampled in turns.
+    /// Larger sets are sampled one part at a time.
     package static let most = 1_000
 
     /// The tasks to measure.
@@ -20,7 +20,8 @@ package struct UsageCall: Hashable, Sendable {
     /// A service, stack or node stands for all of its running tasks.
     package var subjects: [ObjectReference]
     package var surroundings: Surroundings
-    /// Selects the part of the search scope to sample, if it is too large for one request.
+    /// A counter that selects which part of `surroundings` to sample, if it is too large for one
+    /// request.
     package var turn: Int
 
     package init(

@@ -11,8 +11,8 @@ struct UsageLimits: Hashable, Sendable {
     /// Returns `nil` until the usage has been observed for ``leastTime``.
     init?(_ most: UsageBook.Extremes) {
         guard most.watched >= Self.leastTime else { return nil }
-        // CPU bursts can reach twice the observed peak, and exceeding the memory limit kills the
-        // container.
+        // Suggest twice the CPU peak to allow for bursts. Add 50% to the memory peak, because
+        // exceeding that limit kills the container.
         let wish = Int64(most.processors * 2 * 1_000_000_000)
         nanoCPUs = Self.rounded(max(wish, 1), by: 50_000_000)
         let memory = most.memory + most.memory / 2

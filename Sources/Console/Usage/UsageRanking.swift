@@ -13,7 +13,6 @@ package struct UsageRanking: Sendable {
         package let name: String
         /// The node that a task runs on.
         package let node: String
-        /// The usage, or `nil` if there is no data.
         package let usage: Usage?
         /// The CPU, memory, network and disk cells, formatted as in the console's tables.
         package let cells: [String]

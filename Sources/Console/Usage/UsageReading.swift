@@ -67,7 +67,7 @@ package struct Usage: Hashable, Sendable {
     package var memory: Int64 = 0
     /// The sum of the containers' memory limits.
     package var memoryLimit: Int64 = 0
-    /// The rate in bytes per second.
+    /// The network and disk rates, in bytes per second.
     package var received = 0.0
     package var sent = 0.0
     package var read = 0.0

@@ -14,7 +14,7 @@ struct UsageWatch: Sendable {
     var asked: (id: NodeCallID, call: UsageCall, since: WallTime)?
     /// The debounced request that will replace the active one, and when it was first needed.
     var next: (call: UsageCall, since: WallTime)?
-    /// The recent usage of the described object, oldest first.
+    /// The recent usage of the object whose description is open, oldest first.
     private(set) var trail: (of: ObjectReference, usages: [Usage])?
     /// The nodes whose errors have already been reported to the user.
     var told: Set<NodeID> = []
