@@ -14,8 +14,8 @@ extension NodeEngines {
     /// Reports a task's container state repeatedly until the task ends or the call is canceled.
     func followPostMortem(of id: TaskID, _ report: @Sendable (PostMortem) -> Void) async {
         while !Task.isCancelled {
-            // Check whether the task is live before reporting, so that a task that ends meanwhile
-            // is reported once more.
+            // Check whether the task is live first, so that a task that ends during the report is
+            // reported once more.
             let isLive = await session.snapshot().store.task(id)?.isLive == true
             report(await postMortem(of: id))
             guard isLive, (try? await Task.sleep(for: Self.pause)) != nil else { return }

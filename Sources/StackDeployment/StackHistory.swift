@@ -53,8 +53,8 @@ package struct StackHistory: Sendable {
         }
     }
 
-    /// Returns the deployment that an undo restores: the newest one that did not fail and differs
-    /// from the latest.
+    /// Returns the deployment that an undo restores: the newest one that differs from the latest
+    /// and whose outcome is succeeded or unknown.
     package func previousGood(in store: Store, now: Moment) -> StackRecord? {
         evaluated(in: store, now: now).previousGood { $0.services != records.last?.services }
     }
