@@ -113,7 +113,8 @@ extension MachineEngine {
                 continue
             }
             guard let run = containers[id]?.run, run.startedAt != nil else { continue }
-            // A container that a user stopped stays stopped unless its policy is `always`.
+            // `always` restarts even a container that a user stopped, but `unless-stopped` does
+            // not.
             if container.restartPolicy.restarts(run) { wanted.append(id) }
         }
         return wanted
