@@ -232,10 +232,7 @@ extension EndToEndTests {
                     try skep.agree(to: button)
                     try skep.see(message)
                 case .plans:
-                    try skep.see("press enter to confirm and deploy")
-                    try skep.type("<enter>")
-                    try skep.agree(to: "Deploy")
-                    try skep.see("is deployed")
+                    try deploy(in: skep)
                 case .opensShell(let lines):
                     try skep.see("/ #")
                     for line in lines {
@@ -249,6 +246,21 @@ extension EndToEndTests {
                 if line.contains("swarm leave") { try skep.see("2 reachable", "leader node") }
             }
             try skep.leave()
+        }
+
+        /// Confirms a plan, and plans again if Swarm rolled back a service in the meantime.
+        private func deploy(in skep: TerminalSession) throws {
+            try skep.see("press enter to confirm and deploy")
+            try skep.type("<enter>")
+            try skep.agree(to: "Deploy")
+            var isOutdated = false
+            try skep.wait(for: "the result of the deployment") { screen in
+                isOutdated = screen.contains("out of sequence")
+                return isOutdated || screen.contains("is deployed")
+            }
+            guard isOutdated else { return }
+            try skep.type("r")
+            try deploy(in: skep)
         }
 
         private func type(_ line: String, in skep: TerminalSession) throws {

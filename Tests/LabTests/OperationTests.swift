@@ -186,7 +186,6 @@ extension LabTests {
         try skep("wait", "auth")
         // Swarm picks the slots in random order, so it may pick only those on the drained node.
         let replaced = others.subtracting(running("auth", "{{.Node}} {{.ID}}")).count
-        print("REPLACED \(replaced) \(drain.code)")
         #expect(replaced <= 1)
         #expect(drain.code == (replaced == 0 ? 0 : 1))
         #expect((drain.output + drain.errors).contains("registry credentials") == (replaced > 0))

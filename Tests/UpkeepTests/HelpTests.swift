@@ -10,13 +10,19 @@ struct HelpTests {
         [command] + command.children.flatMap { commands(from: $0) }
     }
 
-    /// Returns the lines that the program prints for these arguments followed by `--help`.
-    private func help(_ arguments: [String]) throws -> [String] {
-        var command = try Skep.parseAsRoot(arguments + ["--help"])
-        var page: HelpPage?
-        do { try command.run() } catch { page = HelpPage(requestedBy: error) }
-        let text = try #require(page, "\(arguments)").text
-        return text.split(separator: "\n").map { String($0) }
+    private func help(_ command: CommandReference?) throws -> [String] {
+        HelpPage(try #require(command)).text.split(separator: "\n").map { String($0) }
+    }
+
+    /// Parses with the subcommand's own type, which is much faster than starting at the root.
+    private func parse(_ words: [String]) throws -> any ParsableCommand {
+        var (type, rest): (any ParsableCommand.Type, _) = (Skep.self, words[...])
+        while let child = type.configuration.subcommands.first(where: {
+            ([$0._commandName] + $0.configuration.aliases).contains(rest.first ?? "")
+        }) {
+            (type, rest) = (child, rest.dropFirst())
+        }
+        return try type.parseAsRoot(Array(rest))
     }
 
     /// Splits a command line at the spaces that are outside quotes.
@@ -35,7 +41,7 @@ struct HelpTests {
                     continue
                 }
                 do {
-                    _ = try Skep.parseAsRoot(ExecCommand.separated(Array(words.dropFirst())))
+                    _ = try parse(ExecCommand.separated(Array(words.dropFirst())))
                 } catch {
                     // `maintenance` looks for `--` in the process's own arguments, so its last
                     // check fails in a test.
@@ -50,7 +56,7 @@ struct HelpTests {
     }
 
     @Test func `the root help lists the command groups before any option`() throws {
-        let lines = try help([])
+        let lines = try help(CommandReference())
         let firstOption = try #require(lines.firstIndex { $0.hasPrefix("  -") })
         let titles = lines[..<firstOption].filter { $0.hasSuffix(" commands:") }
         #expect(titles.count > 1)
@@ -58,7 +64,8 @@ struct HelpTests {
     }
 
     @Test func `a command's own options come first, and inapplicable options are omitted`() throws {
-        let lines = try help(["status"])
+        let root = try CommandReference()
+        let lines = try help(root.child(named: "status"))
         let starts = [
             "Options:", "  --checks", "Output options:", "  --format", "Cluster options:",
         ]
@@ -66,12 +73,12 @@ struct HelpTests {
         #expect(rows.count == starts.count)
         #expect(rows == rows.sorted())
         #expect(lines.allSatisfy { !$0.contains("--seed") })
-        #expect(try help(["demo"]).contains { $0.hasPrefix("  --seed") })
+        #expect(try help(root.child(named: "demo")).contains { $0.hasPrefix("  --seed") })
     }
 
     @Test func `every command's help fits in 80 columns`() throws {
         for command in commands(from: try CommandReference()) {
-            let lines = try help(Array(command.path.dropFirst()))
+            let lines = try help(command)
             let usage = "Usage: \(command.path.joined(separator: " ")) ["
             #expect(lines.contains { $0.hasPrefix(usage) }, "\(usage)")
             #expect(lines.filter { $0.count > 80 } == [])
@@ -79,8 +86,14 @@ struct HelpTests {
     }
 
     @Test func `renamed commands keep their old names as aliases`() throws {
-        #expect(try Skep.parseAsRoot(["reach"]) is ReachCommand)
-        #expect(try Skep.parseAsRoot(["forward", "web", "80"]) is ForwardCommand)
-        #expect(try Skep.parseAsRoot(["completions", "bash"]) is CompletionsCommand)
+        #expect(try parse(["reach"]) is ReachCommand)
+        #expect(try parse(["forward", "web", "80"]) is ForwardCommand)
+        #expect(try parse(["completions", "bash"]) is CompletionsCommand)
+    }
+
+    @Test func `--help prints the page of the named subcommand`() throws {
+        var command = try Skep.parseAsRoot(["rollout", "undo", "--help"])
+        let error = try #require(throws: (any Error).self) { try command.run() }
+        #expect(HelpPage(requestedBy: error)?.text.contains("Usage: skep rollout undo [") == true)
     }
 }

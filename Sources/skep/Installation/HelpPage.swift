@@ -12,6 +12,8 @@ struct HelpPage {
 
     private let command: CommandReference
 
+    init(_ command: CommandReference) { self.command = command }
+
     /// Returns `nil` unless the error is ArgumentParser's request to print help.
     init?(requestedBy error: any Error) {
         // The error type is private, so the command is read from the usage line of its message.

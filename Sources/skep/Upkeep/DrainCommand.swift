@@ -52,7 +52,7 @@ struct DrainCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard safe || isDryRun || manner.accept.isEmpty && manner.parallel == nil else {
-            throw ValidationError("--accept and --parallel require --safe")
+            throw ValidationError("--accept and --parallel require --safe or --dry-run")
         }
     }
 
