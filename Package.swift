@@ -337,7 +337,7 @@ let package = Package(
             "StackDeployment",
             core + [
                 "Compose", "ClusterSession", "Hosting", "ImageCatalogFile", "Agents",
-                "Localization",
+                "Localization", "Operations",
             ]
         ),
         tests("DockerCommands", core + ["ClusterSession", "GoTemplate"]),

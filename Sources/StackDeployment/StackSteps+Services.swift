@@ -106,8 +106,10 @@ extension StackSteps {
         {
             return step(refused("update", spec, refusal))
         }
-        // Hide Docker's image label, because the image change already shows the difference.
-        let told = differences.filter { $0.field != "deploy.labels \(StackLabel.image)" }
+        // Hide Docker's image label and skep's marker, because other fields show those changes.
+        let markers = Set(stored.spec.labels.keys).subtracting(stored.userSpec.labels.keys)
+        let hidden = markers.union([StackLabel.image]).map { "deploy.labels \($0)" }
+        let told = differences.filter { !hidden.contains($0.field) }
         let effect = spec.mode.isJob ? .replaced : stored.spec.effect(of: spec)
         return step(
             .change(told.isEmpty ? differences : told, effect),

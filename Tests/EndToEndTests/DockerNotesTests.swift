@@ -255,7 +255,7 @@ extension EndToEndTests {
             try skep.agree(to: "Deploy")
             var isOutdated = false
             try skep.wait(for: "the result of the deployment") { screen in
-                isOutdated = screen.contains("out of sequence")
+                isOutdated = screen.contains("press r to plan again")
                 return isOutdated || screen.contains("is deployed")
             }
             guard isOutdated else { return }

@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Compose
 import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing
@@ -32,6 +33,17 @@ import Testing
         let session = StubSession()
         _ = try await session.deploy(base(), as: "s")
         return await session.store
+    }
+
+    @Test func `does not list an operation's marker as a label change`() async throws {
+        var store = try await deployed()
+        var api = try #require(store.service(named: "s_api"))
+        api.spec = api.spec.markedAsRollback
+        store.beginTransaction()
+        store.put(api)
+        let plan = try StackPlan(base([("api:1", "api:2")]), as: "s", in: store)
+        let text = plan.items.map(\.text).joined()
+        #expect(text.contains("api:1 → api:2") && !text.contains("skep.rollout"), "\(text)")
     }
 
     @Test func `JOB-6 reruns a job for a label change but not for an unchanged spec`() async throws

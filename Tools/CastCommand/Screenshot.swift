@@ -39,15 +39,15 @@ final class Screenshot: JourneyWatcher {
                 <rect x="\(start * width)" y="\(row * height)" width="\(run.count * width)" \
                 height="\(height)" fill="\(colors.1)" shape-rendering="crispEdges"/>
                 """
-            // Each character gets its own position, so the columns line up in any font.
-            let columns = run.indices.filter { cells[$0].text != " " && !cells[$0].text.isEmpty }
-            start = run.endIndex
-            guard !columns.isEmpty else { continue }
+            let characters = run.map(\.text).joined()
+            defer { start = run.endIndex }
+            guard characters.contains(where: { $0 != " " }) else { continue }
+            // The fixed length lines the columns up in any font.
             text += """
-                <text x="\(columns.map { "\($0 * width)" }.joined(separator: " "))" \
-                y="\((row + 1) * height - 4)" fill="\(colors.0)"\
+                <text x="\(start * width)" y="\((row + 1) * height - 4)" \
+                textLength="\(run.count * width)" fill="\(colors.0)"\
                 \(pen.isBold ? #" font-weight="bold""# : "")>\
-                \(Self.escaped(columns.map { cells[$0].text }.joined()))</text>
+                \(Self.escaped(characters).replacing(" ", with: "\u{A0}"))</text>
                 """
         }
         return (backgrounds, text)
