@@ -215,7 +215,8 @@ struct RealSwarmDays {
         _ = try engine.file("next.yml", next)
         let day = ScriptDay(
             line: "skep deploy -c next.yml shop --wait --timeout 100s",
-            says: ["the cluster is unreachable", "shop_web: done"],
+            // skep may not notice a short outage, so the test does not expect a message about it.
+            says: ["shop_web: done"],
             question: "service ls --format '{{.Name}} {{.Replicas}}'",
             answer: "shop_web 5/5",
             isEventual: true
@@ -225,6 +226,8 @@ struct RealSwarmDays {
             try await engine.docker(Self.command).contains("web next")
         }
         try await end
+        let history = try await engine.shell("skep rollout history shop").output
+        #expect(history.ranges(of: "next.yml").count == 1, "\(history)")
     }
 
     /// Restarts nodes while a connection to them is open, as `ssh {} reboot` does.
