@@ -39,13 +39,15 @@ final class Screenshot: JourneyWatcher {
                 <rect x="\(start * width)" y="\(row * height)" width="\(run.count * width)" \
                 height="\(height)" fill="\(colors.1)" shape-rendering="crispEdges"/>
                 """
-            let characters = run.map(\.text).joined()
-            defer { start = run.endIndex }
-            guard characters.contains(where: { $0 != " " }) else { continue }
+            start = run.endIndex
+            // Some renderers drop leading spaces, so the text starts at the first visible cell.
+            let visible = run.drop { $0.text == " " }
+            let characters = visible.map(\.text).joined()
+            guard !visible.isEmpty else { continue }
             // The fixed length lines the columns up in any font.
             text += """
-                <text x="\(start * width)" y="\((row + 1) * height - 4)" \
-                textLength="\(run.count * width)" fill="\(colors.0)"\
+                <text x="\(visible.startIndex * width)" y="\((row + 1) * height - 4)" \
+                textLength="\(visible.count * width)" fill="\(colors.0)"\
                 \(pen.isBold ? #" font-weight="bold""# : "")>\
                 \(Self.escaped(characters).replacing(" ", with: "\u{A0}"))</text>
                 """

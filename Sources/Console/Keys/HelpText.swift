@@ -52,7 +52,7 @@ enum HelpText {
         ]
         if action.risk != .none {
             line += Span(
-                action.risk == .destroy ? "  ✗ asks to confirm" : "  ▲ asks to confirm",
+                action.risk == .destroy ? "  ✗ asks to confirm" : "  ▲ can change the cluster",
                 .warn
             )
         }

@@ -97,7 +97,7 @@ struct RolloutProgress: Sendable {
         case .blocked: obstacle.flatMap { why in waysOut.map { "\(why); \(localized($0))" } }
         case .lostTask:
             localized(
-                "all slots are updated, but Swarm waits for a lost task until the next update"
+                "all slots are updated, but Swarm waits for a lost task; a new update ends the wait"
             )
         case .abandoned:
             localized("no tasks left to update, but Swarm keeps this status until the next update")

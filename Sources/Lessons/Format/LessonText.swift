@@ -14,7 +14,7 @@ package struct LessonText: Hashable, Sendable {
 
     package var isEmpty: Bool { words.values.allSatisfy(\.isEmpty) }
 
-    /// Returns the code spans of the text in a language.
+    /// Returns the backtick-quoted spans in the translation for `language`.
     package func marked(in language: String) -> [String] {
         text(in: language).split(separator: "`", omittingEmptySubsequences: false).enumerated()
             .filter { $0.offset % 2 == 1 }.map { String($0.element) }

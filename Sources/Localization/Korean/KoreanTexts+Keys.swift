@@ -124,8 +124,8 @@ extension KoreanTexts {
             이 화면의 키: %@
         ✗ asks to confirm
             ✗ 확인 후 실행
-        ▲ asks to confirm
-            ▲ 확인 후 실행
+        ▲ can change the cluster
+            ▲ 클러스터 변경 가능
         Commands (press : first)
             : 명령 목록
         everywhere

@@ -26,7 +26,7 @@ extension KoreanTexts {
             작업(job)에는 롤아웃이 없어 태스크를 보여 줍니다
         , batch %@/%@
             , 묶음 %@/%@
-        all slots are updated, but Swarm waits for a lost task until the next update
+        all slots are updated, but Swarm waits for a lost task; a new update ends the wait
             모두 새 버전이지만, 스웜은 잃은 태스크를 다음 업데이트까지 기다립니다
         completes in %@s
             %@초 후 완료

@@ -86,15 +86,15 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         if update.failureAction == .rollback { update.failureAction = .pause }
         (marker.savedUpdate, marker.appliedUpdate, marked.update) = (spec.update, update, update)
         marked.task.placement.constraints += constraints
-        // Keep an empty placement block in the spec after the constraints are removed, as a real
-        // engine does.
-        if marked.task.blocks.contains(.placement) {
-            marked.task.emptyBlocks.shown.insert(.placement)
-            if !spec.task.blocks.contains(.placement) { marker.addedPlacement = true }
-        }
         if let maxReplicas {
             marker.savedMaxReplicas = spec.task.placement.maxReplicas
             marked.task.placement.maxReplicas = maxReplicas
+        }
+        // A stored spec keeps its placement block when the block becomes empty. Record a new block,
+        // so that removing the marker can remove the block too.
+        if marked.task.blocks.contains(.placement) {
+            marked.task.emptyBlocks.shown.insert(.placement)
+            if !spec.task.blocks.contains(.placement) { marker.addedPlacement = true }
         }
         marked.labels[kind.label] = try? OrderedJSON.compact(marker)
         return marked

@@ -8,7 +8,7 @@ package struct TaskFailure: Hashable, Sendable {
     package let service: ServiceID
     /// The slot name, such as `web.3`, or the service name if the task has no slot number.
     package let place: String
-    /// The node name, or empty if the task was never assigned.
+    /// The node name, or empty if the task was never assigned or its node was removed.
     package let node: String
     /// The task's error, or its state if it has no error.
     package let error: String
