@@ -127,7 +127,9 @@ package struct StackHistory: Sendable {
                 _ = try await session.perform(.createConfig(record.config(of: stack)))
                 break
             } catch {
-                if error.isTransient {
+                // A session that has lost its engine rejects commands with 503, as does an engine
+                // that is still starting.
+                if error.isTransient || error.status == 503 {
                     guard retries < retryLimit, await beforeRetry(error) else { throw error }
                     (retries, mayExist) = (retries + 1, true)
                     continue

@@ -66,11 +66,16 @@ import Testing
         #expect(!text.contains("s3cret") && !text.contains("czNjcmV0"), "and never held")
     }
 
-    @Test(arguments: [false, true])
-    func `records a deployment once when the manager is lost`(wasWritten: Bool) async throws {
+    @Test(arguments: [false, true], [0, 503])
+    func `records a deployment once when the manager is lost`(wasWritten: Bool, status: Int)
+        async throws
+    {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
-        await session.refuseOnce("createConfig", with: EngineError(status: 0, message: "closed"))
+        await session.refuseOnce(
+            "createConfig",
+            with: EngineError(status: status, message: "closed")
+        )
         let record = StackRecord(moment: WallTime(nanoseconds: 0), author: "ci", files: [])
         let stored = try await StackHistory.note(record, of: "demo", in: session) { _ in
             if wasWritten {
