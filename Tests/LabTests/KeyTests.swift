@@ -117,7 +117,13 @@ extension LabTests {
         try skep.see("│\(name)-v2")
         let names = lab.lines("m1", kind, "ls", "--filter", "name=key-", "--format", "{{.Name}}")
         #expect(names == [name + "-v2"])
+        try skep.command("services")
+        try skep.see("│\(service)")
         try lab.docker("m1", "service", "rm", service)
+        // The dialog rejects the removal until the console has noticed that the service is gone.
+        try skep.seeNo("│\(service)")
+        try skep.command("\(kind)s")
+        try skep.see("│\(name)-v2")
         try skep.agree(to: "rm \(kind) \(name)-v2", "Remove")
         try skep.seeNo("│\(name)-v2")
         try skep.leave()
