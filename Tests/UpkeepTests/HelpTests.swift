@@ -5,11 +5,6 @@ import Testing
 
 /// Tests the content and layout of `--help`.
 struct HelpTests {
-    /// Returns the command and all commands below it.
-    private func commands(from command: CommandReference) -> [CommandReference] {
-        [command] + command.children.flatMap { commands(from: $0) }
-    }
-
     private func help(_ command: CommandReference?) throws -> [String] {
         HelpPage(try #require(command)).text.split(separator: "\n").map { String($0) }
     }
@@ -33,7 +28,7 @@ struct HelpTests {
     }
 
     @Test func `every command has examples, and they parse`() throws {
-        for command in commands(from: try CommandReference()) {
+        for command in try CommandReference().withDescendants {
             #expect(!command.examples.isEmpty, "\(command.path)")
             for example in command.examples {
                 let words = arguments(of: example)
@@ -77,12 +72,22 @@ struct HelpTests {
     }
 
     @Test func `every command's help fits in 80 columns`() throws {
-        for command in commands(from: try CommandReference()) {
+        for command in try CommandReference().withDescendants {
             let lines = try help(command)
             let usage = "Usage: \(command.path.joined(separator: " ")) ["
             #expect(lines.contains { $0.hasPrefix(usage) }, "\(usage)")
             #expect(lines.filter { $0.count > 80 } == [])
         }
+    }
+
+    @Test func `completions omit the options that a command rejects`() throws {
+        let lines = try CompletionScript.text(for: .bash).split(separator: "\n")
+        func options(of function: String) -> Substring? {
+            lines.drop { $0 != "\(function)() {" }.first { $0.contains("non_repeating_options=") }
+        }
+        let status = try #require(options(of: "_skep_status"))
+        #expect(status.contains("--state") && !status.contains("--seed"))
+        #expect(options(of: "_skep_demo")?.contains("--seed") == true)
     }
 
     @Test func `renamed commands keep their old names as aliases`() throws {

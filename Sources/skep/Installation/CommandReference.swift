@@ -58,6 +58,7 @@ struct CommandReference: Decodable {
 
     var path: [String] { (superCommands ?? []) + [commandName] }
     var children: [CommandReference] { (subcommands ?? []).filter { $0.commandName != "help" } }
+    var withDescendants: [CommandReference] { [self] + children.flatMap(\.withDescendants) }
     var positionals: [Argument] { visibleArguments.filter { $0.kind == "positional" } }
 
     var paragraphs: [String] { Array(discussionLines.prefix { $0 != "Examples:" }) }
@@ -106,7 +107,7 @@ struct CommandReference: Decodable {
     ///
     /// The command must still declare these options, because they are in a group that the root
     /// command parses.
-    private var inapplicableOptions: Set<String> {
+    var inapplicableOptions: Set<String> {
         let server: Set = ["--node", "--listen-all", "--publish"]
         let tls: Set = ["--tlsverify", "--tlscacert", "--tlscert", "--tlskey"]
         let common: Set<String> = path.count == 1 ? [] : ["--version"]

@@ -79,6 +79,6 @@ struct CompletionsCommand: AsyncParsableCommand {
             case .zsh: .zsh
             case .fish: .fish
             }
-        print(Skep.completionScript(for: kind))
+        print(try CompletionScript.text(for: kind))
     }
 }
