@@ -60,11 +60,11 @@ import Testing
         ("images: {web: {tags: [a], exits: {after: 1s}}}", "must be a list"),
         ("images: {web: {tags: [a], exits: [{after: 1s}]}}", "requires after and code"),
     ])
-    func `an invalid value's error describes the expected format`(text: String, words: String)
+    func `an invalid value's error describes the expected format`(text: String, messages: String)
         throws
     {
         let message = try #require(error(text))
-        #expect(message.contains(words), "\(message)")
+        #expect(message.contains(messages), "\(message)")
         #expect(message.hasPrefix("mine.yml:1: "))
     }
 

@@ -20,14 +20,14 @@ struct DiagnosisAgreementTests {
         for name in names {
             try swarm.perform(.createService(Self.spec(name, using: &random)))
         }
-        var words: Set<String> = []
+        var texts: Set<String> = []
         for _ in 0..<25 {
             try change(&swarm, try #require(names.randomElement(using: &random)), using: &random)
             swarm.run(.seconds(try #require([1, 4, 15, 40].randomElement(using: &random))))
-            words.formUnion(expectAgreement(in: swarm))
+            texts.formUnion(expectAgreement(in: swarm))
             try expectWhyAgrees(about: try #require(names.randomElement(using: &other)), in: swarm)
         }
-        #expect(words.count >= 6, "the generator must reach many states: \(words)")
+        #expect(texts.count >= 6, "the generator must reach many states: \(texts)")
     }
 
     private static let images = [

@@ -9,8 +9,8 @@ struct HelpTests {
     }
 
     /// Parses with the subcommand's own type, which is much faster than starting at the root.
-    private func parse(_ words: [String]) throws -> any ParsableCommand {
-        var (type, rest): (any ParsableCommand.Type, _) = (Skep.self, words[...])
+    private func parse(_ arguments: [String]) throws -> any ParsableCommand {
+        var (type, rest): (any ParsableCommand.Type, _) = (Skep.self, arguments[...])
         while let child = type.configuration.subcommands.first(where: {
             ([$0._commandName] + $0.configuration.aliases).contains(rest.first ?? "")
         }) {
@@ -30,18 +30,18 @@ struct HelpTests {
         for command in try CommandReference().withDescendants {
             #expect(!command.examples.isEmpty, "\(command.path)")
             for example in command.examples {
-                let words = arguments(of: example)
-                guard words.first == "skep", !words.contains("|"), !words.contains(">") else {
+                let argv = arguments(of: example)
+                guard argv.first == "skep", !argv.contains("|"), !argv.contains(">") else {
                     continue
                 }
                 do {
-                    _ = try parse(ExecCommand.separated(Array(words.dropFirst())))
+                    _ = try parse(ExecCommand.separated(Array(argv.dropFirst())))
                 } catch {
                     // `maintenance` looks for `--` in the process's own arguments, so its last
                     // check fails in a test.
                     let message = Skep.message(for: error)
                     let isLastCheck =
-                        words.contains("maintenance") && words.contains("--")
+                        argv.contains("maintenance") && argv.contains("--")
                         && message.hasPrefix("a command is required")
                     #expect(isLastCheck, "\(example): \(message)")
                 }

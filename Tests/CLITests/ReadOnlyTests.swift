@@ -87,8 +87,8 @@ struct ReadOnlyTests {
         let file = try await prepare(swarm)
         try swarm.configure("contexts:\n  \"\(swarm.address)\": {read-only: true}\n")
         func run(_ path: String, _ arguments: [String]) async throws -> Command.Output {
-            let words = path.split(separator: " ").map(String.init) + arguments
-            return try await swarm.skep(words.map { $0 == "FILE" ? file : $0 })
+            let argv = path.split(separator: " ").map(String.init) + arguments
+            return try await swarm.skep(argv.map { $0 == "FILE" ? file : $0 })
         }
         for (path, samples) in Self.writers.sorted(by: { $0.key < $1.key }) {
             for arguments in samples {

@@ -232,8 +232,8 @@ extension TestSwarm {
         let commands = fix.matches(of: /docker .*?(?=, | on a |$)/).map { String($0.output) }
         try #require(!commands.isEmpty, "no command in: \(fix)")
         for command in commands {
-            let words = command.split(separator: " ").map { choices[String($0)] ?? String($0) }
-            try docker(words.joined(separator: " "))
+            let arguments = command.split(separator: " ").map { choices[String($0)] ?? String($0) }
+            try docker(arguments.joined(separator: " "))
         }
     }
 

@@ -156,11 +156,11 @@ import Testing
         #expect(await eventually { joon.link.event() == .stranger })
         let secret = elsewhere.invitation.code.secret
         let guest = try await trainer.stranger("skep-class-1", secret, "join", "joon", "seat")
-        #expect(await guest.words(within: .seconds(10)) == ["no", "uninvited"])
+        #expect(await guest.fields(within: .seconds(10)) == ["no", "uninvited"])
         let visitor = try await trainer.stranger("skep-class-1", secret, "show", "token")
-        #expect(await visitor.words(within: .seconds(10)) == ["no", "uninvited"])
+        #expect(await visitor.fields(within: .seconds(10)) == ["no", "uninvited"])
         let newer = try await trainer.stranger("skep-class-2", secret, "join", "joon", "seat")
-        #expect(await newer.words(within: .seconds(10)) == ["no", "version"])
+        #expect(await newer.fields(within: .seconds(10)) == ["no", "version"])
         #expect(trainer.directory.learners().isEmpty)
         await trainer.gate.stop()
         await elsewhere.gate.stop()
@@ -172,12 +172,12 @@ import Testing
         ["skep-class-1", "SECRET", "join", "../mina", "seat"],
         ["skep-class-1", "SECRET", "join", "mina"],
     ])
-    func `closes the connection on any other message`(words: [String]) async throws {
+    func `closes the connection on any other message`(fields: [String]) async throws {
         let trainer = try await TestClass()
         let secret = trainer.invitation.code.secret
         let wire = try await trainer.stranger()
-        wire.say(words.map { $0 == "SECRET" ? secret : $0 })
-        while let response = await wire.words(within: .seconds(10)) {
+        wire.send(fields.map { $0 == "SECRET" ? secret : $0 })
+        while let response = await wire.fields(within: .seconds(10)) {
             #expect(response.first == "no")
         }
         #expect(
@@ -188,9 +188,9 @@ import Testing
 
     @Test func `cleans up the files left by a killed trainer`() async throws {
         let directory = try ScratchDirectory("class")
-        let folder = ClassDirectory(path: directory.path)
+        let path = ClassDirectory(path: directory.path)
         for (name, socket) in [("mina", "mina.3.sock"), ("joon", "joon-7.sock")] {
-            try folder.report(
+            try path.report(
                 ClassBoard.Learner(
                     name: name,
                     lesson: "secrets",
@@ -202,7 +202,7 @@ import Testing
             )
         }
         let trainer = try await TestClass(in: directory)
-        #expect(folder.learners().map(\.name) == ["joon"])
+        #expect(path.learners().map(\.name) == ["joon"])
         await trainer.gate.stop()
     }
 }

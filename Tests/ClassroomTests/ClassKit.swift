@@ -49,7 +49,7 @@ struct TestClass {
     }
 
     /// Opens a TLS connection to the class and sends the given words.
-    func stranger(_ words: String...) async throws -> Wire {
+    func stranger(_ fields: String...) async throws -> Wire {
         let context = try TLSContext(
             .client(verifies: false),
             authority: nil,
@@ -64,7 +64,7 @@ struct TestClass {
                     return try Wire(on: channel)
                 }
             }
-        if !words.isEmpty { wire.say(words) }
+        if !fields.isEmpty { wire.send(fields) }
         return wire
     }
 
@@ -75,9 +75,9 @@ struct TestClass {
         for _ in 0..<20 {
             let secret = invitation.code.secret
             let wire = try await stranger("skep-class-1", secret, "join", name, seat)
-            wire.say(["at", "secrets", "1", "5", "60", "lesson-1.sock"])
+            wire.send(["at", "secrets", "1", "5", "60", "lesson-1.sock"])
             let responses = [
-                await wire.words(within: .seconds(20)), await wire.words(within: .seconds(20)),
+                await wire.fields(within: .seconds(20)), await wire.fields(within: .seconds(20)),
             ]
             if responses == [["welcome"], ["here"]] { return wire }
             wire.close()
@@ -154,13 +154,13 @@ private final class Parrot: ChannelInboundHandler {
 }
 
 /// Sends a line to a Unix socket and returns the response.
-func reply(at path: String, to words: [String]) async throws -> [String]? {
+func reply(at path: String, to fields: [String]) async throws -> [String]? {
     let wire = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
         .channelOption(ChannelOptions.autoRead, value: false)
         .connect(unixDomainSocketPath: path) { channel in
             channel.eventLoop.makeCompletedFuture { try Wire(on: channel) }
         }
     defer { wire.close() }
-    wire.say(words)
-    return await wire.words(within: .seconds(10))
+    wire.send(fields)
+    return await wire.fields(within: .seconds(10))
 }

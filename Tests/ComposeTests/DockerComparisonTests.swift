@@ -13,12 +13,12 @@ import Testing
 struct DockerComparisonTests {
     @Test(arguments: StackCases.names)
     func `docker still sends the recorded requests`(name: String) async throws {
-        let (sent, said) = try await StandInEngine().deploy(
+        let (sent, output) = try await StandInEngine().deploy(
             StackCases.files(of: name),
             StackCases.environment(of: name)
         )
-        let response = try #require(sent, "\(said)")
-        #expect(response.saysTheSame(as: try StackCases.recorded(name)), "\(response)")
+        let response = try #require(sent, "\(output)")
+        #expect(response.isEquivalent(as: try StackCases.recorded(name)), "\(response)")
     }
 
     /// Values that different parsers interpret differently.
@@ -55,14 +55,14 @@ struct DockerComparisonTests {
             try text.write(toFile: files[number], atomically: true, encoding: .utf8)
         }
         let environment = ["HOME": "/home/ann", "A": "3"]
-        let (docker, said) = try await StandInEngine().deploy(files, environment)
+        let (docker, output) = try await StandInEngine().deploy(files, environment)
         let mine = Result { try StackCases.sent(files, environment) }
         let texts = try files.map { try String(contentsOfFile: $0, encoding: .utf8) }
         switch (mine, docker) {
         case (.success(let mine), let docker?):
-            #expect(mine.saysTheSame(as: docker), "\(texts)\n\(mine)\n\(docker)")
+            #expect(mine.isEquivalent(as: docker), "\(texts)\n\(mine)\n\(docker)")
         case (.failure, nil): break
-        default: Issue.record("\(texts)\nskep: \(mine)\ndocker: \(said)")
+        default: Issue.record("\(texts)\nskep: \(mine)\ndocker: \(output)")
         }
     }
 }

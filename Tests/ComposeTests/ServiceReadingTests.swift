@@ -58,11 +58,11 @@ import Testing
             ("'' \"\"", ["", ""]), ("\"a\\\"b\"", ["a\"b"]), ("  a\t b ", ["a", "b"]),
         ] as [(String, [String])]
     )
-    func `splits command lines as docker does`(line: String, words: [String]) throws {
+    func `splits command lines as docker does`(line: String, arguments: [String]) throws {
         let quoted = line.replacing("'", with: "''")
         let stack = try load(service("command: '\(quoted)'\nentrypoint: '\(quoted)'"))
-        #expect(stack.container?.args == words)
-        #expect(stack.container?.command == words)
+        #expect(stack.container?.args == arguments)
+        #expect(stack.container?.command == arguments)
     }
 
     @Test(

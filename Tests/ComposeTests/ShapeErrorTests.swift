@@ -337,9 +337,9 @@ import Testing
     )
     func `finds the nearest word unless it is too different`(
         word: String,
-        words: [String],
+        message: [String],
         expected: String?
     ) {
-        #expect(NearestWord.nearest(to: word, among: words) == expected)
+        #expect(NearestWord.nearest(to: word, among: message) == expected)
     }
 }

@@ -11,7 +11,7 @@ import Testing
         )
         let recorded = try StackCases.recorded(name)
         for (mine, docker) in zip(sent.elements, recorded.elements) {
-            #expect(mine.saysTheSame(as: docker), "\(mine)\n\n\(docker)")
+            #expect(mine.isEquivalent(as: docker), "\(mine)\n\n\(docker)")
         }
         #expect(sent.elements.count == recorded.elements.count)
     }

@@ -116,12 +116,12 @@ final class StandInEngine: Sendable {
         let length = lines.first { $0.lowercased().hasPrefix("content-length:") }
             .flatMap { Int($0.dropFirst(15).drop { $0 == " " }) }
         let start = head.utf8.count + 4
-        guard bytes.count >= start + (length ?? 0), let words = lines.first?.split(separator: " "),
-            let url = URLComponents(string: String(words[1]))
+        guard bytes.count >= start + (length ?? 0), let fields = lines.first?.split(separator: " "),
+            let url = URLComponents(string: String(fields[1]))
         else { return nil }
         let parts = url.path.split(separator: "/").drop { $0.hasPrefix("v1.") }
         let request = Request(
-            method: String(words[0]),
+            method: String(fields[0]),
             path: "/" + parts.joined(separator: "/"),
             query: Dictionary(
                 (url.queryItems ?? []).map { ($0.name, $0.value ?? "") }

@@ -116,8 +116,9 @@ struct ConfigReaderTests {
         ("{user: -l}", "config.yml:4: invalid user \"-l\""),
         ("{context: far, user: ann}", "config.yml:4: node \"w\": context cannot be combined"),
     ])
-    func `reports an invalid node connection with its line number`(way: String, problem: String) {
-        let (_, problems) = read("contexts:\n  p:\n    nodes:\n      w: \(way)\n")
+    func `reports an invalid node connection with its line number`(method: String, problem: String)
+    {
+        let (_, problems) = read("contexts:\n  p:\n    nodes:\n      w: \(method)\n")
         #expect(problems.first?.hasPrefix(problem) == true, "\(problems)")
     }
 
@@ -194,7 +195,7 @@ struct ConfigReaderTests {
         #expect(read(ConfigTemplate.text).0 == UserConfiguration())
         let lines = ConfigTemplate.text.split(separator: "\n", omittingEmptySubsequences: false)
         var isPart = false
-        let said = lines.map { line -> String in
+        let output = lines.map { line -> String in
             let rest = line.hasPrefix("# ") ? String(line.dropFirst(2)) : ""
             let name = rest.prefix { $0.isLetter || $0 == "-" }
             let isField = rest.hasPrefix("  ") && isPart
@@ -203,7 +204,7 @@ struct ConfigReaderTests {
             return isTop || isField ? rest : ""
         }
         let (configuration, problems) = read(
-            said.joined(separator: "\n").split(separator: "\n")
+            output.joined(separator: "\n").split(separator: "\n")
                 .map { $0.replacing("theme: production", with: "theme: nord") }
                 .joined(separator: "\n")
         )

@@ -186,7 +186,7 @@ import Testing
     @Test func `API-12 a difference that the second run did not reach is not a failure`() {
         let first = Self.found(.line(2), .line(5))
         var second = Self.found(.line(2))
-        second.stop = .timeIsUp(told: 2, steps: 9)
+        second.stop = .timeIsUp(message: 2, steps: 9)
         let verdict = second.weighed(against: first)
         #expect(verdict.repeated.map(\.location) == [.line(2)])
         #expect(verdict.single.map(\.location) == [.line(5)])

@@ -12,7 +12,7 @@ import Testing
             (.noTerminfo, ["ncurses-base"]),
         ] as [(ScreenError, [String])]
     )
-    func `an error describes the problem and the fix`(error: ScreenError, words: [String]) {
-        for word in words { #expect(error.description.contains(word), "\(error)") }
+    func `an error describes the problem and the fix`(error: ScreenError, message: [String]) {
+        for word in message { #expect(error.description.contains(word), "\(error)") }
     }
 }

@@ -19,13 +19,13 @@ extension EndToEndTests {
             return (board, line.split(separator: " ").map(String.init))
         }
 
-        private func join(_ words: [String], as name: String, in home: Home) throws
+        private func join(_ arguments: [String], as name: String, in home: Home) throws
             -> TerminalSession
         {
-            let index = try #require(words.firstIndex(of: "--join"))
-            let code = try #require(words.firstIndex(of: "--code"))
-            let way = ["--join", words[index + 1], "--code", words[code + 1]]
-            return try Skep.start(["learn", "5", "--as", name] + way, in: home)
+            let index = try #require(arguments.firstIndex(of: "--join"))
+            let code = try #require(arguments.firstIndex(of: "--code"))
+            let method = ["--join", arguments[index + 1], "--code", arguments[code + 1]]
+            return try Skep.start(["learn", "5", "--as", name] + method, in: home)
         }
 
         @Test func `a trainer sees remote learners but not uninvited users`() throws {
@@ -80,10 +80,13 @@ extension EndToEndTests {
             (["--join", "/tmp", "--code", "abc"], "--code requires --join tcp://HOST:PORT"),
         ])
         func `reports invalid options before the lesson starts`(
-            words: [String],
+            arguments: [String],
             reason: String
         ) throws {
-            let response = try Skep.output(["learn", "5", "--as", "mina"] + words, in: try Home())
+            let response = try Skep.output(
+                ["learn", "5", "--as", "mina"] + arguments,
+                in: try Home()
+            )
             #expect(response.text.contains(reason))
             #expect(response.ending != .exited(0))
         }

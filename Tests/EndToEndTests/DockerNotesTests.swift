@@ -9,7 +9,7 @@ extension EndToEndTests {
         /// The expected result of a command.
         enum Outcome {
             /// The command immediately prints these texts.
-            case says([String])
+            case messages([String])
             /// The command asks for confirmation with this button, then prints these texts.
             case asksFirst(String, [String])
             /// The command asks for confirmation and responds only with a message.
@@ -19,9 +19,9 @@ extension EndToEndTests {
             /// The command opens a shell, in which each of these lookups must succeed.
             case opensShell([String])
 
-            static func answers(_ words: String...) -> Outcome { .says(words) }
-            static func asks(_ button: String, _ words: String...) -> Outcome {
-                .asksFirst(button, words)
+            static func answers(_ texts: String...) -> Outcome { .messages(texts) }
+            static func asks(_ button: String, _ texts: String...) -> Outcome {
+                .asksFirst(button, texts)
             }
         }
 
@@ -203,15 +203,15 @@ extension EndToEndTests {
 
         @Test func `the commands in a learner's notes work as described`() throws {
             let home = try Home()
-            for (folder, chapter) in [("todo-list", "ch13"), ("numbers", "ch14")] {
+            for (path, chapter) in [("todo-list", "ch13"), ("numbers", "ch14")] {
                 let directory = home.directory.appending(path: "\(chapter)/exercises")
                 try FileManager.default.createDirectory(
                     at: directory,
                     withIntermediateDirectories: true
                 )
                 let source = URL(filePath: #filePath).deletingLastPathComponent()
-                    .appending(path: "../../stacks/\(folder)").standardized
-                try FileManager.default.copyItem(at: source, to: directory.appending(path: folder))
+                    .appending(path: "../../stacks/\(path)").standardized
+                try FileManager.default.copyItem(at: source, to: directory.appending(path: path))
             }
             let skep = try Skep.start(
                 ["--state", home.state, "--speed", "10", "--seed", "7"],
@@ -224,10 +224,10 @@ extension EndToEndTests {
             for (line, outcome) in steps {
                 try type(line, in: skep)
                 switch outcome {
-                case .says(let words): try see(words, under: line, in: skep)
-                case .asksFirst(let button, let words):
+                case .messages(let texts): try see(texts, under: line, in: skep)
+                case .asksFirst(let button, let texts):
                     try skep.agree(to: button)
-                    try see(words, under: line, in: skep)
+                    try see(texts, under: line, in: skep)
                 case .asksAlone(let button, let message):
                     try skep.agree(to: button)
                     try skep.see(message)
@@ -268,8 +268,8 @@ extension EndToEndTests {
         }
 
         /// Waits until a command has finished and its output contains all of `words`.
-        private func see(_ words: [String], under line: String, in skep: TerminalSession) throws {
-            try skep.wait(for: "\(words) under \(line)") { screen in
+        private func see(_ texts: [String], under line: String, in skep: TerminalSession) throws {
+            try skep.wait(for: "\(texts) under \(line)") { screen in
                 let rows = screen.lines.map { $0.trimming("│ ") }
                 guard let start = rows.lastIndex(where: { $0.hasPrefix("$ ") }),
                     rows[start].hasPrefix("$ " + line.prefix(60)), !rows[start...].contains("…")
@@ -277,7 +277,7 @@ extension EndToEndTests {
                 // Skip the echoed command, which can span several rows.
                 let typed = ("$ " + line).filter { $0 != " " }
                 let response = rows[start...].joined().filter { $0 != " " }.dropFirst(typed.count)
-                return words.allSatisfy { response.contains($0.filter { $0 != " " }) }
+                return texts.allSatisfy { response.contains($0.filter { $0 != " " }) }
             }
         }
     }

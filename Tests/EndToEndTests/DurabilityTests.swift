@@ -211,9 +211,9 @@ extension TerminalPicture {
     /// The running tasks and their nodes from the tasks table.
     fileprivate var taskRows: [String] {
         lines.filter { $0.contains("running") }.map { line in
-            let words = line.split(separator: " ")
-            let node = words.first { $0.hasPrefix("node") } ?? "nowhere"
-            return "\(words.first ?? "") on \(node)"
+            let fields = line.split(separator: " ")
+            let node = fields.first { $0.hasPrefix("node") } ?? "nowhere"
+            return "\(fields.first ?? "") on \(node)"
         }
     }
 }

@@ -15,12 +15,12 @@ import Testing
 
     @Test(arguments: files)
     func `each lesson can be completed as written`(file: String) async throws {
-        let answer = try await Command(
+        let response = try await Command(
             [Skep.binary, "learn", "--check", Self.directory.appending(path: file).path],
             environment: Home().environment,
             timeout: 300
         ).run()
-        #expect(answer.code == 0, "\(answer.output)\(answer.errors)")
+        #expect(response.code == 0, "\(response.output)\(response.errors)")
     }
 
     @Test func `finds the lessons`() { #expect(Self.files.count > 20) }

@@ -12,7 +12,7 @@ enum Manual {
         let text: String
         let isInSentence: Bool
 
-        var words: [String] { text.split(separator: " ").map { String($0) } }
+        var arguments: [String] { text.split(separator: " ").map { String($0) } }
         /// Whether the text only names a command, in which case it may omit required arguments.
         var isName: Bool { isInSentence && !text.contains(" ") }
         var description: String { "\(page):\(number): \(text)" }

@@ -31,7 +31,7 @@ extension EndToEndTests {
         ]
 
         /// The screen to open first for commands that act on the current screen.
-        private static let places = [":fields": ":logs numbers_numbers-api"]
+        private static let locations = [":fields": ":logs numbers_numbers-api"]
 
         /// Opens a demo that has every object that the pages mention.
         private func openDemo(in home: Home) throws -> TerminalSession {
@@ -56,7 +56,7 @@ extension EndToEndTests {
             #expect(lines.count > 60, "too few commands were found in the manual")
             var objections: Set<String> = []
             for line in lines where Self.elsewhere[line.text] == nil {
-                let location = line.words.first.flatMap { Self.places[$0] } ?? ":services"
+                let location = line.arguments.first.flatMap { Self.locations[$0] } ?? ":services"
                 guard let objection = try skep.objection(to: line.text, typedOn: location) else {
                     continue
                 }
@@ -96,13 +96,13 @@ extension EndToEndTests {
             let lines = try Manual.lines().filter { $0.text.contains(/^skep( [a-z-]|$)/) }
             #expect(lines.count > 20, "too few commands were found in the manual")
             for line in lines {
-                var words = line.words.dropFirst().prefix { !["|", ">"].contains($0) }
+                var arguments = line.arguments.dropFirst().prefix { !["|", ">"].contains($0) }
                 // The command that runs in the container has its own flags.
-                if words.first == "exec" { words = words.prefix(1) }
+                if arguments.first == "exec" { arguments = arguments.prefix(1) }
                 // After `--`, `skep record` takes skep's arguments and `skep maintenance` takes a
                 // user's program.
-                let parts = words.split(separator: "--")
-                for part in parts.prefix(words.first == "maintenance" ? 1 : parts.count) {
+                let parts = arguments.split(separator: "--")
+                for part in parts.prefix(arguments.first == "maintenance" ? 1 : parts.count) {
                     if let stranger = program.stranger(among: part) {
                         Issue.record("\(line)\nunknown subcommand or flag: \(stranger)")
                     }

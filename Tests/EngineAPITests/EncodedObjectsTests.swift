@@ -13,7 +13,7 @@ import Testing
     }
 
     /// Returns the encoded list and the IDs of the items that had to be encoded.
-    private func told(
+    private func reported(
         _ items: [Item],
         by lists: EncodedObjects<Int>,
         era: UInt64 = 0
@@ -34,7 +34,7 @@ import Testing
     @Test func `API-2 encodes an unchanged object once across different lists`() throws {
         let lists = EncodedObjects<Int>()
         var items = (1...4).map { Item(id: $0, version: 7) }
-        let first = try told(items, by: lists)
+        let first = try reported(items, by: lists)
         #expect(
             first.text
                 == #"[["1","7","0",""],["2","7","0",""],["3","7","0",""],["4","7","0",""]]"# + "\n"
@@ -42,22 +42,22 @@ import Testing
         #expect(first.encoded == [1, 2, 3, 4])
         items[2].version = 8
         items[3].count = 1
-        let second = try told(items.reversed(), by: lists)
+        let second = try reported(items.reversed(), by: lists)
         #expect(
             second.text
                 == #"[["4","7","1",""],["3","8","0",""],["2","7","0",""],["1","7","0",""]]"# + "\n"
         )
         #expect(second.encoded == [4, 3])
-        #expect(try told([items[2]], by: lists).encoded.isEmpty)
-        #expect(try told([], by: lists).text == "[]\n")
+        #expect(try reported([items[2]], by: lists).encoded.isEmpty)
+        #expect(try reported([], by: lists).text == "[]\n")
     }
 
     @Test func `API-2 does not reuse cached versions from another timeline`() throws {
         let lists = EncodedObjects<Int>()
         let items = [Item(id: 1, version: 7)]
-        _ = try told(items, by: lists)
-        #expect(try told(items, by: lists, era: 1).encoded == [1])
-        #expect(try told(items, by: lists, era: 1).encoded.isEmpty)
+        _ = try reported(items, by: lists)
+        #expect(try reported(items, by: lists, era: 1).encoded == [1])
+        #expect(try reported(items, by: lists, era: 1).encoded.isEmpty)
     }
 
     private func bytes(
@@ -113,8 +113,8 @@ import Testing
             let others = (0..<10).map {
                 Item(id: round * 10 + $0, version: 1, text: String(repeating: "x", count: 500))
             }
-            _ = try told(others, by: lists)
-            encodedAgain += try told(kept, by: lists).encoded.count
+            _ = try reported(others, by: lists)
+            encodedAgain += try reported(kept, by: lists).encoded.count
             #expect(lists.size < capacity + 2_000)
         }
         #expect(encodedAgain == 1)

@@ -18,13 +18,13 @@ import Testing
         _ generator: inout SeededGenerator
     ) -> [UInt8] {
         var bytes = Array(text.utf8)
-        let signs = Array(#"{}[]",:\u0e-+.tfn"#.utf8)
+        let symbols = Array(#"{}[]",:\u0e-+.tfn"#.utf8)
         for _ in 0...(generator.next() % 4) where !bytes.isEmpty {
             let index = Int(generator.next() % UInt64(bytes.count))
             switch generator.next() % 4 {
             case 0: bytes[index] = UInt8(truncatingIfNeeded: generator.next())
             case 1: bytes.remove(at: index)
-            case 2: bytes.insert(signs[Int(generator.next() % UInt64(signs.count))], at: index)
+            case 2: bytes.insert(symbols[Int(generator.next() % UInt64(symbols.count))], at: index)
             default: bytes.removeSubrange(index...)
             }
         }

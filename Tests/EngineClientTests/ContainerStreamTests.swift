@@ -18,7 +18,7 @@ import Testing
         }
         var connection = try await EngineConnection.open(engine.target)
         connection.give(.milliseconds(300))
-        let way = connection
+        let transport = connection
         // A placeholder client that sends no data. The engine's side must start before it is used.
         let client = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .connect(unixDomainSocketPath: engine.socket) { channel in
@@ -28,7 +28,7 @@ import Testing
             }
         let error = await #expect(throws: EngineError.self) {
             try await client.executeThenClose { input, _ in
-                _ = try await way.carry(client, input, to: .command(["nc"], container: "c")) {
+                _ = try await transport.carry(client, input, to: .command(["nc"], container: "c")) {
                     Issue.record("it has begun")
                 }
             }

@@ -15,8 +15,8 @@ import Testing
     ])
     func `a reading adjusts the clock only by the provable offset`(lead: Int, moved: Int) {
         var clock = EngineClock(showing: noon, at: start)
-        let answered = start + .milliseconds(200)
-        clock.set(by: .init(time: noon + .milliseconds(lead), asked: start, answered: answered))
+        let responded = start + .milliseconds(200)
+        clock.set(by: .init(time: noon + .milliseconds(lead), asked: start, responded: responded))
         #expect(clock.time(at: start + .seconds(9)) - noon == .seconds(9) + .milliseconds(moved))
     }
 
@@ -32,7 +32,7 @@ import Testing
     func `ignores implausible timestamps`(nanoseconds: Int64) {
         var clock = EngineClock(showing: noon, at: start)
         let time = WallTime(nanoseconds: nanoseconds)
-        clock.set(by: .init(time: time, asked: start, answered: start))
+        clock.set(by: .init(time: time, asked: start, responded: start))
         clock.hear(of: time, at: start)
         #expect(clock.time(at: start) == noon)
     }

@@ -11,7 +11,7 @@ final class FaultProxy: Sendable {
         /// The request is delayed.
         case late
         /// The engine returns a server error.
-        case refusal
+        case rejection
         /// The response is valid HTTP with truncated JSON.
         case halfJSON
         /// The response is cut off before or within a chunk.
@@ -26,12 +26,12 @@ final class FaultProxy: Sendable {
     struct Weather: Sendable {
         var errors: [Fault] = []
         /// The percentage of requests that get a fault.
-        var chance = 0
+        var odds = 0
         /// Whether open event streams stop delivering data.
         var deafens = false
 
         static let calm = Weather()
-        static let dead = Weather(errors: [.silence], chance: 100, deafens: true)
+        static let dead = Weather(errors: [.silence], odds: 100, deafens: true)
     }
 
     private let weather = Mutex(Weather.calm)
@@ -69,9 +69,9 @@ final class FaultProxy: Sendable {
     /// Returns the fault for the next request, chosen by the seeded generator.
     fileprivate func nextFault() -> Fault {
         let now = weather.withLock { $0 }
-        guard now.chance > 0, !now.errors.isEmpty else { return .none }
+        guard now.odds > 0, !now.errors.isEmpty else { return .none }
         return random.withLock { random in
-            guard Int.random(in: 0..<100, using: &random) < now.chance else { return .none }
+            guard Int.random(in: 0..<100, using: &random) < now.odds else { return .none }
             return now.errors.randomElement(using: &random) ?? .none
         }
     }
@@ -128,7 +128,7 @@ private final class ClientSide: ChannelInboundHandler {
         case .late:
             let own = NIOLoopBound(self, eventLoop: context.eventLoop)
             context.eventLoop.scheduleTask(in: .milliseconds(80)) { own.value.forward(buffer) }
-        case .refusal:
+        case .rejection:
             respond(
                 "500 Internal Server Error",
                 #"{"message":"rpc error: code = Unknown desc = in trouble"}"#,

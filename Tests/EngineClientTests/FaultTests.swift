@@ -76,7 +76,7 @@ import Testing
             errors.removeLast(Int.random(in: 0...4, using: &random))
             let share = Int.random(in: 5...70, using: &random)
             stage.proxy.set(
-                .init(errors: errors, chance: share, deafens: Bool.random(using: &random))
+                .init(errors: errors, odds: share, deafens: Bool.random(using: &random))
             )
             let replicas = UInt64.random(in: 1...5, using: &random)
             try await changeThroughTheStorm(stage, service, replicas, "seed \(seed) step \(step)")
@@ -91,27 +91,30 @@ import Testing
         _ stage: Stage,
         _ id: ServiceID,
         _ replicas: UInt64,
-        _ words: Comment
+        _ message: Comment
     ) async throws {
         let seen = await stage.session.snapshot()
-        let shown = try #require(seen.store.service(id), words)
+        let shown = try #require(seen.store.service(id), message)
         // Another client may update the service first.
         if replicas > 3 { try await stage.served.scale(id, to: replicas - 1) }
-        let before = try #require(await stage.served.session.snapshot().store.service(id), words)
+        let before = try #require(await stage.served.session.snapshot().store.service(id), message)
         var spec = shown.spec
-        spec.labels["step"] = "\(words)"
+        spec.labels["step"] = "\(message)"
         let request = ClusterCommand.updateService(id, version: shown.meta.version, spec: spec)
         let wasLost = await stage.session.snapshot().lostContact != nil
         do throws(EngineError) {
             _ = try await stage.session.perform(request)
-            #expect(before.meta.version == shown.meta.version, "acted on stale data, \(words)")
+            #expect(before.meta.version == shown.meta.version, "acted on stale data, \(message)")
         } catch {
-            let after = try #require(await stage.served.session.snapshot().store.service(id), words)
+            let after = try #require(
+                await stage.served.session.snapshot().store.service(id),
+                message
+            )
             if before.spec.labels["step"] != after.spec.labels["step"] {
                 // The change was applied and only the response was lost, so the error must not
                 // claim that it failed.
-                #expect(error.message.contains("is unknown whether"), words)
-                #expect(!wasLost || before.meta.version == shown.meta.version, words)
+                #expect(error.message.contains("is unknown whether"), message)
+                #expect(!wasLost || before.meta.version == shown.meta.version, message)
             }
         }
     }
@@ -170,7 +173,7 @@ import Testing
 
     @Test func `shows the engine's own error message when contact is lost`() async throws {
         let stage = try await Stage.set(seed: 5)
-        stage.proxy.set(.init(errors: [.refusal], chance: 100))
+        stage.proxy.set(.init(errors: [.rejection], odds: 100))
         try await stage.await("the engine's own words") {
             $0.lostContact?.reason.contains("in trouble") == true
         }

@@ -17,7 +17,7 @@ import Testing
         #"{"username":"ann","password":"s3cret","serveraddress":"a.test"}"#
 
     /// Returns an engine's description of a multi-platform image.
-    private static func told(_ digest: String) -> String {
+    private static func reported(_ digest: String) -> String {
         """
         {"Descriptor":{"mediaType":"application/vnd.oci.image.index.v1+json","digest":"\(digest)",\
         "size":529},"Platforms":[{"architecture":"amd64","os":"linux"},\
@@ -41,7 +41,7 @@ import Testing
             registry: @escaping @Sendable (RegistryFront.Call) -> RegistryFront.Response = { call in
                 call.credentials == nil
                     ? (401, #"{"message":"unauthorized: authentication required"}"#)
-                    : (200, told(digest))
+                    : (200, reported(digest))
             }
         ) async throws -> Stage {
             let served = try await ServedEngine.start()

@@ -73,8 +73,10 @@ import Testing
         }
         await session.close()
         #expect(try lines().last?.hasSuffix("-O exit " + location) == true)
-        let way = connections.first?.split(separator: " ").first { $0.hasPrefix("ControlPath=") }
-        let path = String(try #require(way).dropFirst("ControlPath=".count))
+        let transport = connections.first?.split(separator: " ").first {
+            $0.hasPrefix("ControlPath=")
+        }
+        let path = String(try #require(transport).dropFirst("ControlPath=".count))
         #expect(!FileManager.default.fileExists(atPath: path))
         await served.stop()
     }

@@ -74,10 +74,10 @@ import Testing
         #expect(try await kit.send("GET", "/images/shop/cart:7/json").status == 404)
         let pull = "/images/create?fromImage=shop%2Fcart&tag=7"
         let lines = try await kit.lines("POST", pull)
-        let words = lines.compactMap { $0["status"]?.text }
-        #expect(words.first == "Pulling from shop/cart (simulated)")
-        #expect(words.contains("Downloading") && words.contains("Pull complete"))
-        #expect(words.last == "Status: Downloaded newer image for shop/cart:7")
+        let message = lines.compactMap { $0["status"]?.text }
+        #expect(message.first == "Pulling from shop/cart (simulated)")
+        #expect(message.contains("Downloading") && message.contains("Pull complete"))
+        #expect(message.last == "Status: Downloaded newer image for shop/cart:7")
         let shown = try await kit.send("GET", "/images/shop/cart:7/json")
         #expect(shown.json["RepoTags"] == ["shop/cart:7"])
         let again = try await kit.lines("POST", pull)

@@ -23,15 +23,17 @@ struct TLSTests {
     {
         let authority = try await CertificateAuthority()
         try await withServer(tls: authority.server) { server in
-            let client = authority.words("client")
+            let client = authority.arguments("client")
             try await server.docker(
                 client + ["service", "create", "--detach", "--name", "web", "nginx:alpine"]
             )
             await server.host.skip(.seconds(10))
             #expect(try await server.docker(client + ["service", "ls"]).contains("1/1"))
             let container = try await server.docker(client + ["ps", "-q"])
-            let said = try await server.docker(client + ["exec", container, "echo", "over", "TLS"])
-            #expect(said == "over TLS")
+            let output = try await server.docker(
+                client + ["exec", container, "echo", "over", "TLS"]
+            )
+            #expect(output == "over TLS")
             let copied = try await server.run(
                 [
                     "sh", "-c",
@@ -40,7 +42,7 @@ struct TLSTests {
             )
             #expect(copied.text == "typed")
             let stranger = try await server.run(
-                ["docker"] + authority.words("stranger") + ["service", "ls"]
+                ["docker"] + authority.arguments("stranger") + ["service", "ls"]
             )
             #expect(stranger.code != 0)
             let plain = try await server.run(["docker", "service", "ls"])
@@ -78,7 +80,7 @@ extension CertificateAuthority {
     }
 
     /// Returns the `docker` TLS flags for a client.
-    fileprivate func words(_ name: String) -> [String] {
+    fileprivate func arguments(_ name: String) -> [String] {
         [
             "--tlsverify", "--tlscacert", file("ca"), "--tlscert", file(name), "--tlskey",
             file(name + "-key"),

@@ -9,7 +9,7 @@ import Testing
 
 /// Tests estimates for clusters of which only the API objects are known.
 struct MirrorTests {
-    private func ways(_ forecast: Forecast) -> [String] {
+    private func variants(_ forecast: Forecast) -> [String] {
         forecast.replicas.map { "\($0.name) \($0.from?.short ?? "-") \($0.outcome)" }
     }
 
@@ -24,7 +24,7 @@ struct MirrorTests {
         let estimate = stage.estimate(command)
         #expect(estimate.basis == .estimate)
         #expect(estimate.rejections == [])
-        #expect(ways(estimate) == ways(stage.forecast(command)))
+        #expect(variants(estimate) == variants(stage.forecast(command)))
         #expect(estimate.isSettled)
         #expect(estimate.managersBefore.total == 3)
         #expect(estimate.managersAfter.total == 3)
@@ -114,7 +114,7 @@ struct MirrorTests {
         #expect((1...3).contains(done))
         // Resubmitting the same task spec, as pause and resume do, restarts the update.
         let faster = try stage.update("web") { $0.update?.delay = .milliseconds(500) }
-        #expect(ways(stage.estimate(faster)) == ways(stage.forecast(faster)))
+        #expect(variants(stage.estimate(faster)) == variants(stage.forecast(faster)))
         #expect(stage.estimate(faster).replicas.count == 6 - done)
         // A command for another object lets the update continue.
         let drain = try stage.drain("node5")

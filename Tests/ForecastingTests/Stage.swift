@@ -57,7 +57,7 @@ struct Stage {
     }
 
     private static func response(in effects: [Effect]) -> Result<CommandOutcome, EngineError>? {
-        for case .answer(_, let result) in effects { return result }
+        for case .response(_, let result) in effects { return result }
         return nil
     }
 
@@ -118,7 +118,7 @@ struct Stage {
     /// The cluster as the Engine API exposes it.
     var reportedSnapshot: ClusterSnapshot {
         ClusterSnapshot(
-            store: store.asToldByEngine,
+            store: store.asReportedByEngine,
             now: world.now,
             epoch: WallTime(nanoseconds: 0),
             source: .live(context: "lab"),

@@ -12,7 +12,7 @@ final class TableRuntime: ReplicaRuntime {
         var replica: Replica
         var goal: ReplicaGoal
         /// The events that describe the replica's current status.
-        var standing: [ReplicaReport.Event]
+        var current: [ReplicaReport.Event]
         var isRunning = false
     }
 
@@ -69,7 +69,7 @@ final class TableRuntime: ReplicaRuntime {
             guard state.callsLeft != 0 else { return }
             state.reader = continuation
             for (task, row) in state.rows {
-                for event in row.standing { Self.report(task, event, state) }
+                for event in row.current { Self.report(task, event, state) }
             }
         }
         return stream
@@ -146,18 +146,18 @@ final class TableRuntime: ReplicaRuntime {
         let isThere = replica.container.image != "missing"
         let event: ReplicaReport.Event =
             isThere ? .ready : .refused("No such image: \(replica.container.image)")
-        state.rows[replica.task] = Row(replica: replica, goal: .ready, standing: [event])
+        state.rows[replica.task] = Row(replica: replica, goal: .ready, current: [event])
         report(replica.task, event, state)
     }
 
     private static func start(_ task: TaskID, _ state: inout State) {
-        guard let row = state.rows[task], row.standing == [.ready] else { return }
+        guard let row = state.rows[task], row.current == [.ready] else { return }
         state.port += 1
         let endpoints = row.replica.ports.map {
             ReplicaReport.Endpoint(port: $0, address: "127.0.0.1", localPort: state.port)
         }
         let event = ReplicaReport.Event.started(id: "\(task)", pid: 4_711, endpoints: endpoints)
-        state.rows[task]?.standing = [event]
+        state.rows[task]?.current = [event]
         state.rows[task]?.isRunning = true
         report(task, event, state)
         switch row.replica.container.image {
@@ -167,12 +167,12 @@ final class TableRuntime: ReplicaRuntime {
             let probe = HealthRecord.Probe(start: time, end: time, exitCode: 7, output: "no")
             let record = HealthRecord(status: "unhealthy", failingStreak: 3, log: [probe])
             let health = ReplicaReport.Event.health(isWell: false, record: record)
-            state.rows[task]?.standing.append(health)
+            state.rows[task]?.current.append(health)
             report(task, health, state)
         default:
             guard row.replica.container.healthCheck != nil else { return }
             let health = ReplicaReport.Event.health(isWell: true, record: nil)
-            state.rows[task]?.standing.append(health)
+            state.rows[task]?.current.append(health)
             report(task, health, state)
         }
     }
@@ -181,7 +181,7 @@ final class TableRuntime: ReplicaRuntime {
         guard state.rows[task]?.isRunning == true else { return }
         let event = ReplicaReport.Event.ended(code: code, error: "")
         state.rows[task]?.isRunning = false
-        state.rows[task]?.standing = [event]
+        state.rows[task]?.current = [event]
         report(task, event, state)
     }
 

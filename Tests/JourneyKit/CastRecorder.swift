@@ -58,7 +58,7 @@ package final class CastRecorder: JourneyWatcher {
         add(.output(pieces.feed(bytes) + (sequence.isOpen ? "" : drawnCaption)))
     }
 
-    package func said(_ caption: String) {
+    package func addCaption(_ caption: String) {
         self.caption = caption
         add(.marker(caption))
         if !sequence.isOpen { add(.output(drawnCaption)) }

@@ -4,7 +4,7 @@ import TerminalKit
 package protocol JourneyWatcher: AnyObject {
     func began(columns: Int, rows: Int)
     func wrote(_ bytes: ArraySlice<UInt8>)
-    func said(_ caption: String)
+    func addCaption(_ caption: String)
     /// Called before a key is typed.
     func typed(_ key: [UInt8])
 }
@@ -45,34 +45,37 @@ package final class JourneyPlayer {
 
     private func carryOut(_ action: JourneyDeed) throws {
         switch action {
-        case .caption(let message): watcher?.said(message)
+        case .caption(let message): watcher?.addCaption(message)
         case .size(let columns, let rows): resize(columns, rows)
         case .cluster(let path): try stage.putCluster(into: stage.resolved(path))
         case .file(let name, let text): try stage.write(stage.resolved(text), to: name)
-        case .start(let words): try start(stage.resolved(words))
-        case .serve(let name, let words): try serve(name, stage.resolved(words))
+        case .start(let arguments): try start(stage.resolved(arguments))
+        case .serve(let name, let arguments): try serve(name, stage.resolved(arguments))
         case .stop(let name): try stop(name)
         case .keys(let keys): try type(stage.resolved(keys))
         case .select(let name): try open().select(name)
         case .fill(let text): try open().fill(text)
         case .agree(let button): try open().agree(to: button)
-        case .wait(let words):
-            let words = stage.resolved(words)
-            try open().wait(for: Self.quoted(words)) { $0.row(with: words) != nil }
-        case .waitNot(let words):
-            let words = stage.resolved(words)
-            try open().wait(for: "the end of \(Self.quoted(words))") { $0.row(with: words) == nil }
-        case .expect(let words): try look(for: stage.resolved(words), isThere: true)
-        case .expectNot(let words): try look(for: stage.resolved(words), isThere: false)
-        case .docker(let words, let succeeds):
-            try docker(stage.resolved(words), succeeds: succeeds)
-        case .output(let words, let isThere):
-            let words = stage.resolved(words)
+        case .wait(let arguments):
+            let arguments = stage.resolved(arguments)
+            try open().wait(for: Self.quoted(arguments)) { $0.row(with: arguments) != nil }
+        case .waitNot(let arguments):
+            let arguments = stage.resolved(arguments)
+            try open().wait(for: "the end of \(Self.quoted(arguments))") {
+                $0.row(with: arguments) == nil
+            }
+        case .expect(let arguments): try look(for: stage.resolved(arguments), isThere: true)
+        case .expectNot(let arguments): try look(for: stage.resolved(arguments), isThere: false)
+        case .docker(let arguments, let succeeds):
+            try docker(stage.resolved(arguments), succeeds: succeeds)
+        case .output(let arguments, let isThere):
+            let arguments = stage.resolved(arguments)
             let lines = output.split(separator: "\n")
             guard
-                lines.contains(where: { line in words.allSatisfy { line.contains($0) } }) == isThere
+                lines.contains(where: { line in arguments.allSatisfy { line.contains($0) } })
+                    == isThere
             else {
-                throw JourneyError("\(Self.quoted(words)), isThere \(isThere), in:\n\(output)")
+                throw JourneyError("\(Self.quoted(arguments)), isThere \(isThere), in:\n\(output)")
             }
         case .quit: try open().leave()
         case .end(let code):
@@ -95,21 +98,21 @@ package final class JourneyPlayer {
         if console != nil { watcher?.began(columns: columns, rows: rows) }
     }
 
-    private func start(_ words: [String]) throws {
+    private func start(_ arguments: [String]) throws {
         watcher?.began(columns: columns, rows: rows)
-        let session = try TerminalSession(stage.program(words), columns: columns, rows: rows)
+        let session = try TerminalSession(stage.program(arguments), columns: columns, rows: rows)
         session.listener = { [weak watcher] bytes in watcher?.wrote(bytes) }
         console = session
-        if let index = words.firstIndex(of: "--listen"), index + 1 < words.count {
-            host = words[index + 1]
+        if let index = arguments.firstIndex(of: "--listen"), index + 1 < arguments.count {
+            host = arguments[index + 1]
         }
     }
 
-    private func serve(_ name: String, _ words: [String]) throws {
+    private func serve(_ name: String, _ arguments: [String]) throws {
         let address = "unix://\(stage.directory)/\(name).sock"
         let state = "\(stage.directory)/\(name)"
         let session = try TerminalSession(
-            stage.program(["serve", "--listen", address, "--state", state] + words),
+            stage.program(["serve", "--listen", address, "--state", state] + arguments),
             columns: 200,
             rows: 50
         )
@@ -141,23 +144,23 @@ package final class JourneyPlayer {
         }
     }
 
-    private func look(for words: [String], isThere: Bool) throws {
+    private func look(for arguments: [String], isThere: Bool) throws {
         let picture = try open().picture
-        guard (picture.row(with: words) != nil) != isThere else { return }
+        guard (picture.row(with: arguments) != nil) != isThere else { return }
         let what = isThere ? "no row with" : "a row with"
-        throw JourneyError("there is \(what) \(Self.quoted(words)):\n\(picture.framed)")
+        throw JourneyError("there is \(what) \(Self.quoted(arguments)):\n\(picture.framed)")
     }
 
-    private func docker(_ words: [String], succeeds: Bool) throws {
+    private func docker(_ arguments: [String], succeeds: Bool) throws {
         guard let host else { throw JourneyError("no engine is served") }
-        let response = try stage.docker(words, at: host)
+        let response = try stage.docker(arguments, at: host)
         output = response.text
         guard (response.code == 0) == succeeds else {
             throw JourneyError("docker failed with exit code \(response.code):\n\(response.text)")
         }
     }
 
-    private static func quoted(_ words: [String]) -> String {
-        words.map { "\"\($0)\"" }.joined(separator: " beside ")
+    private static func quoted(_ arguments: [String]) -> String {
+        arguments.map { "\"\($0)\"" }.joined(separator: " beside ")
     }
 }

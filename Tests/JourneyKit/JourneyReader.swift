@@ -53,10 +53,10 @@ package struct JourneyReader {
         case "size": return try size(rest)
         case "cluster": return .cluster(try only(rest))
         case "file": return .file(name: try only(rest), text: indentedLines())
-        case "start": return .start(try words(rest))
+        case "start": return .start(try arguments(rest))
         case "serve":
-            let words = try some(rest)
-            return .serve(name: words[0], arguments: Array(words.dropFirst()))
+            let arguments = try some(rest)
+            return .serve(name: arguments[0], arguments: Array(arguments.dropFirst()))
         case "stop": return .stop(try only(rest))
         case "keys": return .keys(try filled(whole))
         case "select": return .select(try only(rest))
@@ -96,19 +96,21 @@ package struct JourneyReader {
     }
 
     private func some(_ rest: Substring) throws(JourneyProblem) -> [String] {
-        let words = try words(rest)
-        guard !words.isEmpty else { throw problem("something is missing") }
-        return words
+        let arguments = try arguments(rest)
+        guard !arguments.isEmpty else { throw problem("something is missing") }
+        return arguments
     }
 
     private func only(_ rest: Substring) throws(JourneyProblem) -> String {
-        let words = try words(rest)
-        guard words.count == 1 else { throw problem("one word is wanted, not \(words.count)") }
-        return words[0]
+        let arguments = try arguments(rest)
+        guard arguments.count == 1 else {
+            throw problem("one word is wanted, not \(arguments.count)")
+        }
+        return arguments[0]
     }
 
-    private func words(_ rest: Substring) throws(JourneyProblem) -> [String] {
-        var words: [String] = []
+    private func arguments(_ rest: Substring) throws(JourneyProblem) -> [String] {
+        var arguments: [String] = []
         var word: String?
         var isQuoted = false
         var isEscaped = false
@@ -122,14 +124,14 @@ package struct JourneyReader {
                 isQuoted.toggle()
                 word = word ?? ""
             case _ where character.isWhitespace && !isQuoted:
-                if let whole = word { words.append(whole) }
+                if let whole = word { arguments.append(whole) }
                 word = nil
             default: word = (word ?? "") + String(character)
             }
         }
         guard !isQuoted else { throw problem("a quote is not closed") }
-        if let whole = word { words.append(whole) }
-        return words
+        if let whole = word { arguments.append(whole) }
+        return arguments
     }
 
     /// Returns a file's lines without their four-space indent.

@@ -37,7 +37,7 @@ package final class JourneyStage {
         text.split(separator: "$DIR", omittingEmptySubsequences: false).joined(separator: directory)
     }
 
-    func resolved(_ words: [String]) -> [String] { words.map { resolved($0) } }
+    func resolved(_ arguments: [String]) -> [String] { arguments.map { resolved($0) } }
 
     func putCluster(into path: String) throws { try copyCluster(path) }
 
@@ -62,11 +62,11 @@ package final class JourneyStage {
     /// Runs a Docker command against an engine.
     ///
     /// - Returns: The combined stdout and stderr, and the exit code.
-    func docker(_ words: [String], at host: String) throws -> (text: String, code: Int32) {
+    func docker(_ arguments: [String], at host: String) throws -> (text: String, code: Int32) {
         guard let docker = Self.docker else {
             throw JourneyError("the docker command is not installed")
         }
-        let result = try Command([docker, "--host", host] + words, environment: environment)
+        let result = try Command([docker, "--host", host] + arguments, environment: environment)
             .runHere(mergesErrors: true)
         return (result.output, result.code)
     }

@@ -48,9 +48,9 @@ final class Console {
 
     // MARK: - Actions
 
-    func see(_ words: String...) throws {
-        let what = words.map { "\"\($0)\"" }.joined(separator: " next to ")
-        try terminal.wait(for: what) { $0.row(with: words) != nil }
+    func see(_ texts: String...) throws {
+        let what = texts.map { "\"\($0)\"" }.joined(separator: " next to ")
+        try terminal.wait(for: what) { $0.row(with: texts) != nil }
     }
 
     func seeNo(_ message: String) throws { try terminal.seeNo(message) }
@@ -102,14 +102,14 @@ final class Console {
         } where: {
             $0.count == 5 && isDesired($0)
         } isSeen: { line, picture in
-            let words = line.split(separator: " ").map(String.init)
-            guard let row = picture.framedLines.first(where: { $0.hasPrefix("│" + words[0]) })
+            let texts = line.split(separator: " ").map(String.init)
+            guard let row = picture.framedLines.first(where: { $0.hasPrefix("│" + texts[0]) })
             else {
                 return false
             }
             let roles = ["leader", "reachable", "unreachable"]
-            let isRole = words.count > 3
-            return words.allSatisfy { row.contains($0) }
+            let isRole = texts.count > 3
+            return texts.allSatisfy { row.contains($0) }
                 && (isRole || roles.allSatisfy { !row.contains($0) })
         }
     }
@@ -141,19 +141,19 @@ final class Console {
             )
             .map { line in
                 // Drop the age in "Running 5 seconds ago", which comes from another clock.
-                var words = line.split(separator: " ").prefix(4).map { $0.lowercased() }
+                var texts = line.split(separator: " ").prefix(4).map { $0.lowercased() }
                 // Docker names a global service's task by its node's ID, and skep by the node's
                 // name.
-                let hasSlot = words[0].split(separator: ".").last.flatMap { Int($0) } != nil
-                if !hasSlot, words.count > 1 { words[0] = "\(service)@\(words[1])" }
-                return words.joined(separator: " ")
+                let hasSlot = texts[0].split(separator: ".").last.flatMap { Int($0) } != nil
+                if !hasSlot, texts.count > 1 { texts[0] = "\(service)@\(texts[1])" }
+                return texts.joined(separator: " ")
             }
         } where: {
             isDesired($0)
         } isSeen: { line, picture in
-            let words = line.split(separator: " ").map(String.init)
+            let texts = line.split(separator: " ").map(String.init)
             return picture.framedLines.contains { row in
-                row.hasPrefix("│" + words[0]) && words.allSatisfy { row.contains($0) }
+                row.hasPrefix("│" + texts[0]) && texts.allSatisfy { row.contains($0) }
             }
         }
     }

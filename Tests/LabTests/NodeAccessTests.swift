@@ -6,7 +6,7 @@ import Testing
 extension LabTests {
     /// Configures `ssh` with the lab's keys and skep with one node's engine address, as a user
     /// would.
-    func settings(way address: String, to node: String) throws -> [String: String] {
+    func settings(transport address: String, to node: String) throws -> [String: String] {
         let directory = lab.directory + "/reach"
         try FileManager.default.createDirectory(
             atPath: directory + "/skep",
@@ -39,7 +39,7 @@ extension LabTests {
             "global",
             "lab/web:1"
         )
-        let own = try settings(way: address, to: "w1")
+        let own = try settings(transport: address, to: "w1")
         let environment = lab.environment().merging(own) { $1 }
         let skep = try Console(to: lab.tcp("m1"), of: lab, environment: environment)
         try skep.tasksAgree(of: "reach", "five running tasks", where: Self.all(5, of: "lab/web:1"))

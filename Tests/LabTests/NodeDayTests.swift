@@ -9,7 +9,7 @@ extension LabTests {
     @Test(.enabled(if: Lab.hasSSHD, "SKIPPED: no sshd (openssh-server) on this machine"))
     func `one console operates on any node while two nodes are partitioned`() throws {
         let address = try lab.script("ssh", "w1").trimmingCharacters(in: .whitespacesAndNewlines)
-        let own = try settings(way: address, to: "w1")
+        let own = try settings(transport: address, to: "w1")
         try create("day", "--mode", "global", "lab/web:1")
         try create(
             "crash",

@@ -90,7 +90,7 @@ extension LabTests {
             // caused by the action.
             let moves = (Set(row.forecast.moves), Set(row.outcome.moves))
             #expect(moves.0.isSubset(of: moves.1), "\(row.deed)")
-            #expect(moves.1.count - moves.0.count <= row.onTheirWay, "\(row.deed)")
+            #expect(moves.1.count - moves.0.count <= row.inProgress, "\(row.deed)")
             #expect(abs(row.forecast.lowest - row.outcome.lowest) <= 1, "\(row.deed)")
             #expect(row.forecast.after == row.outcome.after, "\(row.deed)")
         }
@@ -136,7 +136,7 @@ struct OutcomeBook {
     struct Row {
         let deed: String
         /// The number of slots that may already have been updating at the time of the forecast.
-        let onTheirWay: Int
+        let inProgress: Int
         let forecast: Course
         let outcome: Course
     }
@@ -171,7 +171,7 @@ struct OutcomeBook {
         rows.append(
             Row(
                 deed: deed,
-                onTheirWay: isAtRest ? 0 : 2,
+                inProgress: isAtRest ? 0 : 2,
                 forecast: course(of: forecast),
                 outcome: outcome
             )
@@ -322,13 +322,15 @@ struct OutcomeBook {
         var text =
             "| Action | Moves | Minimum running tasks | Time to converge |\n|---|---|---|---|\n"
         for row in rows {
-            let (said, came) = (row.forecast, row.outcome)
+            let (predicted, came) = (row.forecast, row.outcome)
             let moves =
-                said.moves == came.moves
-                ? "\(said.moves.count) (same slots)" : "\(said.moves.count) / \(came.moves.count)"
-            let seconds = [said.duration, came.duration]
+                predicted.moves == came.moves
+                ? "\(predicted.moves.count) (same slots)"
+                : "\(predicted.moves.count) / \(came.moves.count)"
+            let seconds = [predicted.duration, came.duration]
                 .map { String(format: "%.1f s", $0) }.joined(separator: " / ")
-            text += "| \(row.deed) | \(moves) | \(said.lowest) / \(came.lowest) | \(seconds) |\n"
+            text +=
+                "| \(row.deed) | \(moves) | \(predicted.lowest) / \(came.lowest) | \(seconds) |\n"
         }
         return text
     }

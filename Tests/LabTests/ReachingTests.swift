@@ -44,16 +44,16 @@ extension LabTests {
 
     @Test func `reports rejected certificates with a fix`() throws {
         let address = lab.tcp("m1")
-        func told(_ environment: [String: String]) -> String {
+        func reported(_ environment: [String: String]) -> String {
             lab.rejection([address], environment)
         }
         // An accepted client gets as far as the missing terminal.
-        #expect(told(lab.environment()).contains("not a terminal"))
-        #expect(told([:]).contains("requires TLS: set DOCKER_TLS_VERIFY=1"))
-        #expect(told(lab.environment("impostor")).contains("not signed by a trusted CA"))
-        #expect(told(lab.environment("stranger")).contains("rejected the client certificate"))
+        #expect(reported(lab.environment()).contains("not a terminal"))
+        #expect(reported([:]).contains("requires TLS: set DOCKER_TLS_VERIFY=1"))
+        #expect(reported(lab.environment("impostor")).contains("not signed by a trusted CA"))
+        #expect(reported(lab.environment("stranger")).contains("rejected the client certificate"))
         #expect(
-            told(lab.environment("nowhere")).contains(
+            reported(lab.environment("nowhere")).contains(
                 "\(lab.certificates("nowhere")) has no ca.pem"
             )
         )

@@ -27,7 +27,7 @@ private struct Pupil {
 
     mutating func perform(_ command: ClusterCommand) throws {
         requests += 1
-        for case .answer(requests, let result) in world.apply(
+        for case .response(requests, let result) in world.apply(
             .request(requests, command),
             at: world.now
         ) {
@@ -179,8 +179,8 @@ private struct Pupil {
         spec.task.placement.constraints = ["node.hostname==nowhere"]
         try pupil.perform(.createService(spec))
         pupil.pass(.seconds(5))
-        let words = try pupil.verdict("{service: web, running: all}").findings.map(\.english)
-        #expect(words == ["web has 0 replicas running, 2 pending, but the goal is 2"])
+        let text = try pupil.verdict("{service: web, running: all}").findings.map(\.english)
+        #expect(text == ["web has 0 replicas running, 2 pending, but the goal is 2"])
     }
 
     @Test func `schedules a recheck when elapsed time can change the result`() throws {

@@ -96,11 +96,11 @@ import Testing
         for round in 0..<50 {
             if round % 5 == 0 { goals[tasks[round / 5]] = "running" }
             if round % 10 == 9 { goals[tasks[round / 10]] = "stopped" }
-            let words = goals.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
+            let text = goals.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
             let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
             defer { close(nothing) }
             let runner = try ChildProcess.start(
-                [Installed.built("ReplicaRunner"), scratch.path] + words,
+                [Installed.built("ReplicaRunner"), scratch.path] + text,
                 environment: ["PATH": "/usr/bin:/bin"],
                 streams: .init(input: nothing, output: nothing, errors: nothing)
             )

@@ -40,8 +40,8 @@ import Testing
         ("${NO:-$A}", ["1"]), ("${A:+yes}", ["yes"]), ("${NO:+yes}|", ["|"]), ("a\\ b", ["a b"]),
         ("\\$A", ["$A"]), ("", []),
     ])
-    func `expands variables and quotes as a shell does`(text: String, words: [String]) {
-        #expect(DockerfileWords(["A": "1"]).words(text) == words)
+    func `expands variables and quotes as a shell does`(text: String, fields: [String]) {
+        #expect(DockerfileWords(["A": "1"]).arguments(text) == fields)
     }
 
     @Test func `applies instructions to the image configuration`() throws {

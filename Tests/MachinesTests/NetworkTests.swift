@@ -42,8 +42,12 @@ import Testing
     @Test func `containers resolve each other by name on user-defined networks`() throws {
         var kit = MachineKit()
         _ = try kit.engine.createNetwork(["Name": "shop"], at: kit.now)
-        let places: JSONValue = ["EndpointsConfig": ["shop": ["Aliases": ["db"]]]]
-        let base = try kit.run("store", ["NetworkMode": "shop"], more: ["NetworkingConfig": places])
+        let locations: JSONValue = ["EndpointsConfig": ["shop": ["Aliases": ["db"]]]]
+        let base = try kit.run(
+            "store",
+            ["NetworkMode": "shop"],
+            more: ["NetworkingConfig": locations]
+        )
         let client = try kit.run("asker", ["NetworkMode": "shop"])
         let other = try kit.run("other")
         let address = try #require(kit.container(base)?.endpoints.first?.address)

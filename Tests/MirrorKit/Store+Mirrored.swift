@@ -7,7 +7,7 @@ extension Store {
     ///
     /// Spec versions and task endpoints are dropped, and only the latest timestamp of each task is
     /// kept.
-    package var asToldByEngine: Store {
+    package var asReportedByEngine: Store {
         let epoch = WallTime(nanoseconds: 0)
         var reported = Store(cluster: cluster)
         reported.mirror(nodes: nodes)

@@ -22,7 +22,7 @@ import Testing
         )
     }
 
-    private func ways(
+    private func candidates(
         from attached: String,
         to node: Node,
         _ settings: [String: NodeSettings] = [:],
@@ -43,27 +43,31 @@ import Testing
 
     @Test func `tries ssh first, then the transport of the attached engine`() throws {
         let worker = try node("worker1")
-        #expect(try ways(from: "/run/x.sock", to: worker) == ["ssh://10.0.0.4"])
+        #expect(try candidates(from: "/run/x.sock", to: worker) == ["ssh://10.0.0.4"])
         #expect(
-            try ways(from: "tcp://manager:2376", to: worker)
+            try candidates(from: "tcp://manager:2376", to: worker)
                 == ["ssh://10.0.0.4", "tcp://10.0.0.4:2376"]
         )
         #expect(
-            try ways(from: "ssh://ann@manager:2222", to: worker) == ["ssh://ann@10.0.0.4:2222"]
+            try candidates(from: "ssh://ann@manager:2222", to: worker) == [
+                "ssh://ann@10.0.0.4:2222"
+            ]
         )
     }
 
     @Test func `tries the local socket first for the local engine`() throws {
-        let found = try ways(from: "/run/x.sock", to: node("worker1"), own: "10.0.0.4")
+        let found = try candidates(from: "/run/x.sock", to: node("worker1"), own: "10.0.0.4")
         #expect(found == ["unix:///var/run/docker.sock", "ssh://10.0.0.4"])
     }
 
     @Test func `prefers a known ssh host name to the node address, which may be unspecified`()
         throws
     {
-        let found = try ways(from: "/run/x.sock", to: node("worker1"), hosts: ["worker1"])
+        let found = try candidates(from: "/run/x.sock", to: node("worker1"), hosts: ["worker1"])
         #expect(found == ["ssh://worker1"])
-        #expect(try ways(from: "/run/x.sock", to: node("worker1", "0.0.0.0")) == ["ssh://worker1"])
+        #expect(
+            try candidates(from: "/run/x.sock", to: node("worker1", "0.0.0.0")) == ["ssh://worker1"]
+        )
     }
 
     @Test func `uses the connection settings from the configuration`() throws {
@@ -71,7 +75,12 @@ import Testing
         func found(_ settings: NodeSettings) throws -> [String] {
             let all = NodeSettings(user: "ann")
             let others = [NodeSettings.everyNode: all, "worker1": settings]
-            return try ways(from: "tcp://manager:2376", to: worker, others, hosts: ["worker1"])
+            return try candidates(
+                from: "tcp://manager:2376",
+                to: worker,
+                others,
+                hosts: ["worker1"]
+            )
         }
         #expect(try found(NodeSettings(address: "tcp://far:1")) == ["tcp://far:1"])
         #expect(

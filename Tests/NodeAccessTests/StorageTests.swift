@@ -263,7 +263,7 @@ import Testing
     ) async -> [NodeID: NodeDiskUsage] {
         let reported = Mutex<[NodeID: NodeDiskUsage]>([:])
         await engines.ask(.storage(.list(StorageQuery(nodes: nodes)))) { reply in
-            guard case .storage(.holdings(let node, let result)) = reply else { return }
+            guard case .storage(.diskUsage(let node, let result)) = reply else { return }
             reported.withLock { $0[node] = try? result.get() }
         }
         return reported.withLock { $0 }

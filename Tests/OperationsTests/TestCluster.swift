@@ -33,7 +33,7 @@ struct TestCluster {
     }
 
     /// Only what the Engine API returns, so that no test depends on more.
-    var store: Store { world.store.asToldByEngine }
+    var store: Store { world.store.asReportedByEngine }
     var now: Moment { world.now }
 
     var snapshot: ClusterSnapshot {
@@ -92,7 +92,7 @@ struct TestCluster {
         requests += 1
         var effects = world.apply(.request(requests, command), at: now)
         while true {
-            for case .answer(requests, let result) in effects { return result }
+            for case .response(requests, let result) in effects { return result }
             guard let due = world.nextDeadline else { return .failure(.deadlineExceeded) }
             effects = world.apply(.timePassed, at: due)
         }

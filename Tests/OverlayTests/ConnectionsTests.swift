@@ -46,7 +46,7 @@ struct ConnectionsTests {
         let entry = try Connections(mesh.fabric).entry(to: mesh.target(2))
         let route = try entry.route.get()
         #expect(entry.node == mesh.fabric.nodes[1])
-        #expect(route.way == .ingress)
+        #expect(route.route == .ingress)
         #expect(route.network == mesh.fabric.ingress)
         #expect(route.entryAddress == "10.0.0.3")
         #expect(route.port == 80)
@@ -110,7 +110,7 @@ struct ConnectionsTests {
         var turns = BalancerTurns()
         let there = RequestTarget.published(node: fabric.nodes[1], port: 8_080)
         #expect(try fabric.reached(there, 2, &turns) == [task, task])
-        #expect(try Connections(fabric).entry(to: there).route.get().way == .hostPort)
+        #expect(try Connections(fabric).entry(to: there).route.get().route == .hostPort)
         let message = "8080 is published in host mode, and no task publishes it on node1; "
         #expect(
             try fabric.failure(of: .published(node: fabric.nodes[0], port: 8_080))
@@ -140,7 +140,7 @@ struct ConnectionsTests {
             try mesh.fabric.reached(target, 4, &turns) == mesh.tasks + [mesh.tasks[0]]
         )
         let route = try Connections(mesh.fabric).entry(to: target).route.get()
-        #expect(route.way == (name == "web" ? .virtualIP : .direct))
+        #expect(route.route == (name == "web" ? .virtualIP : .direct))
     }
 
     @Test func `an address reaches its owner on a shared network`() throws {

@@ -49,8 +49,8 @@ enum FuzzedParser: String, CaseIterable {
         case .keys: return Self.decodeKeys(bytes)
         case .logs: return Self.readLogs(bytes)
         case .classroom:
-            let words = text.split(separator: " ").map(String.init)
-            return ClassLine.Location(words)?.words != nil || ClassCode(text) != nil
+            let fields = text.split(separator: " ").map(String.init)
+            return ClassLine.Location(fields)?.fields != nil || ClassCode(text) != nil
         }
     }
 

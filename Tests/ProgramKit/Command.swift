@@ -3,13 +3,13 @@ import Foundation
 /// A program that is run to completion to capture its output.
 package struct Command: Sendable {
     /// The program, which is looked up on the environment's `PATH`, and its arguments.
-    package var words: [String]
+    package var argv: [String]
     /// The complete environment.
     package var environment: [String: String]
     /// The working directory, or `nil` to use that of the tests.
     package var directory: String?
     /// The timeout in seconds, after which the program is terminated with exit code 124.
-    package var patience: Int
+    package var timeout: Int
 
     package init(
         _ arguments: [String],
@@ -17,10 +17,10 @@ package struct Command: Sendable {
         directory: String? = nil,
         timeout: Int = 60
     ) {
-        self.words = arguments
+        self.argv = arguments
         self.environment = environment
         self.directory = directory
-        self.patience = timeout
+        self.timeout = timeout
     }
 
     /// A program's output and exit code.
@@ -53,7 +53,7 @@ package struct Command: Sendable {
         guard nothing >= 0 else { throw ProgramError("/dev/null: \(errno)") }
         defer { close(nothing) }
         let process = try ChildProcess.start(
-            ["timeout", "-k", "5", "\(patience)"] + words,
+            ["timeout", "-k", "5", "\(timeout)"] + argv,
             environment: environment,
             directory: directory,
             streams: .init(

@@ -4,8 +4,8 @@ import Foundation
 package enum Installed {
     /// Returns the path of a program on the `PATH` or in the system's `sbin` directories.
     package static func path(of name: String) -> String? {
-        let places = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":")
-        return (places.map(String.init) + ["/usr/sbin", "/sbin"]).map { "\($0)/\(name)" }
+        let locations = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":")
+        return (locations.map(String.init) + ["/usr/sbin", "/sbin"]).map { "\($0)/\(name)" }
             .first { FileManager.default.isExecutableFile(atPath: $0) }
     }
 

@@ -26,7 +26,7 @@ struct CastRecorderTests {
         for size in 1...output.count {
             let recorder = CastRecorder(title: "Title", idle: 2)
             recorder.began(columns: 20, rows: 3)
-            recorder.said("What is seen")
+            recorder.addCaption("What is seen")
             var rest = output[...]
             while !rest.isEmpty {
                 recorder.wrote(rest.prefix(size))
@@ -43,7 +43,7 @@ struct CastRecorderTests {
         let recorder = CastRecorder(title: "Title", idle: 2)
         recorder.began(columns: 20, rows: 3)
         let start = recorder.length
-        recorder.said("Twenty letters here.")
+        recorder.addCaption("Twenty letters here.")
         #expect(recorder.length - start >= .seconds(1))
         #expect(recorder.text.contains("\"m\", \"Twenty letters here.\""))
         #expect(recorder.text.contains("\"idle_time_limit\": 2.0"))

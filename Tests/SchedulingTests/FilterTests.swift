@@ -6,7 +6,7 @@ import Testing
 
 /// Tests the filters, their order and their messages (SCH-20 to SCH-31).
 @Suite struct FilterTests {
-    private static let words: [(Refusal, one: String, many: String)] = [
+    private static let message: [(FilterRejection, one: String, many: String)] = [
         (.notReady, "1 node not available for new tasks", "3 nodes not available for new tasks"),
         (
             .insufficientResources, "insufficient resources on 1 node",
@@ -29,8 +29,8 @@ import Testing
     ]
 
     @Test func `each filter has singular and plural messages, in filter order`() {
-        #expect(Self.words.map(\.0) == Refusal.allCases)
-        for (rejection, one, many) in Self.words {
+        #expect(Self.message.map(\.0) == FilterRejection.allCases)
+        for (rejection, one, many) in Self.message {
             #expect(rejection.explanation(nodes: 1) == one)
             #expect(rejection.explanation(nodes: 3) == many)
         }
@@ -329,7 +329,9 @@ import Testing
         let id = stage.addTask(of: service)
         stage.schedule()
         let task = try #require(stage.store.task(id))
-        let expected: [Refusal?] = [nil, .insufficientResources, .notReady, .unmetConstraints]
+        let expected: [FilterRejection?] = [
+            nil, .insufficientResources, .notReady, .unmetConstraints,
+        ]
         #expect(stage.scheduler.verdicts(for: task, in: stage.store).map(\.rejection) == expected)
         let next = stage.addTask(of: service, slot: 2)
         stage.announce()

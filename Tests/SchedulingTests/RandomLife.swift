@@ -50,13 +50,13 @@ struct RandomLife {
         Int(stage.random.next() % UInt64(bound))
     }
 
-    private mutating func chance(_ one: Int, in many: Int) -> Bool { number(below: many) < one }
+    private mutating func odds(_ one: Int, in many: Int) -> Bool { number(below: many) < one }
 
     /// Applies a few random changes to nodes and tasks.
     mutating func happen() {
         stage.advance(.seconds(number(below: 90)))
         for _ in 0..<number(below: 4) { changeNode() }
-        for task in stage.store.allTasks where chance(1, in: 4) { change(task) }
+        for task in stage.store.allTasks where odds(1, in: 4) { change(task) }
         failed.removeAll { $0.moment + .seconds(300) < stage.now }
         // Not every change that frees resources triggers a run (ACC-5), but a node change does.
         let round = "\(stage.now)"
@@ -114,7 +114,7 @@ extension RandomLife {
             memoryBytes: Int64(number(below: 20)),
             generic: [.discrete(kind: "gpu", value: Int64(number(below: 5)))]
         )
-        let isReady = !chance(1, in: 6)
+        let isReady = !odds(1, in: 6)
         let id = stage.addNode("n\(joined)", labels: labels, resources: resources) {
             if !isReady { $0.status.state = .down }
         }
@@ -123,24 +123,24 @@ extension RandomLife {
 
     private mutating func makeService(_ index: Int) -> Service {
         var spec = TaskSpec()
-        if chance(1, in: 2) {
+        if odds(1, in: 2) {
             spec.resources.reservations = Resources(
                 nanoCPUs: Int64(number(below: 4)),
                 memoryBytes: Int64(number(below: 4))
             )
         }
-        if chance(1, in: 5) {
+        if odds(1, in: 5) {
             spec.resources.reservations.generic = [.discrete(kind: "gpu", value: 1)]
         }
-        if chance(1, in: 4) { spec.placement.constraints = ["node.labels.zone==a"] }
-        if chance(1, in: 4) { spec.placement.constraints = ["node.labels.rack!=b"] }
-        if chance(1, in: 6) {
+        if odds(1, in: 4) { spec.placement.constraints = ["node.labels.zone==a"] }
+        if odds(1, in: 4) { spec.placement.constraints = ["node.labels.rack!=b"] }
+        if odds(1, in: 6) {
             spec.placement.platforms = [Platform(architecture: "x86_64", os: "linux")]
         }
-        if chance(1, in: 2) { spec.placement.preferences = ["node.labels.zone"] }
-        if chance(1, in: 3) { spec.placement.preferences += ["node.hostname", "node.labels.rack"] }
-        if chance(1, in: 4) { spec.placement.maxReplicas = UInt64(1 + number(below: 3)) }
-        let version: UInt64? = chance(1, in: 4) ? nil : 1
+        if odds(1, in: 2) { spec.placement.preferences = ["node.labels.zone"] }
+        if odds(1, in: 3) { spec.placement.preferences += ["node.hostname", "node.labels.rack"] }
+        if odds(1, in: 4) { spec.placement.maxReplicas = UInt64(1 + number(below: 3)) }
+        let version: UInt64? = odds(1, in: 4) ? nil : 1
         return stage.addService("s\(index)", version: version) { $0 = spec }
     }
 

@@ -15,7 +15,7 @@ struct ReferenceScheduler {
     var turns: [NodeID]
     /// The number of failures in the window, by node.
     var failures: [NodeID: Int] = [:]
-    private var tally: [Refusal] = []
+    private var tally: [FilterRejection] = []
     private var branchTurns = BranchTurns(of: nil)
 
     init(store: Store, turns: [NodeID]) {
@@ -41,7 +41,7 @@ struct ReferenceScheduler {
     }
 
     private var explanation: String {
-        let counts = Refusal.allCases.map { rejection in
+        let counts = FilterRejection.allCases.map { rejection in
             (rejection, tally.count { $0 == rejection })
         }
         let sorted = counts.filter { $0.1 > 0 }.sorted {
@@ -72,7 +72,7 @@ extension ReferenceScheduler {
         (task.endpoint?.ports ?? []).filter { $0.publishMode == .host && $0.publishedPort != 0 }
     }
 
-    func rejection(of task: SwarmTask, by id: NodeID) -> Refusal? {
+    func rejection(of task: SwarmTask, by id: NodeID) -> FilterRejection? {
         guard let node = store.node(id) else { return .notReady }
         if node.status.state != .ready || node.spec.availability != .active { return .notReady }
         if !hasResources(for: task, node) { return .insufficientResources }

@@ -79,8 +79,8 @@ import Testing
         let spec = try tree(#"{"b":{"y":1,"x":2},"a":[1]}"#)
         let before = try tree(#"{"a":[1],"b":{"x":2,"y":1}}"#)
         let after = try tree(#"{"a":[1,2],"b":{"y":1,"x":2}}"#)
-        #expect(spec.saysTheSame(as: before))
-        #expect(!spec.saysTheSame(as: after))
+        #expect(spec.isEquivalent(as: before))
+        #expect(!spec.isEquivalent(as: after))
         #expect(
             try OrderedJSON.compact(spec.applying(changeFrom: before, to: after))
                 == #"{"b":{"y":1,"x":2},"a":[1,2]}"#

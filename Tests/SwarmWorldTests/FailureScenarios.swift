@@ -6,7 +6,7 @@ import SwarmWorld
 import Testing
 
 /// Tests failure scenarios, from one lost manager to a network partition.
-@Suite struct FailureStories {
+@Suite struct FailureScenarios {
     private static func onWorkers(_ replicas: UInt64) -> ServiceSpec {
         plain("web", replicas: replicas) {
             $0.task.placement.constraints = ["node.role == worker"]

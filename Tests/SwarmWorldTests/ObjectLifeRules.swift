@@ -146,7 +146,7 @@ import Testing
     private func rejection(_ world: World, _ command: ClusterCommand, length: Int?) -> String? {
         var world = world
         let effects = world.apply(.request(1_000, command), at: world.now, encodedLength: length)
-        guard case .answer(_, .failure(let error))? = effects.first else { return nil }
+        guard case .response(_, .failure(let error))? = effects.first else { return nil }
         return error.message
     }
 

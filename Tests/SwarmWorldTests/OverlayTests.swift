@@ -132,7 +132,7 @@ struct OverlayWorldTests {
         var copy = try BinaryCoder.decode(World.self, from: bytes)
         #expect(try BinaryCoder.encode(copy) == bytes)
         let effects = copy.apply(.request(99, .request(target, count: 1)), at: copy.now)
-        guard case .answer(_, .success(let outcome))? = effects.first else {
+        guard case .response(_, .success(let outcome))? = effects.first else {
             Issue.record("the request hangs")
             return
         }

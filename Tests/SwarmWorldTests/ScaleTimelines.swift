@@ -95,7 +95,7 @@ import Testing
         var swarm = try WorldDriver()
         try swarm.perform(.createService(plain("web", replicas: 3)))
         let timeline = try swarm.record("web", for: .seconds(6))
-        let words: [TaskState: String] = [
+        let texts: [TaskState: String] = [
             .new: "created", .pending: "pending task scheduling",
             .assigned: "scheduler assigned task to node", .accepted: "accepted",
             .preparing: "preparing", .ready: "prepared", .starting: "starting",
@@ -106,7 +106,7 @@ import Testing
             #expect(steps.allSatisfy { $0.task.desiredState == .running })
             let states = steps.map(\.task.state)
             #expect(states == states.sorted() && states.last == .running)
-            #expect(steps.allSatisfy { $0.task.status.message == words[$0.task.state] })
+            #expect(steps.allSatisfy { $0.task.status.message == texts[$0.task.state] })
         }
     }
 

@@ -113,7 +113,7 @@ struct WorldDriver {
     }
 
     private mutating func take(_ effects: [Effect]) {
-        for case .answer(let id, let result) in effects { responses[id] = result }
+        for case .response(let id, let result) in effects { responses[id] = result }
     }
 
     // MARK: - Queries

@@ -128,8 +128,8 @@ extension TerminalPicture {
     package func contains(_ text: String) -> Bool { framedLines.contains { $0.contains(text) } }
 
     /// Returns the first row that contains all the words, in any order.
-    package func row(with words: [String]) -> Int? {
-        framedLines.firstIndex { line in words.allSatisfy { line.contains($0) } }
+    package func row(with texts: [String]) -> Int? {
+        framedLines.firstIndex { line in texts.allSatisfy { line.contains($0) } }
     }
 
     /// The screen inside a border, for failure messages.

@@ -108,20 +108,20 @@ extension TerminalSession {
 
     /// Waits until a row contains all the given words.
     package func see(
-        _ words: String...,
+        _ texts: String...,
         within limit: Duration = timeout
     ) throws(TerminalError) {
-        let what = words.map { "\"\($0)\"" }.joined(separator: " beside ")
-        try wait(for: what, within: limit) { $0.row(with: words) != nil }
+        let what = texts.map { "\"\($0)\"" }.joined(separator: " beside ")
+        try wait(for: what, within: limit) { $0.row(with: texts) != nil }
     }
 
     /// Waits until no row contains all the given words.
     package func seeNo(
-        _ words: String...,
+        _ texts: String...,
         within limit: Duration = timeout
     ) throws(TerminalError) {
-        let what = words.map { "\"\($0)\"" }.joined(separator: " beside ")
-        try wait(for: "the end of \(what)", within: limit) { $0.row(with: words) == nil }
+        let what = texts.map { "\"\($0)\"" }.joined(separator: " beside ")
+        try wait(for: "the end of \(what)", within: limit) { $0.row(with: texts) == nil }
     }
 
     /// Waits until the program exits, and reads its remaining output.

@@ -66,11 +66,11 @@ struct FidelityPage {
     }
     /// Combines duplicate rows left by a merge, preferring the row that has a reason.
     private mutating func dropDoubles() {
-        var places: [String: Int] = [:]
+        var locations: [String: Int] = [:]
         var kept: [(text: String, row: Row?)] = []
         for line in lines {
-            guard let row = line.row, let index = places[row.key] else {
-                if let row = line.row { places[row.key] = kept.count }
+            guard let row = line.row, let index = locations[row.key] else {
+                if let row = line.row { locations[row.key] = kept.count }
                 kept.append(line)
                 continue
             }

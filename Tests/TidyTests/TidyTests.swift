@@ -64,8 +64,8 @@ import Testing
                 // The session protocols may declare async methods, or implement one method by
                 // calling another.
                 if target == "ClusterSession" {
-                    let ways = ["try await perform(command)", "try await resolveImage(image)"]
-                    if code.contains("func ") || ways.contains(code) { continue }
+                    let variants = ["try await perform(command)", "try await resolveImage(image)"]
+                    if code.contains("func ") || variants.contains(code) { continue }
                 }
                 for word in banned where code.contains(word) {
                     Issue.record("\(file) uses \(word): \(code)")

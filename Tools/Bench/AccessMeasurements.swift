@@ -4,19 +4,19 @@ import TerminalKit
 
 /// Measures the load that a console puts on a real engine when it accesses containers.
 extension Measurement {
-    static let reach: [Measurement] = [
+    static let access: [Measurement] = [
         Measurement(
             "reach",
             runs: 1,
             needsProgram: true,
             lack: { RawEngine.lackForContainers },
-            body: reachFigures
+            body: accessFigures
         )
     ]
 
     private static let tasks = Extent.few(50)
 
-    private static func reachFigures(_ subject: BenchSubject) throws -> [Figure] {
+    private static func accessFigures(_ subject: BenchSubject) throws -> [Figure] {
         let engine = try RawEngine.docker()
         try engine.importImage("bench:1")
         try engine.connect().send("POST", "/services/create", spec)

@@ -21,7 +21,7 @@ extension Measurement {
         let port = try PageServer.freePort()
         let balancer = try start(port, replicas.map(\.port))
         defer { balancer.stop() }
-        guard (0..<100).contains(where: { _ in PageClient.answers(at: port) }) else {
+        guard (0..<100).contains(where: { _ in PageClient.responds(at: port) }) else {
             throw Unmeasurable("\(name) does not respond")
         }
         let each = Extent.many(2_000)

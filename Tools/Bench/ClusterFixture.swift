@@ -38,7 +38,8 @@ struct ClusterFixture {
     /// Sends a request and throws if it fails.
     mutating func perform(_ command: ClusterCommand) throws {
         requests += 1
-        for case .answer(_, let result) in world.apply(.request(requests, command), at: world.now) {
+        for case .response(_, let result) in world.apply(.request(requests, command), at: world.now)
+        {
             _ = try result.get()
         }
     }

@@ -45,7 +45,7 @@ extension Measurement {
         var spec = node.spec
         spec.labels["bench"] = value
         let command = ClusterCommand.updateNode(node.id, version: node.meta.version, spec: spec)
-        for case .answer(_, let result) in world.apply(.request(1, command), at: world.now) {
+        for case .response(_, let result) in world.apply(.request(1, command), at: world.now) {
             _ = try result.get()
         }
     }

@@ -70,9 +70,9 @@ final class Crowd: Sendable {
     var isServed: Bool {
         state.withLock { state in
             let counts = state.counts
-            let isAnswered = [counts.services, counts.tasks, counts.creations]
+            let hasResponse = [counts.services, counts.tasks, counts.creations]
                 .allSatisfy { !$0.isEmpty }
-            return isAnswered && counts.followed > 0 || !counts.failures.isEmpty
+            return hasResponse && counts.followed > 0 || !counts.failures.isEmpty
         }
     }
 

@@ -12,9 +12,9 @@ struct Figure: Sendable {
 
     /// Parses `name value unit`.
     init?(line: some StringProtocol) {
-        let words = line.split(separator: " ")
-        guard words.count == 3, let value = Double(words[1]) else { return nil }
-        self.init(String(words[0]), value, String(words[2]))
+        let fields = line.split(separator: " ")
+        guard fields.count == 3, let value = Double(fields[1]) else { return nil }
+        self.init(String(fields[0]), value, String(fields[2]))
     }
 
     /// The figure as `name value unit`, with about four significant digits.

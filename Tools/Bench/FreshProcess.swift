@@ -32,11 +32,11 @@ enum FreshProcess {
         posix_spawn_file_actions_init(&actions)
         defer { posix_spawn_file_actions_destroy(&actions) }
         posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO)
-        var words = ([CommandLine.arguments[0]] + arguments).map { strdup($0) }
-        words.append(nil)
-        defer { for word in words { free(word) } }
+        var argv = ([CommandLine.arguments[0]] + arguments).map { strdup($0) }
+        argv.append(nil)
+        defer { for word in argv { free(word) } }
         var process = pid_t()
-        let error = posix_spawn(&process, "/proc/self/exe", &actions, nil, words, environ)
+        let error = posix_spawn(&process, "/proc/self/exe", &actions, nil, argv, environ)
         return error == 0 ? process : nil
     }
 }

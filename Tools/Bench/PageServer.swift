@@ -53,7 +53,7 @@ enum PageClient {
     }
 
     /// Requests a page from a server that is still starting, and sleeps briefly on failure.
-    static func answers(at port: Int) -> Bool {
+    static func responds(at port: Int) -> Bool {
         if get(from: port) { return true }
         usleep(50_000)
         return false

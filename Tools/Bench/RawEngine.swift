@@ -13,7 +13,7 @@ final class RawEngine {
     private let directory: URL
     private let socketPath: String
     /// The command that cleans up whatever the engine process leaves running.
-    private var lastWords: [String]?
+    private var lastRequest: [String]?
 
     /// Starts skep on a new single-node cluster.
     static func skep(_ subject: BenchSubject) throws -> RawEngine {
@@ -28,7 +28,7 @@ final class RawEngine {
             ["local", "--plain", "--state", directory + "/state", "--listen", "unix://" + socket]
                 + (engine.map { ["--engine", $0.address] } ?? [])
         }
-        local.lastWords = [
+        local.lastRequest = [
             subject.program, "local", "down", "--state", local.directory.path + "/state",
         ]
         return local
@@ -98,7 +98,7 @@ final class RawEngine {
     deinit {
         process.terminate()
         process.waitUntilExit()
-        if let lastWords { try? Self.run(lastWords) }
+        if let lastRequest { try? Self.run(lastRequest) }
         try? FileManager.default.removeItem(at: directory)
     }
 

@@ -14,7 +14,7 @@ final class Screenshot: JourneyWatcher {
     func wrote(_ bytes: ArraySlice<UInt8>) { screen.feed(bytes) }
     func typed(_: [UInt8]) {}
 
-    func said(_ caption: String) {
+    func addCaption(_ caption: String) {
         let (width, height) = (screen.columns * Self.cell.width, screen.rows * Self.cell.height)
         let head = """
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 \(width) \(height)" \

@@ -43,8 +43,8 @@ struct CrashSearch {
         let file = FileManager.default.temporaryDirectory
             .appending(path: "skep-simulate-\(ProcessInfo.processInfo.processIdentifier).json")
         defer { try? FileManager.default.removeItem(at: file) }
-        var shrinker = Shrinker { story in
-            let text = (try? ScriptFile.text(of: story)) ?? ""
+        var shrinker = Shrinker { candidate in
+            let text = (try? ScriptFile.text(of: candidate)) ?? ""
             guard (try? text.write(to: file, atomically: true, encoding: .utf8)) != nil else {
                 return false
             }

@@ -26,14 +26,14 @@ enum TrapReport {
     /// Installs the signal handlers that report the seed.
     static func install() {
         for number in [SIGILL, SIGTRAP, SIGABRT, SIGSEGV, SIGBUS, SIGFPE] {
-            signal(number) { _ in TrapReport.say() }
+            signal(number) { _ in TrapReport.report() }
         }
     }
 
     static func begin(_ seed: UInt64) { self.seed = seed }
 
     /// Writes the seed without allocating, and exits.
-    private static func say() {
+    private static func report() {
         write("seed ")
         var digits: (UInt64, Int) = (seed, 1)
         while digits.0 / UInt64(digits.1) >= 10 { digits.1 *= 10 }

@@ -72,8 +72,8 @@ struct ScreenChange {
     /// If both lines are identical, only their colors changed.
     var text: String {
         let lines = rows.flatMap { row in
-            [("-", old), ("+", new)].compactMap { sign, picture in
-                picture.rows.indices.contains(row) ? "  \(sign) \(picture.rows[row])" : nil
+            [("-", old), ("+", new)].compactMap { symbol, picture in
+                picture.rows.indices.contains(row) ? "  \(symbol) \(picture.rows[row])" : nil
             }
         }
         return ([name] + lines).joined(separator: "\n") + "\n"

@@ -8,7 +8,7 @@ import SwarmModel
 extension ClusterOptions {
     func stateDirectory(below name: String?) throws -> StateDirectory {
         // Use an absolute path, because the console can change its working directory.
-        if let path = stateFolder {
+        if let path = statePath {
             let here = FileManager.default.currentDirectoryPath
             return StateDirectory(path: path.hasPrefix("/") ? path : "\(here)/\(path)")
         }

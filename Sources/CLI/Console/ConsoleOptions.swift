@@ -16,7 +16,7 @@ struct ClusterOptions: ParsableArguments {
         ),
         completion: .directory
     )
-    var stateFolder: String?
+    var statePath: String?
 
     @Option(
         help: ArgumentHelp(
@@ -99,10 +99,10 @@ struct ConsoleOptions: ParsableArguments {
     /// All commands share this group, because a subcommand cannot redefine an option of the root
     /// command.
     func refuseClusterOptions() throws {
-        if cluster.stateFolder != nil || cluster.seed != nil {
+        if cluster.statePath != nil || cluster.seed != nil {
             throw ValidationError("--state and --seed apply only to simulated and local clusters")
         }
-        if serving.listen != nil || serving.folder != nil {
+        if serving.listen != nil || serving.directory != nil {
             throw ValidationError(
                 "--listen and --listen-all apply only to simulated and local clusters"
             )

@@ -86,7 +86,7 @@ struct ConsoleRun {
         if options.view.isPlain { return try await reportDemo() }
         let theme = try loadTheme(for: "demo")
         let directory = try options.cluster.stateDirectory(below: "demo")
-        let isDiscarded = options.cluster.stateFolder == nil
+        let isDiscarded = options.cluster.statePath == nil
         let actions = ExternalOperationFile(directory).read()
         // Open the screen first, so that no state is written if the terminal is unusable.
         let screen = try openScreen(theme: theme)
@@ -354,7 +354,7 @@ extension ConsoleStart {
     /// Shows an error in the console when the recorder can no longer write.
     fileprivate mutating func announce(of recorder: TabRecorder) {
         watch = { [watch] post in
-            let telling = Task {
+            let reporting = Task {
                 guard let problem = await recorder.problem else { return }
                 post(
                     .notice(
@@ -364,7 +364,7 @@ extension ConsoleStart {
                 )
             }
             await watch(post)
-            telling.cancel()
+            reporting.cancel()
         }
     }
 }
@@ -395,7 +395,7 @@ extension ConsoleRun {
         let scenario = Task { await script.play() }
         defer {
             scenario.cancel()
-            if options.cluster.stateFolder == nil { directory.discard() }
+            if options.cluster.statePath == nil { directory.discard() }
         }
         try await announce(host)
     }
@@ -417,7 +417,7 @@ extension ConsoleRun {
         fresh: [String] = [],
         onlookers: EngineServer.Listener? = nil
     ) async throws -> Serving? {
-        guard options.serving.listen != nil || options.serving.folder != nil || onlookers != nil
+        guard options.serving.listen != nil || options.serving.directory != nil || onlookers != nil
         else { return nil }
         let address = try options.serving.listen.map {
             try ServeAddress.parse($0, isSecured: options.serving.tlsverify)

@@ -18,10 +18,10 @@ extension ClusterSession {
     func snapshot(
         showing services: [ServiceID],
         without gone: [ServiceID] = [],
-        telling progress: ProgressLine? = nil
+        reporting progress: ProgressLine? = nil
     ) async throws -> ClusterSnapshot {
         var desired: [ServiceID: UInt64] = [:]
-        for id in services { desired[id] = try await version(of: id, telling: progress) }
+        for id in services { desired[id] = try await version(of: id, reporting: progress) }
         while true {
             let snapshot = await snapshot()
             let isNew = desired.allSatisfy { id, version in
@@ -32,7 +32,7 @@ extension ClusterSession {
             progress?.reportSilence(of: snapshot)
             // Stop waiting for a service that has been removed in the meantime.
             for id in desired.keys where snapshot.store.service(id) == nil {
-                if try await version(of: id, telling: progress) == nil { desired[id] = nil }
+                if try await version(of: id, reporting: progress) == nil { desired[id] = nil }
             }
             try await Task.sleep(for: .milliseconds(50))
         }
@@ -41,7 +41,7 @@ extension ClusterSession {
     /// Returns the service's current version, or `nil` if the service no longer exists.
     private func version(
         of id: ServiceID,
-        telling progress: ProgressLine?
+        reporting progress: ProgressLine?
     ) async throws -> UInt64? {
         var misses = 0
         // Treat the service as removed only after two failed lookups, because one can fail while

@@ -7,9 +7,9 @@ enum ServiceSelection {
     /// Returns the matching services in argument order, without duplicates.
     ///
     /// - Throws: an error for the first argument that matches no service or stack.
-    static func services(_ words: [String], in store: Store) throws(Failure) -> [Service] {
+    static func services(_ arguments: [String], in store: Store) throws(Failure) -> [Service] {
         var found: [Service] = []
-        for word in words {
+        for word in arguments {
             for service in try services(word, in: store)
             where !found.contains(where: { $0.id == service.id }) {
                 found.append(service)

@@ -99,7 +99,7 @@ struct ServiceWork: Sendable {
         _ services: [Service],
         replicas: [ServiceID: UInt64] = [:]
     ) async throws -> RolloutWatch {
-        let snapshot = try await session.snapshot(showing: services.map(\.id), telling: progress)
+        let snapshot = try await session.snapshot(showing: services.map(\.id), reporting: progress)
         return RolloutWatch(
             services.compactMap { snapshot.store.service($0.id) }.map { service in
                 ServiceWatch(

@@ -48,7 +48,7 @@ struct StackWork: Sendable {
         let now = try await session.snapshot(
             showing: changed,
             without: request.pruned(in: before),
-            telling: progress
+            reporting: progress
         )
         let services = request.serviceNames.compactMap { now.store.service(named: $0) }
         let watches = services.map { service in

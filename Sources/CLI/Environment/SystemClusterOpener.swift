@@ -33,7 +33,7 @@ struct SystemClusterOpener: ClusterOpener {
                 if run.door == nil {
                     // The first tab's cluster already uses the requested listen addresses.
                     next.options.serving.listen = nil
-                    next.options.serving.folder = nil
+                    next.options.serving.directory = nil
                 }
                 return .success(try await next.start(lesson, step: step, on: screen))
             case _ where message.hasPrefix("/") && ReplayCommand.isRecording(message):

@@ -23,8 +23,8 @@ enum MovedStack {
             externalConfigs: Set(store.configs.filter { isOthers($0.spec.labels) }.map(\.name))
         )
         let manager = FileManager.default
-        let folder = StackFiles.expanded(file).dropLast(StackExport.fileName.count)
-        let files = export.files.map { (path: String(folder) + $0.path, data: Data($0.bytes)) }
+        let parent = StackFiles.expanded(file).dropLast(StackExport.fileName.count)
+        let files = export.files.map { (path: String(parent) + $0.path, data: Data($0.bytes)) }
         for (path, data) in files
         where manager.fileExists(atPath: path) && manager.contents(atPath: path) != data {
             throw Failure(

@@ -25,8 +25,9 @@ enum CompletionScript {
             guard line.contains("repeating_"), line.hasSuffix(")"),
                 let open = line.firstIndex(of: "(")
             else { return line }
-            let words = line[open...].dropFirst().dropLast().split(separator: " ")
-            return line[...open] + words.filter { !hidden.contains("\($0)") }.joined(separator: " ")
+            let choices = line[open...].dropFirst().dropLast().split(separator: " ")
+            return line[...open]
+                + choices.filter { !hidden.contains("\($0)") }.joined(separator: " ")
                 + ")"
         }
         .joined(separator: "\n")

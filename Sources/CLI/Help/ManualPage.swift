@@ -55,14 +55,14 @@ struct Manual {
     }
 
     private func synopsis(of command: Command) -> String {
-        var words = ["\\fB\(plain(command.path.joined(separator: " ")))\\fR"]
-        words.append("[\\fIoptions\\fR]")
+        var arguments = ["\\fB\(plain(command.path.joined(separator: " ")))\\fR"]
+        arguments.append("[\\fIoptions\\fR]")
         for value in command.positionals {
             let name = "\\fI\(plain(value.valueName ?? ""))\\fR" + (value.isRepeating ? " ..." : "")
-            words.append(value.isOptional ? "[\(name)]" : name)
+            arguments.append(value.isOptional ? "[\(name)]" : name)
         }
-        if !command.children.isEmpty { words.append("[\\fIcommand\\fR]") }
-        return words.joined(separator: " ")
+        if !command.children.isEmpty { arguments.append("[\\fIcommand\\fR]") }
+        return arguments.joined(separator: " ")
     }
 
     private func entry(for argument: Argument) -> [String] {

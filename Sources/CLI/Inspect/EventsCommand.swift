@@ -77,9 +77,9 @@ struct EventsCommand: AsyncParsableCommand {
     ) throws -> Bool {
         var response = CommandReport(schema: "skep.events/1", list: nil, titles: [])
         var row = CommandReport.Row(
-            name: event.words.string,
+            name: event.message.string,
             json: [:],
-            cells: [.init(event.words.string, event.isBad ? .bad : nil)]
+            cells: [.init(event.message.string, event.isBad ? .bad : nil)]
         )
         if case .object(let members) = event.json { row.json = members }
         response.rows = [row]

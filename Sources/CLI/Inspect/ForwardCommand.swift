@@ -117,7 +117,7 @@ struct ForwardCommand: AsyncParsableCommand {
                 json: [
                     "Address": .string(port.address), "LocalPort": JSONValue(port.localPort),
                     "Task": .string(task.name), "TaskID": .string("\(forward.task)"),
-                    "Port": JSONValue(forward.port), "Way": .string(port.way),
+                    "Port": JSONValue(forward.port), "Way": .string(port.transport),
                 ],
                 cells: [.init(port.address, .good), .init("→ \(task.name):\(forward.port)")]
             )

@@ -26,7 +26,7 @@ struct WhatIfCommand: AsyncParsableCommand {
     )
 
     @Argument(help: ArgumentHelp("Change or failure to simulate.", valueName: "scenario"))
-    var words: [String]
+    var arguments: [String]
 
     @Flag(name: .customLong("exit-code"), help: "Exit with 1 if the forecast finds a problem.")
     var tellsByExitCode = false
@@ -36,7 +36,7 @@ struct WhatIfCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        let line = words.count == 1 ? words[0] : words.joined(separator: " ")
+        let line = arguments.count == 1 ? arguments[0] : arguments.joined(separator: " ")
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let question = try WhatIfQuestion(line, in: snapshot, at: .current)

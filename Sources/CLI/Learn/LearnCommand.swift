@@ -48,7 +48,7 @@ struct LearnCommand: AsyncParsableCommand {
         ),
         completion: .directory
     )
-    var classFolder: String?
+    var classDirectory: String?
 
     @Option(
         help: ArgumentHelp(
@@ -80,7 +80,7 @@ struct LearnCommand: AsyncParsableCommand {
     @OptionGroup var options: ConsoleOptions
 
     func validate() throws {
-        if options.cluster.stateFolder != nil {
+        if options.cluster.statePath != nil {
             throw ValidationError(
                 "--state cannot be used with lessons, because each lesson creates a new cluster"
             )
@@ -89,7 +89,7 @@ struct LearnCommand: AsyncParsableCommand {
             throw ValidationError("--join DIR and --as NAME must be used together")
         }
         _ = try invitation()
-        if classFolder != nil, options.serving.listen != nil, options.serving.tlsverify {
+        if classDirectory != nil, options.serving.listen != nil, options.serving.tlsverify {
             throw ValidationError(
                 "--tlsverify cannot be used with --class, which generates its own certificate"
             )
@@ -109,8 +109,8 @@ struct LearnCommand: AsyncParsableCommand {
 
     func run() async throws {
         if check { return try await checkFiles() }
-        if let classFolder {
-            return try await ConsoleRun(options: options).watch(Self.directory(classFolder))
+        if let classDirectory {
+            return try await ConsoleRun(options: options).watch(Self.directory(classDirectory))
         }
         guard let word = lessons.first else { return list(LessonLibrary.own) }
         let own = LessonLibrary.own.lesson(word)
@@ -204,15 +204,15 @@ struct LearnCommand: AsyncParsableCommand {
         // Read all files first, because running a lesson changes the working directory.
         let files = lessons.map { LessonLibrary.read(file: $0) }
         for (file, (lesson, problems)) in zip(lessons, files) {
-            var words = problems.map(\.description)
-            if words.isEmpty {
-                words = await complaints(about: lesson).map {
+            var message = problems.map(\.description)
+            if message.isEmpty {
+                message = await complaints(about: lesson).map {
                     LessonProblem(file: file, line: $0.line, message: $0.words).description
                 }
             }
-            for complaint in words { StackCommand.complain(complaint) }
-            count += words.count
-            if words.isEmpty {
+            for complaint in message { StackCommand.complain(complaint) }
+            count += message.count
+            if message.isEmpty {
                 let steps = lesson.steps.count
                 print("\(file): \(steps) \(steps == 1 ? "step" : "steps"), no problems found")
             }

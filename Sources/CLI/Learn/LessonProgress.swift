@@ -25,7 +25,7 @@ enum LessonProgress {
             $0.name == lesson.name && $0.title == lesson.title
         }
         if isOwn { return lesson.name }
-        let title = lesson.title.words["en"] ?? lesson.title.words.values.min() ?? ""
+        let title = lesson.title.texts["en"] ?? lesson.title.texts.values.min() ?? ""
         return "\(lesson.name):"
             + title.split(whereSeparator: \.isWhitespace).joined(separator: "-")
     }
@@ -35,8 +35,8 @@ enum LessonProgress {
         guard let path, let data = FileManager.default.contents(atPath: path) else { return [:] }
         var reached: [String: [String]] = [:]
         for line in String(decoding: data, as: UTF8.self).split(separator: "\n") {
-            let words = line.split(separator: " ").map(String.init)
-            if let name = words.first { reached[name] = Array(words.dropFirst()) }
+            let fields = line.split(separator: " ").map(String.init)
+            if let name = fields.first { reached[name] = Array(fields.dropFirst()) }
         }
         return reached
     }
@@ -48,14 +48,14 @@ enum LessonProgress {
         guard let path, let directory = (try? StateDirectory.standard())?.path else { return }
         var all = read()
         let (key, word) = (key(of: lesson), step ?? end)
-        var words = all[key] ?? []
-        if !words.contains(word) { words.append(word) }
-        if let seconds = took?.components.seconds, seconds < Self.seconds(in: words) ?? .max {
-            words.removeAll { $0.hasPrefix(best) }
-            words.append(best + "\(seconds)")
+        var fields = all[key] ?? []
+        if !fields.contains(word) { fields.append(word) }
+        if let seconds = took?.components.seconds, seconds < Self.seconds(in: fields) ?? .max {
+            fields.removeAll { $0.hasPrefix(best) }
+            fields.append(best + "\(seconds)")
         }
-        guard words != all[key] else { return }
-        all[key] = words
+        guard fields != all[key] else { return }
+        all[key] = fields
         let text = all.sorted { $0.key < $1.key }
             .map { ([$0.key] + $0.value).joined(separator: " ") + "\n" }.joined()
         try? FileManager.default.createDirectory(
@@ -66,28 +66,28 @@ enum LessonProgress {
         try? text.write(toFile: path, atomically: true, encoding: .utf8)
     }
 
-    private static func seconds(in words: [String]) -> Int64? {
-        words.first { $0.hasPrefix(best) }.flatMap { Int64($0.dropFirst(best.count)) }
+    private static func seconds(in fields: [String]) -> Int64? {
+        fields.first { $0.hasPrefix(best) }.flatMap { Int64($0.dropFirst(best.count)) }
     }
 
     /// Returns the lessons with their progress, for the lesson list.
     static func entries(of lessons: [Lesson]) -> [LessonEntry] {
         let reached = read()
         return lessons.map { lesson in
-            let words = reached[key(of: lesson)] ?? []
+            let fields = reached[key(of: lesson)] ?? []
             return LessonEntry(
                 lesson,
-                reached: lesson.steps.count { words.contains($0.name) },
-                isFinished: words.contains(end),
-                best: seconds(in: words).map { .seconds($0) }
+                reached: lesson.steps.count { fields.contains($0.name) },
+                isFinished: fields.contains(end),
+                best: seconds(in: fields).map { .seconds($0) }
             )
         }
     }
 
     /// Returns the first incomplete step, or the first step of a finished lesson.
     static func nextStep(of lesson: Lesson) -> Int {
-        let words = read()[key(of: lesson)] ?? []
-        if words.contains(end) { return 0 }
-        return lesson.steps.firstIndex { !words.contains($0.name) } ?? 0
+        let fields = read()[key(of: lesson)] ?? []
+        if fields.contains(end) { return 0 }
+        return lesson.steps.firstIndex { !fields.contains($0.name) } ?? 0
     }
 }

@@ -138,7 +138,7 @@ struct LessonTrial {
     }
 
     /// Returns the keys and commands that have not been introduced in every language of the lesson.
-    private func untaught(_ words: ArraySlice<String>, until last: LessonStep) -> [String] {
+    private func untaught(_ arguments: ArraySlice<String>, until last: LessonStep) -> [String] {
         guard lesson.kind == .course else { return [] }
         var missing: [String] = []
         for language in lesson.languages.isEmpty ? ["en"] : lesson.languages {
@@ -148,7 +148,7 @@ struct LessonTrial {
                 if step.name == last.name { break }
                 taught.learn(solutionOf: step, in: language)
             }
-            for word in words where !missing.contains(word) {
+            for word in arguments where !missing.contains(word) {
                 if word.hasPrefix(":docker") {
                     if let part = taught.missing(in: String(word.dropFirst())) {
                         missing.append(part)

@@ -7,9 +7,9 @@ import SwarmStore
 /// Builds the `docker service create` command for a service, with every option that the simulation
 /// supports.
 struct ServiceLine {
-    private var words = ["docker service create --detach"]
+    private var arguments = ["docker service create --detach"]
 
-    var text: String { words.joined(separator: " ") }
+    var text: String { arguments.joined(separator: " ") }
 
     init(_ spec: ServiceSpec, in snapshot: ClusterSnapshot) {
         let container = spec.task.container
@@ -19,8 +19,8 @@ struct ServiceLine {
         for variable in container.environment {
             // Redact values from a real swarm, because they can contain passwords and lessons are
             // shared.
-            let sign = snapshot.source.isSimulated ? nil : variable.firstIndex(of: "=")
-            add("env", sign.map { variable[...$0] + "changed" } ?? variable)
+            let separator = snapshot.source.isSimulated ? nil : variable.firstIndex(of: "=")
+            add("env", separator.map { variable[...$0] + "changed" } ?? variable)
         }
         addNetworks(of: spec, snapshot.store)
         addFiles(of: container)
@@ -29,7 +29,7 @@ struct ServiceLine {
         addRules(of: spec.task)
         if let update = spec.update { add(update, as: "update") }
         if let rollback = spec.rollback { add(rollback, as: "rollback") }
-        words.append(Self.joined([container.image] + container.args))
+        arguments.append(Self.joined([container.image] + container.args))
     }
 
     private mutating func add(_ mode: ServiceMode) {
@@ -46,8 +46,8 @@ struct ServiceLine {
     private mutating func addNetworks(of spec: ServiceSpec, _ store: Store) {
         if spec.endpoint?.mode == .dnsrr { add("endpoint-mode", "dnsrr") }
         for port in spec.endpoint?.ports ?? [] {
-            let way = "protocol=\(port.transport.rawValue),mode=\(port.publishMode.rawValue)"
-            add("publish", "published=\(port.publishedPort),target=\(port.targetPort),\(way)")
+            let options = "protocol=\(port.transport.rawValue),mode=\(port.publishMode.rawValue)"
+            add("publish", "published=\(port.publishedPort),target=\(port.targetPort),\(options)")
         }
         for network in spec.task.networks {
             guard let name = store.network(network.target)?.name else { continue }
@@ -85,13 +85,13 @@ struct ServiceLine {
         add("workdir", container.directory)
         add("stop-signal", container.stopSignal)
         add("stop-grace-period", time: container.stopGracePeriod)
-        if container.readOnly { words.append("--read-only") }
-        if container.tty { words.append("--tty") }
-        if container.initProcess == true { words.append("--init") }
+        if container.readOnly { arguments.append("--read-only") }
+        if container.tty { arguments.append("--tty") }
+        if container.initProcess == true { arguments.append("--init") }
     }
 
     private mutating func add(_ check: HealthConfig) {
-        if check.isDisabled { return words.append("--no-healthcheck") }
+        if check.isDisabled { return arguments.append("--no-healthcheck") }
         let command = Array(check.test.dropFirst())
         add(
             "health-cmd",
@@ -140,7 +140,7 @@ struct ServiceLine {
     // MARK: - Flags, omitted when empty
 
     private mutating func add(_ flag: String, _ value: String) {
-        if !value.isEmpty { words += ["--" + flag, ShellQuoting.quoted(value)] }
+        if !value.isEmpty { arguments += ["--" + flag, ShellQuoting.quoted(value)] }
     }
 
     private mutating func add(_ flag: String, count: some BinaryInteger) {
@@ -155,7 +155,7 @@ struct ServiceLine {
         for (key, value) in pairs.sorted(by: { $0.key < $1.key }) { add(flag, "\(key)=\(value)") }
     }
 
-    private static func joined(_ words: [String]) -> String {
-        words.map { ShellQuoting.quoted($0) }.joined(separator: " ")
+    private static func joined(_ arguments: [String]) -> String {
+        arguments.map { ShellQuoting.quoted($0) }.joined(separator: " ")
     }
 }

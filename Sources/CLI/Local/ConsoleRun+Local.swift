@@ -61,14 +61,14 @@ extension ConsoleRun {
             await opened.close()
             throw error
         }
-        let telling = Task {
+        let reporting = Task {
             for await message in opened.problems {
                 print(message)
                 StandardOutput.flush()
             }
         }
         let failure = await PlainRun(session: session).run()
-        telling.cancel()
+        reporting.cancel()
         await serving?.stop()
         await opened.close()
         if let failure { throw failure }

@@ -61,7 +61,7 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
     }
 
     /// Opens the runtime, including the replicas from an earlier run.
-    func open(in directory: StateDirectory, say: @escaping @Sendable (String) -> Void = { _ in })
+    func open(in directory: StateDirectory, report: @escaping @Sendable (String) -> Void = { _ in })
         async throws -> any ReplicaRuntime
     {
         guard let socket else {
@@ -70,7 +70,7 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
         var target = EngineTarget(address: .socket(path: socket), name: kind.rawValue)
         target.environment = ProcessInfo.processInfo.environment
         do {
-            return try await ContainerRuntime(target, directory: directory.path, say: say)
+            return try await ContainerRuntime(target, directory: directory.path, report: report)
         } catch {
             let start = kind == .podman ? "podman system service --time 0" : "dockerd"
             let message = (error as? EngineError)?.message ?? "\(error)"

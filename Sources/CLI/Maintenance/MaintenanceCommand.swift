@@ -43,7 +43,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             valueName: "node"
         )
     )
-    var words: [String] = []
+    var arguments: [String] = []
 
     @Flag(help: "Resume an interrupted maintenance.")
     var resume = false
@@ -91,7 +91,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             valueName: "duration"
         )
     )
-    var patience: TimeLimit?
+    var timeLimit: TimeLimit?
 
     @Option(
         name: .customLong("steady"),
@@ -121,7 +121,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
     private var parts: (names: [String], command: [String]) {
         let typed = ProcessInfo.processInfo.arguments
         let count = typed.firstIndex(of: "--").map { typed.count - $0 - 1 } ?? 0
-        return (Array(words.dropLast(count)), Array(words.suffix(count)))
+        return (Array(arguments.dropLast(count)), Array(arguments.suffix(count)))
     }
 
     func validate() throws {
@@ -193,7 +193,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
                 plan,
                 nodes: nodes,
                 file: file,
-                timeout: patience?.duration ?? Self.usualTimeout,
+                timeout: timeLimit?.duration ?? Self.usualTimeout,
                 steadiness: steadiness?.duration ?? NodeReturn.usualSteadiness
             )
             return try await work.run()

@@ -126,7 +126,7 @@ struct PruneResponse {
                     ],
                     cells: [
                         .init(node), .init(item.kind.rawValue),
-                        .init(PrunePlan.words(forSize: item.size)), .init(item.name),
+                        .init(PrunePlan.text(forSize: item.size)), .init(item.name),
                     ]
                 )
             }
@@ -138,7 +138,7 @@ struct PruneResponse {
             plan.isEmpty
                 ? .init("no unused data found", .good)
                 : .init(
-                    "\(PrunePlan.words(forSize: plan.size)) can be freed on "
+                    "\(PrunePlan.text(forSize: plan.size)) can be freed on "
                         + Self.text(of: plan.nodes.count),
                     .accent
                 )
@@ -169,7 +169,7 @@ struct PruneWork: Sendable {
         )
         let engines = NodeEngines.ofUser(session)
         await engines.ask(.storage(.list(query))) { [progress] reply in
-            guard case .storage(.holdings(let node, let result)) = reply else { return }
+            guard case .storage(.diskUsage(let node, let result)) = reply else { return }
             let count = reported.withLock { reported in
                 reported[node] = result
                 return reported.count
@@ -217,7 +217,7 @@ struct PruneWork: Sendable {
         }
         let freed = all.values.reduce(0) { $0 + $1.freed }
         progress.note(
-            "\(PrunePlan.words(forSize: freed)) freed on \(PruneResponse.text(of: total))"
+            "\(PrunePlan.text(forSize: freed)) freed on \(PruneResponse.text(of: total))"
         )
         return all.count == total && all.values.allSatisfy { $0.failures.isEmpty }
     }

@@ -10,7 +10,7 @@ import Synchronization
 /// Records the cluster changes and keystrokes of one tab.
 final class TabRecorder: ConsoleWatcher {
     let path: String
-    private let clerk: BackgroundWriter<RecordingEncoder>
+    private let writer: BackgroundWriter<RecordingEncoder>
     private let keys = Mutex(KeystrokeRecorder())
     private let hasSeen = Mutex(false)
 
@@ -20,7 +20,7 @@ final class TabRecorder: ConsoleWatcher {
     init(path: String) throws(FileWriteError) {
         self.path = path
         let header = RecordingHeader(program: Skep.version, startedAt: .current)
-        clerk = try BackgroundWriter(
+        writer = try BackgroundWriter(
             path: path,
             scribe: RecordingEncoder(header: header, describer: LineDescriber())
         )
@@ -28,26 +28,26 @@ final class TabRecorder: ConsoleWatcher {
 
     func saw(_ snapshot: ClusterSnapshot) {
         hasSeen.withLock { $0 = true }
-        clerk.record(.snapshot(snapshot))
+        writer.record(.snapshot(snapshot))
     }
 
-    func saw(_ lines: [LogLine]) { clerk.record(.lines(lines)) }
+    func saw(_ lines: [LogLine]) { writer.record(.lines(lines)) }
 
     func typed(_ event: InputEvent) {
         guard let message = keys.withLock({ $0.feed(event) }) else { return }
-        clerk.record(.typed(message))
+        writer.record(.typed(message))
     }
 
     func showed(_ grid: Grid, theme: String) {}
 
     /// Waits until writing stops, and returns the error, or `nil` if all data was written.
-    var problem: String? { get async { await clerk.end } }
+    var problem: String? { get async { await writer.end } }
 
     /// Flushes the file, or removes it if no snapshot was recorded.
     ///
     /// - Returns: the reason that the file is incomplete, or `nil` on success.
     func close() async -> String? {
-        let problem = await clerk.close()
+        let problem = await writer.close()
         if !hasSeen.withLock({ $0 }) { unlink(path) }
         return problem
     }

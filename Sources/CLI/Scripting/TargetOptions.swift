@@ -38,13 +38,13 @@ struct TargetOptions: ParsableArguments {
         if host != nil, context != nil {
             throw ValidationError("--host and --context cannot be used together")
         }
-        if cluster.stateFolder != nil, host != nil || context != nil {
+        if cluster.statePath != nil, host != nil || context != nil {
             throw ValidationError("--state cannot be used with --host or --context")
         }
         if cluster.seed != nil {
             throw ValidationError("--seed applies only to commands that create a cluster")
         }
-        if cluster.stateFolder == nil, cluster.speed != 1 {
+        if cluster.statePath == nil, cluster.speed != 1 {
             throw ValidationError(
                 "--speed applies only to simulated clusters: select one with --state"
             )
@@ -55,7 +55,7 @@ struct TargetOptions: ParsableArguments {
     ///
     /// - Throws: an error with a user-facing message if the cluster cannot be opened.
     func open(_ progress: ProgressLine) async throws -> any ClusterSession {
-        guard cluster.stateFolder == nil else {
+        guard cluster.statePath == nil else {
             return await readOnly.restrict(try await openDirectory())
         }
         let choice: EngineChoice =

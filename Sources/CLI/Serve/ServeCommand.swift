@@ -129,7 +129,7 @@ struct Serving {
         }
         let machine = options.node ?? (fresh.isEmpty ? nil : fresh.first)
         var listeners = addresses.map { EngineServer.Listener($0, machine: machine) }
-        if let directory = options.folder {
+        if let directory = options.directory {
             for name in machines {
                 let address = try ServeAddress.parse("unix://\(absolute(directory))/\(name).sock")
                 listeners.append(EngineServer.Listener(address, machine: name))

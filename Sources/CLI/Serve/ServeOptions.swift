@@ -33,7 +33,7 @@ struct ServeOptions: ParsableArguments {
         ),
         completion: .directory
     )
-    var folder: String?
+    var directory: String?
 
     @Flag(
         name: .customLong("publish"),

@@ -110,7 +110,7 @@ package struct HealthMemory: Hashable, Codable, Sendable {
         let isNewRollback =
             finding.rolledBackUpdate != nil && rollbacks != nil
             && rollbacks?[finding.id] != finding.rolledBackUpdate
-        guard finding.isWorthTelling || isNewRollback else { return }
+        guard finding.isReportable || isNewRollback else { return }
         troubles.append(
             Problem(
                 kind: finding.kind.rawValue,
@@ -190,7 +190,7 @@ extension ClusterFinding {
     /// Whether the finding starts an alert.
     ///
     /// An existing alert is tracked until it is resolved, even if its severity changes.
-    fileprivate var isWorthTelling: Bool {
+    fileprivate var isReportable: Bool {
         switch kind {
         case .contact: true
         // Replicas that are missing during an update also count if the shortage lasts.

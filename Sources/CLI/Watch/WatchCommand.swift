@@ -101,7 +101,7 @@ struct WatchCommand: AsyncParsableCommand {
             )
         }
         var waited: WatchState?
-        if target.cluster.stateFolder == nil {
+        if target.cluster.statePath == nil {
             // A manager without a leader does not report the swarm's ID.
             var watch = WatchWork(notices: notices(known ?? WatchState(cluster: "")))
             try await watch.awaitResponse(of: target, isFirstRun: known == nil)
@@ -132,7 +132,7 @@ struct WatchCommand: AsyncParsableCommand {
     private var slotName: String {
         let environment = ProcessInfo.processInfo.environment
         let names = [
-            target.cluster.stateFolder, target.host, target.context, environment["DOCKER_HOST"],
+            target.cluster.statePath, target.host, target.context, environment["DOCKER_HOST"],
             environment["DOCKER_CONTEXT"],
         ]
         return names.lazy.compactMap(\.self).first { !$0.isEmpty } ?? "default"

@@ -143,11 +143,11 @@ package struct ConfigReader {
 
     private mutating func readColumns(_ node: YAMLElement) {
         for (key, value) in members(of: node, "columns", among: ConsoleModel.tableNouns) {
-            let words = texts(value, key.name)
-            if let problem = ConsoleModel.problem(ofColumns: words, in: key.name) {
+            let arguments = texts(value, key.name)
+            if let problem = ConsoleModel.problem(ofColumns: arguments, in: key.name) {
                 report(problem, at: value.location.line)
             } else {
-                configuration.columns[key.name] = words
+                configuration.columns[key.name] = arguments
             }
         }
     }
@@ -164,7 +164,7 @@ package struct ConfigReader {
                         known(
                             location,
                             "screen",
-                            among: Keymap.pluginPlaces,
+                            among: Keymap.pluginScopes,
                             at: value.location.line
                         )
                     }
@@ -314,15 +314,15 @@ extension ConfigReader {
     private mutating func known(
         _ word: String,
         _ what: String,
-        among words: [String],
+        among arguments: [String],
         at line: Int
     ) -> Bool {
-        guard !words.contains(word) else { return true }
+        guard !arguments.contains(word) else { return true }
         report(
             "unknown \(what) \"\(word)\"",
             at: line,
             // Searching for suggestions is slow, and no one reads this many errors.
-            suggestion: problems.count < 100 ? NearestWord.nearest(to: word, among: words) : nil
+            suggestion: problems.count < 100 ? NearestWord.nearest(to: word, among: arguments) : nil
         )
         return false
     }

@@ -202,12 +202,12 @@ struct EffectRunner {
         // ``ConsoleTabs`` handles tab and quit requests itself.
         case .tab, .quit: break
 
-        case .lesson(let wish):
+        case .lesson(let lessonRequest):
             beside(&group) { runner in
-                let rejection = await runner.environment.carryOut(wish)
+                let rejection = await runner.environment.carryOut(lessonRequest)
                 runner.inbox.post(.snapshot(await runner.session.snapshot()))
                 let message = rejection.map { SafeText(sanitizing: $0.message) }
-                runner.inbox.post(.lesson(.carriedOut(wish, rejection: message)))
+                runner.inbox.post(.lesson(.carriedOut(lessonRequest, rejection: message)))
             }
 
         case .listLessons:
@@ -241,30 +241,38 @@ struct EffectRunner {
         case .stopPlugin(let id): plugins[id]?.cancel()
 
         case .runDocker(let call, let id): run(call, as: id)
-        case .answerDocker(let id, let agreed): dockerLines[id]?.responses.yield(agreed)
+        case .confirmDocker(let id, let agreed): dockerLines[id]?.responses.yield(agreed)
         case .stopDocker(let id): dockerLines.removeValue(forKey: id)?.task.cancel()
 
         case .deployStack(let id):
-            start(id) { [environment] wish, report in
-                await environment.deployStack(id, isStopped: { wish.isRaised }, report: report)
+            start(id) { [environment] lessonRequest, report in
+                await environment.deployStack(
+                    id,
+                    isStopped: { lessonRequest.isRaised },
+                    report: report
+                )
             }
         case .takeBackStack(let id, let deployment):
-            start(id) { [environment] wish, report in
+            start(id) { [environment] lessonRequest, report in
                 await environment.takeBackStack(
                     deployment,
-                    isStopped: { wish.isRaised },
+                    isStopped: { lessonRequest.isRaised },
                     report: report
                 )
             }
         case .removeStack(let name, let id):
-            start(id) { [environment] wish, report in
-                await environment.removeStack(name, isStopped: { wish.isRaised }, report: report)
+            start(id) { [environment] lessonRequest, report in
+                await environment.removeStack(
+                    name,
+                    isStopped: { lessonRequest.isRaised },
+                    report: report
+                )
             }
         case .rotateData(let rotation, let id):
-            start(id) { [environment, session] wish, report in
+            start(id) { [environment, session] lessonRequest, report in
                 await DataRotating(session: session, rotation: rotation).carryOut(
                     environment.read(rotation.path),
-                    isStopped: { wish.isRaised },
+                    isStopped: { lessonRequest.isRaised },
                     report: report
                 )
             }
@@ -303,10 +311,10 @@ struct EffectRunner {
             beside(&group) { $0.inbox.post(.swarmJSON(await $0.session.swarmJSON())) }
         case .resolve(let query):
             beside(&group) { runner in
-                let answer = await runner.result { () async throws(EngineError) in
+                let response = await runner.result { () async throws(EngineError) in
                     try await runner.session.resolve(query)
                 }
-                runner.inbox.post(.nameAnswer(query, answer))
+                runner.inbox.post(.nameAnswer(query, response))
             }
         case .askPlacement(let question):
             beside(&group) { runner in

@@ -14,7 +14,7 @@ package final class Inbox: Sendable {
         /// A `nil` tab means that the message is for the terminal.
         case message(ConsoleMessage, TabID?)
         /// The result of opening a cluster for a new tab, and the tab that requested it.
-        case found(Result<ConsoleStart, EngineError>, asker: TabID)
+        case found(Result<ConsoleStart, EngineError>, client: TabID)
     }
 
     private struct Waiting {
@@ -62,7 +62,7 @@ package final class Inbox: Sendable {
     }
 
     func post(_ found: Result<ConsoleStart, EngineError>, client: TabID) {
-        waiting.withLock { $0.items.append(.found(found, asker: client)) }
+        waiting.withLock { $0.items.append(.found(found, client: client)) }
         ring.yield()
     }
 

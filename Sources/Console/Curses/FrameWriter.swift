@@ -175,11 +175,11 @@ struct FrameWriter {
             (1...3).contains(target.column - position.column)
         {
             let between = row[row.startIndex + position.column..<row.startIndex + target.column]
-            let signs = between.compactMap { glyphs.plainScalar(of: $0.glyph) }
-            if signs.count == between.count, signs.allSatisfy({ $0 < 0x7F }),
+            let symbols = between.compactMap { glyphs.plainScalar(of: $0.glyph) }
+            if symbols.count == between.count, symbols.allSatisfy({ $0 < 0x7F }),
                 between.allSatisfy({ style(of: $0) == pen })
             {
-                for sign in signs { output.append(utf8: sign) }
+                for symbol in symbols { output.append(utf8: symbol) }
                 return self.position = target
             }
         }

@@ -48,7 +48,7 @@ package enum ThemeCheck {
         let desired = isLine ? lineContrast : textContrast
         let found = contrast(of: slot, in: theme)
         guard found < desired else { return nil }
-        return .weakContrast(slot, found: Int(found * 100), wanted: Int(desired * 100))
+        return .weakContrast(slot, found: Int(found * 100), expected: Int(desired * 100))
     }
 
     private static func invisible(_ slot: StyleRole, in theme: Theme) -> [ThemeProblem.Reason] {

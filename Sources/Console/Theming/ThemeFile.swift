@@ -92,7 +92,7 @@ private struct ThemeReader {
 
     private mutating func readPalette(_ node: TOMLDocument.Node) {
         guard case .table(let entries) = node else {
-            report(.wrongType(key: "palette", wanted: "a table"), at: ["palette"])
+            report(.wrongType(key: "palette", expected: "a table"), at: ["palette"])
             return
         }
         for entry in entries {
@@ -108,7 +108,7 @@ private struct ThemeReader {
 
     private mutating func readSlots(_ node: TOMLDocument.Node) {
         guard case .table(let entries) = node else {
-            report(.wrongType(key: "slots", wanted: "a table"), at: ["slots"])
+            report(.wrongType(key: "slots", expected: "a table"), at: ["slots"])
             return
         }
         for entry in entries { readSlot(entry, name: entry.key) }
@@ -120,7 +120,7 @@ private struct ThemeReader {
     private mutating func readSlot(_ entry: TOMLDocument.Entry, name: String) {
         let path = ["slots", name]
         guard case .table(let fields) = entry.node else {
-            report(.wrongType(key: name, wanted: "a table such as { fg = \"red\" }"), at: path)
+            report(.wrongType(key: name, expected: "a table such as { fg = \"red\" }"), at: path)
             return
         }
         var style = SlotStyle()
@@ -196,7 +196,10 @@ extension ThemeReader {
         at path: [String]
     ) -> CellAttributes? {
         guard case .array(let nodes) = node else {
-            report(.wrongType(key: path.last ?? "", wanted: "a list such as [\"bold\"]"), at: path)
+            report(
+                .wrongType(key: path.last ?? "", expected: "a list such as [\"bold\"]"),
+                at: path
+            )
             return nil
         }
         var attributes: CellAttributes = []
@@ -218,7 +221,7 @@ extension ThemeReader {
 
     private mutating func string(_ node: TOMLDocument.Node, at path: [String]) -> String? {
         if case .string(let text) = node { return text }
-        report(.wrongType(key: path.last ?? "", wanted: "a quoted string"), at: path)
+        report(.wrongType(key: path.last ?? "", expected: "a quoted string"), at: path)
         return nil
     }
 

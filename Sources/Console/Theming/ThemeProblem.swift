@@ -14,12 +14,12 @@ package struct ThemeProblem: Error, Hashable, Sendable {
         case unknownKind(String)
         case unknownTheme(String)
         case reservedName(String)
-        case wrongType(key: String, wanted: String)
+        case wrongType(key: String, expected: String)
         /// The chain of bases, ending with the repeated theme.
         case inheritanceCycle([String])
         case missingSlot(StyleRole)
         /// The actual and the minimum contrast, in hundredths.
-        case weakContrast(StyleRole, found: Int, wanted: Int)
+        case weakContrast(StyleRole, found: Int, expected: Int)
         case invisible(StyleRole, ColorDepth)
         case sameInMono(StyleRole, StyleRole)
         case confusable(StyleRole, StyleRole, ColorVision)

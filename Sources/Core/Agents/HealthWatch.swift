@@ -51,8 +51,8 @@ struct HealthWatch: Hashable, Codable, Sendable {
     ) {
         let timeout = config.timeout.nanoseconds
         let behavior = profile.health
-        let answers = !behavior.isNeverHealthy && probeTime < timeout
-        var up = answers ? behavior.healthyAfter.nanoseconds : Self.never
+        let responds = !behavior.isNeverHealthy && probeTime < timeout
+        var up = responds ? behavior.healthyAfter.nanoseconds : Self.never
         var probeTime = probeTime
         if let fixedResult {
             up = fixedResult.exitCode == 0 ? 0 : Self.never

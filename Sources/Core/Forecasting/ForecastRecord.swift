@@ -17,7 +17,7 @@ struct ForecastRecord {
     /// Identifies a task slot across all services.
     private struct SlotKey: Hashable {
         let service: ServiceID
-        let place: TaskSlot
+        let slotKey: TaskSlot
     }
 
     private var services: Set<ServiceID> = []
@@ -179,8 +179,8 @@ struct ForecastRecord {
     // MARK: Convergence
 
     /// Whether any affected object has not converged yet.
-    func isUnderWay(in world: World) -> Bool {
-        if !updating.isEmpty || !unnoticed.isEmpty || nodes.isUnderWay(in: world) { return true }
+    func isInProgress(in world: World) -> Bool {
+        if !updating.isEmpty || !unnoticed.isEmpty || nodes.isInProgress(in: world) { return true }
         // A pending task may get the resources that a stopping task frees.
         if !waiting.isEmpty, !stopping.isEmpty { return true }
         if world.store.nodes.contains(where: { $0.role != $0.spec.role }) { return true }
@@ -268,8 +268,8 @@ struct ForecastRecord {
 
     private func updateState(of id: ServiceID) -> UpdateStatus.State? {
         guard let status = last.service(id)?.updateStatus else { return nil }
-        let isUnderWay = updating.contains(id)
-        return isUnderWay || status != first.service(id)?.updateStatus ? status.state : nil
+        let isInProgress = updating.contains(id)
+        return isInProgress || status != first.service(id)?.updateStatus ? status.state : nil
     }
 
     private func replicas(
@@ -277,14 +277,14 @@ struct ForecastRecord {
         at end: Moment,
         goesOn: Bool
     ) -> [Forecast.Replica] {
-        let slots = Set(first.shownPlaces(of: service)).union(last.shownPlaces(of: service))
+        let slots = Set(first.shownSlots(of: service)).union(last.shownSlots(of: service))
         return slots.sorted().compactMap { slot in
             let before = first.tasks(of: service, shownIn: slot)
             let tasks = last.tasks(of: service, shownIn: slot)
             let (old, new) = (Self.desired(before), Self.desired(tasks))
             if let old, let new, old.id == new.id, old.state == new.state, old.nodeID == new.nodeID
             {
-                return failure(beside: new, tasks, in: SlotKey(service: service, place: slot))
+                return failure(beside: new, tasks, in: SlotKey(service: service, slotKey: slot))
             }
             guard let shown = new ?? old ?? tasks.last else { return nil }
             if old == nil, new == nil, tasks.last?.id == before.last?.id { return nil }
@@ -297,7 +297,7 @@ struct ForecastRecord {
                 outcome: outcome(
                     of: new,
                     tasks,
-                    in: SlotKey(service: service, place: slot),
+                    in: SlotKey(service: service, slotKey: slot),
                     at: end,
                     goesOn: goesOn
                 ),
@@ -318,7 +318,7 @@ struct ForecastRecord {
         }
         return Forecast.Replica(
             service: slot.service,
-            slot: slot.place,
+            slot: slot.slotKey,
             name: name(of: task),
             from: nil,
             to: nil,
@@ -330,7 +330,7 @@ struct ForecastRecord {
     private func slot(of task: SwarmTask) -> SlotKey {
         // If the service was removed during the forecast, only the initial store has its mode.
         let store = task.jobIteration != nil && last.service(task.serviceID) == nil ? first : last
-        return SlotKey(service: task.serviceID, place: store.shownPlace(of: task))
+        return SlotKey(service: task.serviceID, slotKey: store.shownSlot(of: task))
     }
 
     /// Returns the newest task of a slot that is meant to run.
@@ -339,7 +339,7 @@ struct ForecastRecord {
     }
 
     private func name(of task: SwarmTask) -> String {
-        guard case .node(let node) = slot(of: task).place else {
+        guard case .node(let node) = slot(of: task).slotKey else {
             return "\(task.serviceName).\(task.slot)"
         }
         let host = (last.node(node) ?? first.node(node))?.displayName ?? node.description

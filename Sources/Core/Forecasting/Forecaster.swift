@@ -32,7 +32,7 @@ package struct Forecaster {
     private let start: Moment
     private var version: UInt64
     private var given = 0
-    private var answered = 0
+    private var responded = 0
     /// The time at which the script was last polled.
     private var askedAt: Moment
     private var rejections: [String] = []
@@ -140,21 +140,21 @@ package struct Forecaster {
                 take(world.apply(.request(id, command.withoutSecrets), at: world.now))
             }
             noteChanges()
-        } while answered == given
+        } while responded == given
     }
 
     /// - Returns: false if the run was stopped early.
     private mutating func runAhead(_ mustStop: () -> Bool) -> Bool {
         var steps = 0
         while !isAtRest(before: nextMoment), let due = nextMoment, due <= horizon {
-            let before = (version, answered)
+            let before = (version, responded)
             take(world.apply(.timePassed, at: due))
             noteChanges()
             if version != before.0 {
                 take(stalled.resumeUnblocked(in: &world))
                 noteChanges()
             }
-            let hasChanged = before != (version, answered)
+            let hasChanged = before != (version, responded)
             if !script.isThrough, hasChanged || wakening.map({ $0 <= due }) == true {
                 giveCommands()
             }
@@ -174,8 +174,8 @@ package struct Forecaster {
     }
 
     private mutating func take(_ effects: [Effect]) {
-        for case .answer(let id, let result) in effects where id >= Self.firstRequest {
-            answered += 1
+        for case .response(let id, let result) in effects where id >= Self.firstRequest {
+            responded += 1
             script.receive(result, now: world.now)
             switch result {
             case .success(let outcome): record.record(outcome)
@@ -200,7 +200,7 @@ package struct Forecaster {
 
     /// Whether all affected objects will have been idle for long enough by the next deadline.
     private mutating func isAtRest(before next: Moment?) -> Bool {
-        if isUnderWay {
+        if isInProgress {
             quietSince = nil
             return isHopeless
         }
@@ -210,9 +210,9 @@ package struct Forecaster {
         return next - since > Self.calm
     }
 
-    private var isUnderWay: Bool {
-        !script.isThrough || answered < given || world.managers.leader == nil
-            || record.isUnderWay(in: world)
+    private var isInProgress: Bool {
+        !script.isThrough || responded < given || world.managers.leader == nil
+            || record.isInProgress(in: world)
     }
 
     /// Whether the managers have lost their quorum for so long that no further progress is
@@ -224,9 +224,9 @@ package struct Forecaster {
 
     private func fill(_ forecast: inout Forecast) {
         forecast.end = world.now
-        forecast.isSettled = !isUnderWay
+        forecast.isSettled = !isInProgress
         forecast.isStuck =
-            isUnderWay && nextMoment.map { $0 > horizon } != false
+            isInProgress && nextMoment.map { $0 > horizon } != false
             && horizon - record.lastChange > Self.standstill
         forecast.rejections = rejections
         forecast.obstacles = script.obstacles

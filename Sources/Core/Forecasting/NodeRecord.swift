@@ -32,7 +32,7 @@ struct NodeRecord {
         }
     }
 
-    func isUnderWay(in world: World) -> Bool {
+    func isInProgress(in world: World) -> Bool {
         guard let deadline, world.now < deadline, world.nextDeadline.map({ $0 < deadline }) == true
         else { return false }
         return !world.canCommit

@@ -251,7 +251,7 @@ package struct PlacementReader {
     private static func mebibytes(_ bytes: Int64) -> String { "\(bytes / 1_048_576) MiB" }
 }
 
-extension Refusal {
+extension FilterRejection {
     fileprivate var filter: PlacementFilter {
         switch self {
         case .notReady: .ready

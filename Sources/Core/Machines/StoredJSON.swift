@@ -25,7 +25,7 @@ package struct StoredJSON: Hashable, Sendable {
     package func number(_ key: String) -> Int64 { value[key]?.integer ?? 0 }
 
     /// Returns a member that is a list of strings.
-    package func texts(_ key: String) -> [String] { value[key]?.words ?? [] }
+    package func texts(_ key: String) -> [String] { value[key]?.cellTexts ?? [] }
 
     /// Returns a member that is an object of strings, such as labels.
     package func map(_ key: String) -> [String: String] { value[key]?.texts ?? [:] }
@@ -38,8 +38,8 @@ extension StoredJSON: Codable {
     }
 
     package func encode(to encoder: any Encoder) throws {
-        var place = encoder.singleValueContainer()
-        try place.encode(try OrderedJSON.compact(value))
+        var location = encoder.singleValueContainer()
+        try location.encode(try OrderedJSON.compact(value))
     }
 }
 
@@ -47,7 +47,7 @@ extension JSONValue {
     /// The value as a list of strings.
     ///
     /// Like Docker, this accepts a single string too.
-    var words: [String] {
+    var cellTexts: [String] {
         if let text { return [text] }
         return elements.compactMap(\.text)
     }

@@ -50,7 +50,7 @@ extension Orchestrator {
     ///
     /// - Source: INI-4.
     private mutating func rebuildHistory(of service: Service, in store: Store, isMirror: Bool) {
-        let slots = Dictionary(grouping: store.tasks(of: service.id), by: service.place(of:))
+        let slots = Dictionary(grouping: store.tasks(of: service.id), by: service.slot(of:))
         for slot in slots.keys.sorted() {
             let tasks = slots[slot, default: []].sorted {
                 ($0.meta.createdAt, $0.id) < ($1.meta.createdAt, $1.id)

@@ -16,11 +16,11 @@ struct RestartHistory: Codable, Sendable {
         var moments: [Moment] = []
     }
 
-    private struct Places: Codable, Sendable {
+    private struct Slots: Codable, Sendable {
         @SavedInOrder var records: [TaskSlot: Record] = [:]
     }
 
-    @SavedInOrder private var services: [ServiceID: Places] = [:]
+    @SavedInOrder private var services: [ServiceID: Slots] = [:]
 
     /// Whether the restart policy in the task's own spec allows a replacement, whether or not the
     /// task has terminated.
@@ -35,7 +35,7 @@ struct RestartHistory: Codable, Sendable {
         case .onFailure, .any: break
         }
         guard let policy, policy.maxAttempts > 0,
-            let record = services[service.id]?.records[service.place(of: task)],
+            let record = services[service.id]?.records[service.slot(of: task)],
             task.specVersion == nil || task.specVersion == record.specVersion
         else { return true }
         return Self.count(in: record, before: task, policy: policy) < policy.maxAttempts
@@ -57,7 +57,7 @@ struct RestartHistory: Codable, Sendable {
     /// - Source: RST-7, RST-15, RST-16.
     mutating func record(_ replacement: SwarmTask, of service: Service, at moment: Moment) {
         guard let policy = replacement.spec.value.restart, policy.maxAttempts > 0 else { return }
-        let slot = service.place(of: replacement)
+        let slot = service.slot(of: replacement)
         var record =
             services[service.id]?.records[slot]
             ?? Record(specVersion: replacement.specVersion)
@@ -69,7 +69,7 @@ struct RestartHistory: Codable, Sendable {
             record.moments.removeAll { $0 <= moment - window - window }
             record.moments.append(moment)
         }
-        services[service.id, default: Places()].records[slot] = record
+        services[service.id, default: Slots()].records[slot] = record
     }
 
     /// Discards the history of a removed service (RST-17).
@@ -80,7 +80,7 @@ extension Service {
     /// The slot that a task of this service fills.
     ///
     /// Global jobs use the node, like global services (JOB-10).
-    func place(of task: SwarmTask) -> TaskSlot {
+    func slot(of task: SwarmTask) -> TaskSlot {
         guard spec.mode.runsOnEveryNode, let node = task.nodeID else { return .slot(task.slot) }
         return .node(node)
     }

@@ -36,7 +36,7 @@ struct UpdateSupervisor: Codable, Sendable {
         }
         if service.isUpdatePaused { return }
         var dirty = Self.dirtySlots(slots, of: service, in: store)
-        guard !dirty.isEmpty else { return Self.completeIfUnderWay(service, in: &store) }
+        guard !dirty.isEmpty else { return Self.completeIfInProgress(service, in: &store) }
         if service.updateStatus == nil { store.beginUpdate(of: service.id) }
         if !keepingOrder {
             dirty.shuffle(using: &turn.random)
@@ -63,7 +63,7 @@ struct UpdateSupervisor: Codable, Sendable {
     }
 
     /// - Source: UPD-15.
-    private static func completeIfUnderWay(_ service: Service, in store: inout Store) {
+    private static func completeIfInProgress(_ service: Service, in store: inout Store) {
         switch service.updateStatus?.state {
         case .updating, .rollbackStarted: store.completeUpdate(of: service.id)
         case nil, .paused, .completed, .rollbackPaused, .rollbackCompleted: break

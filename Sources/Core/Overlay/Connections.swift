@@ -20,7 +20,7 @@ package struct Connections<Context: OverlayState> {
     ///
     /// Each connection goes to one of them.
     package struct Route {
-        package let way: RequestWay
+        package let route: RequestRoute
         package let network: NetworkID?
         package let service: ServiceID?
         /// The load balancer address on the entry node, or the virtual IP.
@@ -94,7 +94,7 @@ extension Connections {
                 address: task.networks.lazy.flatMap(\.addresses).first?.withoutPrefix ?? ""
             )
             return Route(
-                way: .hostPort,
+                route: .hostPort,
                 network: nil,
                 service: task.serviceID,
                 entryAddress: node.status.address,
@@ -134,7 +134,7 @@ extension Connections {
         }
         return .success(
             Route(
-                way: .ingress,
+                route: .ingress,
                 network: network.id,
                 service: service.id,
                 entryAddress: context.loadBalancer(of: node.id, on: network.id)?.withoutPrefix
@@ -210,7 +210,7 @@ extension Connections {
             key = .init(node: client.node, network: network, service: service)
         }
         return Route(
-            way: .direct,
+            route: .direct,
             network: network,
             service: service,
             entryAddress: backends.count == 1 ? backends.first?.address ?? "" : "",
@@ -237,7 +237,7 @@ extension Connections {
                 guard !balanced.isEmpty || !own.isEmpty else { continue }
                 return .success(
                     Route(
-                        way: own.isEmpty ? .virtualIP : .direct,
+                        route: own.isEmpty ? .virtualIP : .direct,
                         network: network.id,
                         service: service.id,
                         entryAddress: address,

@@ -84,9 +84,9 @@ package struct EmbeddedDNS<Context: OverlayState> {
     /// Looks up a name in the container's extra hosts, which have the form `ADDRESS NAME …`.
     private func hostsFile(of task: SwarmTask, _ name: String) -> NameAnswer.Record? {
         for line in task.spec.value.container.hosts {
-            let words = line.split(separator: " ").map(String.init)
-            guard let address = words.first,
-                words.dropFirst().contains(where: { $0.lowercased() == name })
+            let fields = line.split(separator: " ").map(String.init)
+            guard let address = fields.first,
+                fields.dropFirst().contains(where: { $0.lowercased() == name })
             else { continue }
             return NameAnswer.Record(address: address, owner: .host, name: name)
         }

@@ -55,10 +55,10 @@ extension OverlayState {
     }
 
     func backend(_ task: SwarmTask, on network: NetworkID, seenFrom node: NodeID) -> Backend? {
-        guard let place = task.nodeID, let address = task.address(on: network),
-            serves(task.id), reaches(place, from: node)
+        guard let host = task.nodeID, let address = task.address(on: network),
+            serves(task.id), reaches(host, from: node)
         else { return nil }
-        return Backend(task: task, node: place, address: address)
+        return Backend(task: task, node: host, address: address)
     }
 }
 

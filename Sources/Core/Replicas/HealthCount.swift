@@ -76,14 +76,14 @@ package struct HealthCount: Sendable {
             let (begun, before) = (age(), count.failures)
             guard let result = await probe(), !Task.isCancelled else { continue }
             let hasChanged = count.take(succeeded: result.exitCode == 0, after: begun)
-            let isNews = log.isEmpty || (count.failures != before && count.isWell != false)
+            let isNewResult = log.isEmpty || (count.failures != before && count.isWell != false)
             let record = HealthRecord(
                 status: count.isWell.map { $0 ? "healthy" : "unhealthy" } ?? "starting",
                 failingStreak: count.failures,
                 log: log + [result]
             )
             log = record.log
-            if hasChanged || isNews { await report(record) }
+            if hasChanged || isNewResult { await report(record) }
         }
     }
 }

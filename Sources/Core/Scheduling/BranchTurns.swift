@@ -8,7 +8,7 @@ package import Basics
 /// For example, with two zones plus unlabeled nodes that a constraint excludes, four tasks split 3
 /// and 1 in three out of four runs, and 2 and 2 otherwise.
 package struct BranchTurns: Sendable {
-    private static let places = 8
+    private static let capacity = 8
 
     /// The generator, or `nil` to always start with the first branch.
     private var random: SeededGenerator?
@@ -22,7 +22,7 @@ package struct BranchTurns: Sendable {
     /// The rest follow in cyclic order.
     package mutating func next(of count: Int) -> Int {
         guard let draw = random?.next() else { return 0 }
-        let index = Int(draw % UInt64(max(Self.places, count)))
+        let index = Int(draw % UInt64(max(Self.capacity, count)))
         return index < count ? index : 0
     }
 }

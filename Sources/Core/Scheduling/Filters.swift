@@ -16,10 +16,10 @@ struct FixedFit: Sendable {
         responses = needs.isEmpty ? [] : Array(repeating: Self.unknown, count: nodes.infos.count)
     }
 
-    mutating func rejection(by position: Int32, in nodes: NodeSet) -> Refusal? {
+    mutating func rejection(by position: Int32, in nodes: NodeSet) -> FilterRejection? {
         if responses.isEmpty { return nil }
         let response = responses[Int(position)]
-        guard response == Self.unknown else { return Refusal(rawValue: response) }
+        guard response == Self.unknown else { return FilterRejection(rawValue: response) }
         let found = nodes.node(at: position).flatMap { needs.rejection(by: $0) }
         responses[Int(position)] = found?.rawValue ?? Self.met
         return found
@@ -63,9 +63,9 @@ extension NodeSet {
     func rejection(
         _ needs: TaskNeeds,
         by position: Int32,
-        fixed: @autoclosure () -> Refusal?,
+        fixed: @autoclosure () -> FilterRejection?,
         replicas: @autoclosure () -> Int32
-    ) -> Refusal? {
+    ) -> FilterRejection? {
         if !self[position].acceptsNewTasks { return .notReady }
         if !hasResources(needs, on: position) { return .insufficientResources }
         return fixed() ?? crowdRejection(needs, on: position, replicas: replicas())
@@ -84,7 +84,7 @@ extension NodeSet {
     /// Returns why a node's existing tasks rule it out: a host port is in use, or it has the
     /// maximum number of replicas.
     func crowdRejection(_ needs: TaskNeeds, on position: Int32, replicas: @autoclosure () -> Int32)
-        -> Refusal?
+        -> FilterRejection?
     {
         if needs.hostPorts.contains(where: { isInUse($0, on: position) }) { return .hostPortInUse }
         if needs.maxReplicas > 0, replicas() >= needs.maxReplicas { return .replicaLimit }

@@ -67,7 +67,7 @@ struct GroupRun: Sendable {
 
 extension NodeSet {
     /// Returns the first filter that rejects the node for this group (SCH-30).
-    func rejection(of run: inout GroupRun, by position: Int32) -> Refusal? {
+    func rejection(of run: inout GroupRun, by position: Int32) -> FilterRejection? {
         rejection(
             run.needs,
             by: position,
@@ -86,7 +86,7 @@ extension NodeSet {
     /// limit.
     ///
     /// Unlike ``isCandidate(_:for:)``, the result can change with every placement.
-    func roomRejection(of run: GroupRun, by position: Int32) -> Refusal? {
+    func roomRejection(of run: GroupRun, by position: Int32) -> FilterRejection? {
         if !hasResources(run.needs, on: position) { return .insufficientResources }
         return crowdRejection(
             run.needs,

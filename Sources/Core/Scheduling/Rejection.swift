@@ -6,7 +6,7 @@ import SwarmModel
 /// The cases are in filter order.
 ///
 /// - Source: SCH-30.
-package enum Refusal: UInt8, Hashable, Codable, Sendable, CaseIterable {
+package enum FilterRejection: UInt8, Hashable, Codable, Sendable, CaseIterable {
     case notReady
     case insufficientResources
     case missingPlugin
@@ -36,8 +36,8 @@ package enum Refusal: UInt8, Hashable, Codable, Sendable, CaseIterable {
 struct RejectionTally: Hashable, Sendable {
     private var counts: [Int] = []
 
-    mutating func count(_ rejection: Refusal) {
-        if counts.isEmpty { counts = Array(repeating: 0, count: Refusal.allCases.count) }
+    mutating func count(_ rejection: FilterRejection) {
+        if counts.isEmpty { counts = Array(repeating: 0, count: FilterRejection.allCases.count) }
         counts[Int(rejection.rawValue)] += 1
     }
 
@@ -49,7 +49,7 @@ struct RejectionTally: Hashable, Sendable {
     ///
     /// Ties are in filter order.
     var explanation: String {
-        let counted = zip(Refusal.allCases, counts).filter { $0.1 > 0 }
+        let counted = zip(FilterRejection.allCases, counts).filter { $0.1 > 0 }
         let sorted = counted.enumerated().sorted {
             ($1.element.1, $0.offset) < ($0.element.1, $1.offset)
         }
@@ -67,7 +67,7 @@ struct RejectionTally: Hashable, Sendable {
 package struct NodeVerdict: Hashable, Sendable {
     package let node: NodeID
     /// The first filter that rejects the node, or `nil` if the node can run the task.
-    package let rejection: Refusal?
+    package let rejection: FilterRejection?
     /// The failures of this service version on the node in the last five minutes (RNK-2).
     package let recentFailures: Int
     /// The active tasks of the same service on the node, excluding this task.

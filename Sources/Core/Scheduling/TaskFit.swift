@@ -15,7 +15,7 @@ package struct TaskFit: Sendable {
         /// The filter that rejects the next task, or `nil` if all desired tasks fit.
         ///
         /// A full node takes precedence over an ineligible node.
-        package fileprivate(set) var limit: Refusal?
+        package fileprivate(set) var limit: FilterRejection?
         /// The published port if the limit is ``Refusal/hostPortInUse``.
         package fileprivate(set) var port: UInt32?
     }
@@ -34,7 +34,7 @@ package struct TaskFit: Sendable {
 
     /// Returns the plugin, constraint or platform filter that rejects a node, whatever its
     /// availability and its tasks.
-    package func mismatch(with node: Node) -> Refusal? { needs.fixed.rejection(by: node) }
+    package func mismatch(with node: Node) -> FilterRejection? { needs.fixed.rejection(by: node) }
 
     /// Returns the plugins that the service needs and a node lacks.
     package func missingPlugins(on node: Node) -> [EnginePlugin] {
@@ -56,9 +56,11 @@ package struct TaskFit: Sendable {
     /// Returns the first filter that rejects a node, or `nil` if one more task fits there.
     ///
     /// O(tasks on the node).
-    package func rejection(on node: Node) -> Refusal? { rejection(on: NodeLoad(node, in: store)) }
+    package func rejection(on node: Node) -> FilterRejection? {
+        rejection(on: NodeLoad(node, in: store))
+    }
 
-    package func rejection(on load: NodeLoad) -> Refusal? {
+    package func rejection(on load: NodeLoad) -> FilterRejection? {
         load.set.rejection(
             needs,
             by: NodeLoad.position,
@@ -77,7 +79,7 @@ package struct TaskFit: Sendable {
     /// - Returns: The count and the limiting filter.
     package func room(for desired: Int, excluding excluded: Set<NodeID> = []) -> Room {
         var room = Room()
-        var mismatches: Set<Refusal> = []
+        var mismatches: Set<FilterRejection> = []
         for node in store.nodes where node.acceptsNewTasks && !excluded.contains(node.id) {
             if let mismatch = mismatch(with: node) {
                 mismatches.insert(mismatch)

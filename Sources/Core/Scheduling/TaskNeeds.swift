@@ -64,7 +64,7 @@ struct FixedNeeds: Hashable, Sendable {
     var isEmpty: Bool { constraints.isEmpty && platforms.isEmpty && plugins.isEmpty }
 
     /// Returns the first rejection from the Plugin, Constraint and Platform filters.
-    func rejection(by node: Node) -> Refusal? {
+    func rejection(by node: Node) -> FilterRejection? {
         if !missingPlugins(on: node).isEmpty { return .missingPlugin }
         if !constraints.allMatch(node) { return .unmetConstraints }
         if !platforms.isEmpty, !platforms.contains(where: { Self.runs($0, on: node) }) {

@@ -40,7 +40,7 @@ extension Store {
             let positions = tasks.positions(inSlot: slot)
             if !positions.isEmpty { slots[.slot(slot)] = positions.sorted() }
         }
-        for (node, positions) in tasks.places { slots[.node(node)] = positions.sorted() }
+        for (node, positions) in tasks.slotKeys { slots[.node(node)] = positions.sorted() }
         return slots
     }
 

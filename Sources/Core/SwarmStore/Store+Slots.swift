@@ -10,7 +10,7 @@ extension Store {
         guard let entry = tasks.services[service] else { return 0 }
         switch slotKey {
         case .slot(let slot): return entry.count(inSlot: slot)
-        case .node(let node): return entry.places[node]?.count ?? 0
+        case .node(let node): return entry.slotKeys[node]?.count ?? 0
         }
     }
 }

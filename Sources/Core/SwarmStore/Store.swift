@@ -182,7 +182,7 @@ extension Store {
         guard let entry = tasks.services[service] else { return [] }
         switch slotKey {
         case .slot(let slot): return resolve(entry.positions(inSlot: slot)).sorted(by: Self.isOlder)
-        case .node(let node): return resolve(entry.places[node] ?? []).sorted(by: Self.isOlder)
+        case .node(let node): return resolve(entry.slotKeys[node] ?? []).sorted(by: Self.isOlder)
         }
     }
 
@@ -192,7 +192,7 @@ extension Store {
     package func slotKeys(of service: ServiceID) -> [TaskSlot] {
         guard let entry = tasks.services[service] else { return [] }
         let slots = (0..<entry.slotEnd).filter { entry.count(inSlot: $0) > 0 }
-        return slots.map { .slot($0) } + entry.places.keys.sorted().map { .node($0) }
+        return slots.map { .slot($0) } + entry.slotKeys.keys.sorted().map { .node($0) }
     }
 
     /// Returns a service's tasks, sorted by slot and then oldest first.
@@ -210,7 +210,7 @@ extension Store {
                 all += resolve(entry.positions(inSlot: slot)).sorted(by: Self.isOlder)
             }
         }
-        for node in entry.places.keys.sorted() { all += tasks(of: service, in: .node(node)) }
+        for node in entry.slotKeys.keys.sorted() { all += tasks(of: service, in: .node(node)) }
         return all
     }
 

@@ -82,7 +82,7 @@ struct ServiceTasks: TableObject {
     let id: ServiceID
     /// The tasks' positions in the task table by slot number, in copy-on-write chunks.
     private var slots: [[SlotPositions]] = []
-    private(set) var places: TreeDictionary<NodeID, [Int32]> = [:]
+    private(set) var slotKeys: TreeDictionary<NodeID, [Int32]> = [:]
     var tally = TaskTally()
 
     init(id: ServiceID) { self.id = id }
@@ -115,7 +115,7 @@ struct ServiceTasks: TableObject {
     mutating func add(_ task: SwarmTask, at position: Int) {
         tally += TaskTally(of: task)
         switch task.slotKey {
-        case .node(let node): places[node, default: []].append(Int32(position))
+        case .node(let node): slotKeys[node, default: []].append(Int32(position))
         case .slot(let slot):
             while slotEnd <= slot {
                 slots.append(Array(repeating: SlotPositions(), count: Self.slotChunk))
@@ -128,8 +128,8 @@ struct ServiceTasks: TableObject {
         tally -= TaskTally(of: task)
         switch task.slotKey {
         case .node(let node):
-            places[node, default: []].removeAll { $0 == Int32(position) }
-            if places[node]?.isEmpty == true { places[node] = nil }
+            slotKeys[node, default: []].removeAll { $0 == Int32(position) }
+            if slotKeys[node]?.isEmpty == true { slotKeys[node] = nil }
         case .slot(let slot):
             guard slot < slotEnd else { return }
             slots[slot / Self.slotChunk][slot % Self.slotChunk].remove(Int32(position))

@@ -22,5 +22,5 @@ package enum Effect: Sendable {
     /// Sends a response to the client.
     ///
     /// It can be delayed, for example while there is no leader.
-    case answer(RequestID, Result<CommandOutcome, EngineError>)
+    case response(RequestID, Result<CommandOutcome, EngineError>)
 }

@@ -87,7 +87,7 @@ extension World {
     ///
     /// - Parameter node: The node to read from, or `nil` for any available manager.
     /// - Returns: The leader's state.
-    package func answeredStore(by node: NodeID?) -> Result<Store, EngineError> {
+    package func servedStore(by node: NodeID?) -> Result<Store, EngineError> {
         if let rejection = readingRejection(by: node) { return .failure(rejection) }
         if store.flaw == .readsOwnState, let node, let own = self.store(seenBy: node) {
             return .success(own)

@@ -9,23 +9,23 @@ import SwarmStore
 extension World {
     /// Starts a new leader's controllers from its own store, not from the old leader's.
     ///
-    /// With `standingIn`, the leader continues a copy of a real cluster and skips the work that the
+    /// With `asSubstitute`, the leader continues a copy of a real cluster and skips the work that the
     /// real leader left undone. It does not retry abandoned tasks or evict tasks that an update has
     /// yet to move.
     ///
     /// - Source: LDR-1, RFT-4, DIS-3, NSN-3, ENF-1.
-    mutating func takeOver(standingIn: Bool = false) {
+    mutating func takeOver(asSubstitute: Bool = false) {
         store.beginTransaction()
         let isFirst = !wasLed
         wasLed = true
         allocator = Allocator()
         allocator.restore(from: store)
-        if standingIn {
+        if asSubstitute {
             scheduler.standIn(forLeaderOf: store)
         } else {
             scheduler.becomeLeader(store)
         }
-        orchestrator.becomeLeader(&store, now: now, random: &random, isMirror: standingIn)
+        orchestrator.becomeLeader(&store, now: now, random: &random, isMirror: asSubstitute)
         agents.resumeDispatch()
         refreshSessions()
         if !isFirst { agents.leaderChanged(&store, now: now) }

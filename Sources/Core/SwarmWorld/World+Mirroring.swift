@@ -43,7 +43,7 @@ extension World {
         self.managers.found(first.id, now: now)
         follow(self.managers.settle(topology, now: now))
         beginLead()
-        takeOver(standingIn: true)
+        takeOver(asSubstitute: true)
         if !store.changes.isEmpty { commit(over: nil) }
         settle()
         _ = apply(.timePassed, at: now + Self.settlingTime)

@@ -94,23 +94,23 @@ extension World {
         over route: Connections<Environment>.Route,
         _ report: inout RequestReport
     ) {
-        report.way = route.way
+        report.way = route.route
         report.service = route.service
         report.network = route.network
         report.entryAddress = route.entryAddress
-        var places: [TaskID: Int] = [:]
+        var locations: [TaskID: Int] = [:]
         for _ in 0..<count {
             guard let backend = route.next(&turns) else { break }
             let id = backend.task.id
-            if places[id] == nil {
+            if locations[id] == nil {
                 if let rejection = open(backend.task, port: route.port, &report) {
                     report.failure = rejection
                     break
                 }
-                places[id] = report.shares.count
+                locations[id] = report.shares.count
                 report.shares.append(.init(task: id))
             }
-            let index = places[id] ?? 0
+            let index = locations[id] ?? 0
             let others = report.shares[index].count
             let status = agents.status(of: id, after: others, now: now) ?? 200
             report.shares[index].count += 1

@@ -243,7 +243,7 @@ package struct World: Codable, Sendable {
     }
 
     mutating func respond(_ id: RequestID, _ result: Result<CommandOutcome, EngineError>) {
-        effects.append(.answer(id, result))
+        effects.append(.response(id, result))
     }
 }
 

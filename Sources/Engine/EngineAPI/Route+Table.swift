@@ -27,9 +27,9 @@ package struct ServedCall: Sendable {
         slashes: Bool = false,
         _ route: @escaping @Sendable (String) -> Route
     ) {
-        let words = call.split(separator: " ")
-        method = String(words[0])
-        path = String(words[1])
+        let fields = call.split(separator: " ")
+        method = String(fields[0])
+        path = String(fields[1])
         parts = path.split(separator: "/").map { String($0) }
         self.cost = cost
         takesSlashes = slashes

@@ -100,12 +100,12 @@ enum ChangeTrace: Sendable {
             }
             let spec = response["Spec"] ?? .object([])
             guard let after else {
-                return spec.saysTheSame(as: before) ? .untouched : .done(id: nil)
+                return spec.isEquivalent(as: before) ? .untouched : .done(id: nil)
             }
             let change = SpecChange(before: before, after: after)
             if change.isIn(spec) { return .done(id: nil) }
             // Status changes also increment a service's version.
-            if spec.saysTheSame(as: before) { return .untouched }
+            if spec.isEquivalent(as: before) { return .untouched }
             return response["PreviousSpec"].map(change.isIn) == true ? .done(id: nil) : .overtaken
         }
     }
@@ -118,7 +118,7 @@ private struct SpecChange {
 
     /// Whether a spec contains the change, ignoring fields that the engine may have added.
     func isIn(_ spec: JSONValue) -> Bool {
-        if spec.applying(changeFrom: before, to: after).saysTheSame(as: spec) { return true }
+        if spec.applying(changeFrom: before, to: after).isEquivalent(as: spec) { return true }
         guard let desired = try? after.decoded(ServiceSpec.self),
             let old = try? before.decoded(ServiceSpec.self), !Self.areSame(old, desired),
             let found = try? spec.decoded(ServiceSpec.self)

@@ -65,8 +65,8 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
         var path = String(rest.dropFirst(authority.count))
         while path.hasSuffix("/") { path.removeLast() }
         // Drop the user name and password, which engines do not use.
-        let place = authority.lastIndex(of: "@").map { authority[authority.index(after: $0)...] }
-        let message = String(place ?? authority[...])
+        let location = authority.lastIndex(of: "@").map { authority[authority.index(after: $0)...] }
+        let message = String(location ?? authority[...])
         if let odd = message.first(where: { $0.isWhitespace || "<>\"\\^`{|}?#".contains($0) }) {
             throw .badAddress("parse \"tcp://\(rest)\": invalid character \"\(odd)\" in host name")
         }

@@ -12,7 +12,7 @@ struct EngineClock: Sendable {
     struct Reading: Sendable {
         let time: WallTime
         let asked: Instant
-        let answered: Instant
+        let responded: Instant
     }
 
     /// The range of plausible times, from 1970 to 2200, in nanoseconds since 1970.
@@ -35,7 +35,7 @@ struct EngineClock: Sendable {
         if reading.time < time(at: reading.asked) {
             self = EngineClock(showing: reading.time, at: reading.asked)
         }
-        hear(of: reading.time, at: reading.answered)
+        hear(of: reading.time, at: reading.responded)
     }
 
     /// Advances the clock to at least the time of an event that the engine reported.

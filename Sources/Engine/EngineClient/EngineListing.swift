@@ -69,10 +69,10 @@ private struct ObjectOutline {
     init(from decoder: any Decoder) {
         guard let fields = try? decoder.container(keyedBy: CodingKeys.self) else { return }
         func text(_ key: CodingKeys, in other: CodingKeys? = nil) -> String? {
-            let place =
+            let location =
                 other.map { try? fields.nestedContainer(keyedBy: CodingKeys.self, forKey: $0) }
                 ?? fields
-            let text = try? place?.decodeIfPresent(String.self, forKey: key)
+            let text = try? location?.decodeIfPresent(String.self, forKey: key)
             return text?.isEmpty == false ? text : nil
         }
         id = text(.id) ?? text(.networkID) ?? ""

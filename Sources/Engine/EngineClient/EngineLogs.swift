@@ -46,7 +46,7 @@ struct EngineLogs: Sendable {
             pane.finish()
             switch ending {
             case .failed(let error) where !request.follow || !error.isTransient:
-                return pane.say(error.message)
+                return pane.report(error.message)
             case .failed, .whole: break
             }
             if !request.follow { await reportWhySilent(pane, after: .zero) }
@@ -85,7 +85,7 @@ struct EngineLogs: Sendable {
         guard pane.count == 0, (try? await Task.sleep(for: time)) != nil, pane.count == 0,
             let message = await session.whyUnreadable(request.target), pane.count == 0
         else { return }
-        pane.say(message)
+        pane.report(message)
     }
 
     private func call(since: Moment?) -> EngineRequest {

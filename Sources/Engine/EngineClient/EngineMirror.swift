@@ -182,7 +182,7 @@ struct EngineMirror: Sendable {
 
     private static func volume(_ value: JSONValue, on node: NodeID) -> Volume? {
         guard let name = value["Name"]?.text else { return nil }
-        func words(_ member: String) -> [String: String] {
+        func texts(_ member: String) -> [String: String] {
             guard case .object(let members)? = value[member] else { return [:] }
             return Dictionary(members.map { ($0.key, $0.value.text ?? "") }) { first, _ in first }
         }
@@ -191,8 +191,8 @@ struct EngineMirror: Sendable {
             name: name,
             node: node,
             driver: value["Driver"]?.text ?? "",
-            labels: words("Labels"),
-            options: words("Options"),
+            labels: texts("Labels"),
+            options: texts("Options"),
             createdAt: Moment(nanoseconds: time.nanoseconds)
         )
     }

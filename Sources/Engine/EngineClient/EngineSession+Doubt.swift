@@ -28,7 +28,7 @@ extension EngineSession {
             guard error.leavesDoubt else { throw error.error.beforeChange }
             nudge.yield()
             switch await finding(of: trace, since: generation) {
-            case .done(let id): return Self.reply(inPlaceOf: error.error, id: id)
+            case .done(let id): return Self.reply(insteadOf: error.error, id: id)
             case .untouched: throw error.error.adding("the change was not applied")
             case .overtaken:
                 throw error.error.adding(
@@ -53,7 +53,7 @@ extension EngineSession {
         }
     }
 
-    private static func reply(inPlaceOf error: EngineError, id: String?) -> [UInt8] {
+    private static func reply(insteadOf error: EngineError, id: String?) -> [UInt8] {
         var response: JSONValue = [
             "Warnings": [
                 .string("the change was applied, but no response was received: \(error.message)")

@@ -54,7 +54,7 @@ struct EngineStatus: Sendable {
             .first { $0.elements.first?.text == ClusterSnapshot.storageFailureRow }?
             .elements.last?.text
         clock = info["SystemTime"]?.text.flatMap { WallTime(rfc3339: $0) }
-            .map { EngineClock.Reading(time: $0, asked: asked, answered: .now) }
+            .map { EngineClock.Reading(time: $0, asked: asked, responded: .now) }
         switch state {
         case "locked": break
         case "active", "pending", "error":

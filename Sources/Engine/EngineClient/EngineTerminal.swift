@@ -132,12 +132,12 @@ package final class EngineTerminal: Sendable {
 /// Notifies the connection when the output's consumer is ready for more data or has stopped
 /// reading.
 struct TerminalReader: NIOAsyncSequenceProducerDelegate {
-    fileprivate enum Sign: Sendable { case wantsMore }
+    fileprivate enum Signal: Sendable { case wantsMore }
 
     fileprivate let channel: any Channel
 
     func produceMore() {
-        channel.triggerUserOutboundEvent(Sign.wantsMore, promise: nil)
+        channel.triggerUserOutboundEvent(Signal.wantsMore, promise: nil)
     }
 
     func didTerminate() { channel.close(promise: nil) }
@@ -339,7 +339,7 @@ private final class HijackHandler: ChannelDuplexHandler {
         event: Any,
         promise: EventLoopPromise<Void>?
     ) {
-        if event is TerminalReader.Sign {
+        if event is TerminalReader.Signal {
             isReaderBusy = false
             if isReadWaiting { context.read() }
             isReadWaiting = false

@@ -189,7 +189,7 @@ struct HTTPReply: Sendable {
 
 /// Notifies the connection when the body's consumer is ready for more data or has stopped reading.
 struct HTTPReplyReader: NIOAsyncSequenceProducerDelegate {
-    fileprivate enum Sign: Sendable {
+    fileprivate enum Signal: Sendable {
         case wantsMore(call: Int)
         case hasLeft(call: Int)
     }
@@ -198,11 +198,11 @@ struct HTTPReplyReader: NIOAsyncSequenceProducerDelegate {
     fileprivate let call: Int
 
     func produceMore() {
-        channel.triggerUserOutboundEvent(Sign.wantsMore(call: call), promise: nil)
+        channel.triggerUserOutboundEvent(Signal.wantsMore(call: call), promise: nil)
     }
 
     func didTerminate() {
-        channel.triggerUserOutboundEvent(Sign.hasLeft(call: call), promise: nil)
+        channel.triggerUserOutboundEvent(Signal.hasLeft(call: call), promise: nil)
     }
 }
 
@@ -367,7 +367,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
         event: Any,
         promise: EventLoopPromise<Void>?
     ) {
-        switch event as? HTTPReplyReader.Sign {
+        switch event as? HTTPReplyReader.Signal {
         case .wantsMore(call: number):
             isReaderBusy = false
             if isReadWaiting { context.read() }

@@ -110,8 +110,8 @@ struct LogLinePrefix {
     private static func details(_ word: String) -> [String: String] {
         var pairs: [String: String] = [:]
         for pair in word.split(separator: ",") {
-            guard let sign = pair.firstIndex(of: "=") else { continue }
-            pairs[String(pair[..<sign])] = String(pair[pair.index(after: sign)...])
+            guard let separator = pair.firstIndex(of: "=") else { continue }
+            pairs[String(pair[..<separator])] = String(pair[pair.index(after: separator)...])
         }
         return pairs
     }

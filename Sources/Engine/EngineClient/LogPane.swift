@@ -26,7 +26,7 @@ final class LogPane: Sendable {
         var marks: [Source: Mark] = [:]
         /// The positions before the interruption, kept until newer lines arrive.
         var old: [Source: Mark] = [:]
-        var said: Set<String> = []
+        var output: Set<String> = []
     }
 
     /// The size in bytes at which a line that never ends is split and delivered.
@@ -60,7 +60,7 @@ final class LogPane: Sendable {
     func feed(_ frames: [LogFrames.Frame]) {
         let lines = state.withLock { state in
             frames.flatMap { frame -> [LogLine] in
-                if frame.isFromEngine { return words(frame.payload, &state) }
+                if frame.isFromEngine { return summary(frame.payload, &state) }
                 let text = LogLinePrefix(epoch: EngineMirror.epoch, stream: frame.logStream)
                 return text.parts(frame.payload, of: task).compactMap { whole($0, &state) }
             }
@@ -93,8 +93,8 @@ final class LogPane: Sendable {
     }
 
     /// Delivers a message that does not come from a container, at most once.
-    func say(_ message: String) {
-        let lines = state.withLock { self.words(Array(message.utf8), &$0) }
+    func report(_ message: String) {
+        let lines = state.withLock { self.summary(Array(message.utf8), &$0) }
         if !lines.isEmpty { give(lines) }
     }
 
@@ -140,11 +140,11 @@ final class LogPane: Sendable {
     /// Converts an engine message into a line, for example that a node's logs are unavailable.
     ///
     /// The line belongs to no task, so it carries the ID of the requested task or service.
-    private func words(_ payload: [UInt8], _ state: inout State) -> [LogLine] {
+    private func summary(_ payload: [UInt8], _ state: inout State) -> [LogLine] {
         let text = String(decoding: payload, as: UTF8.self).filter { !$0.isNewline }
         let loss = EngineError(status: 500, message: text)
         guard !text.isEmpty, !(request.follow && loss.isLossOfLeader),
-            state.said.insert(text).inserted
+            state.output.insert(text).inserted
         else { return [] }
         let owner =
             switch request.target {

@@ -74,10 +74,10 @@ struct ReadSchedule: Sendable {
         if !touched.isEmpty || !shaken.isEmpty { return .now }
         let seldom = min(fullDue, volumesDue ?? fullDue, containersDue ?? fullDue)
         let lists = min(servicesDue, nodesDue, seldom, quick.next ?? fullDue)
-        return isOnItsWay ? min(lists, tasksDue) : lists
+        return isConverging ? min(lists, tasksDue) : lists
     }
 
-    private var isOnItsWay: Bool { !restless.isEmpty || !warm.isEmpty || !orphans.isEmpty }
+    private var isConverging: Bool { !restless.isEmpty || !warm.isEmpty || !orphans.isEmpty }
 
     private var hasTooMany: Bool {
         max(restless.union(touched).union(warm.keys).count, orphans.count, shaken.count)

@@ -19,7 +19,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     /// - Throws: ``AttachFailure`` if `ssh` would read the name as an option, or a shell as more
     ///   than one word. Nodes choose their own names, and a name may be passed to a `ProxyCommand`.
     package init(host: String, user: String? = nil) throws(AttachFailure) {
-        let isWord = host.utf8.allSatisfy { $0 > 0x20 && !Self.shellSigns.contains($0) }
+        let isWord = host.utf8.allSatisfy { $0 > 0x20 && !Self.shellCharacters.contains($0) }
         guard !host.isEmpty, isWord, !host.hasPrefix("-"), user?.hasPrefix("-") != true else {
             throw Self.rejection("invalid host \"\(host)\"")
         }
@@ -30,7 +30,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     /// Shell metacharacters.
     ///
     /// Only newer versions of `ssh` reject them in host names.
-    private static let shellSigns = Set("'`\"$\\;&<>|(){}".utf8)
+    private static let shellCharacters = Set("'`\"$\\;&<>|(){}".utf8)
 
     /// Parses the text after `ssh://`.
     init(_ rest: String) throws(AttachFailure) {
@@ -44,13 +44,13 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         }
         var authority = String(rest.prefix { $0 != "/" })
         let path = Self.unescaped(String(rest.dropFirst(authority.count)))
-        if let sign = authority.lastIndex(of: "@") {
-            let name = authority[..<sign]
+        if let separator = authority.lastIndex(of: "@") {
+            let name = authority[..<separator]
             guard !name.contains(":") else {
                 throw Self.rejection("plain-text password is not supported")
             }
             user = name.isEmpty ? nil : Self.unescaped(String(name))
-            authority = String(authority[authority.index(after: sign)...])
+            authority = String(authority[authority.index(after: separator)...])
         }
         guard let (host, port) = EngineAddress.hostAndPort(authority) else {
             throw Self.rejection("invalid port after host \"\(authority)\"")

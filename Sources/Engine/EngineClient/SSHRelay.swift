@@ -121,7 +121,7 @@ final class SSHRelay: Sendable {
                 continue
             }
             _ = fcntl(connection, F_SETFD, FD_CLOEXEC)
-            if !hasAsked { controlPath = hasOwnWay ? nil : master }
+            if !hasAsked { controlPath = hasOwnControlPath ? nil : master }
             hasAsked = true
             if children.isEmpty { begun = .now }
             if let child = connect(connection, by: controlPath) { children.append(child) }
@@ -131,7 +131,7 @@ final class SSHRelay: Sendable {
     }
 
     /// Whether the user's settings already enable connection sharing for this host.
-    private var hasOwnWay: Bool {
+    private var hasOwnControlPath: Bool {
         let path = directory + "/settings"
         defer { unlink(path) }
         guard run(destination.settingsArguments, output: path),

@@ -83,8 +83,8 @@ package struct Webhook: Sendable {
         let outcome: Result<(Int, String), Failure>
         do {
             let response = try await calls.send(head, body: body, timeout: Self.timeout)
-            let words = (try? await response.bytes(atMost: Self.responseLimit)) ?? []
-            outcome = .success((response.status, String(decoding: words, as: UTF8.self)))
+            let text = (try? await response.bytes(atMost: Self.responseLimit)) ?? []
+            outcome = .success((response.status, String(decoding: text, as: UTF8.self)))
         } catch {
             let message = EngineConnection.text(for: error)
             outcome = .failure(Failure(description: "cannot post to \(location): \(message)"))

@@ -13,7 +13,7 @@ import SwarmModel
 /// address needs no relay.
 struct ContainerPort: Sendable {
     /// How traffic reaches the container's port.
-    enum Way: Sendable {
+    enum Route: Sendable {
         case end(ContainerEnd)
         case tunnel(SSHTunnel)
         /// A simulated container, which handles HTTP requests instead of raw bytes.
@@ -27,7 +27,7 @@ struct ContainerPort: Sendable {
     var engine: EngineConnection
     let container: String
     let port: Int
-    let way: Way
+    let route: Route
     /// The name of the transport, such as `perl` or `ssh`.
     let name: String
     /// Whether a process listens on the port, or `nil` if unknown.
@@ -48,12 +48,12 @@ struct ContainerPort: Sendable {
         guard inspection["State"]?["Running"]?.flag == true else {
             throw EngineError(status: 409, message: "the task's container is not running")
         }
-        func found(_ way: Way, _ name: String, _ isListening: Bool? = nil) -> ContainerPort {
+        func found(_ route: Route, _ name: String, _ isListening: Bool? = nil) -> ContainerPort {
             ContainerPort(
                 engine: engine,
                 container: container,
                 port: port,
-                way: way,
+                route: route,
                 name: name,
                 isListening: isListening
             )
@@ -65,7 +65,7 @@ struct ContainerPort: Sendable {
         }
         let isHere = Self.isHere(container, inspection)
         let address = try await Self.address(of: container, inspection, by: engine)
-        if isHere, let address, await LocalPort.answers(address, port) {
+        if isHere, let address, await LocalPort.responds(address, port) {
             return found(.end(.address(address, port: port)), address, true)
         }
         // A relay runs as an exec in the container, and read-only mode does not allow exec.
@@ -73,10 +73,10 @@ struct ContainerPort: Sendable {
         let looked =
             rejection == nil
             ? try await engine.output(of: RelayProgram.search(port), in: container) : ""
-        let words = looked.split(whereSeparator: \.isWhitespace).map(String.init)
-        if let program = words.lazy.compactMap({ RelayProgram(rawValue: $0) }).first {
+        let fields = looked.split(whereSeparator: \.isWhitespace).map(String.init)
+        if let program = fields.lazy.compactMap({ RelayProgram(rawValue: $0) }).first {
             let end = ContainerEnd.command(program.command(to: port), container: container)
-            return found(.end(end), program.name, words.contains("listening"))
+            return found(.end(end), program.name, fields.contains("listening"))
         }
         if let address, let tunnel = SSHTunnel(by: engine, to: address, port: port) {
             return found(.tunnel(tunnel), "ssh")
@@ -138,7 +138,7 @@ struct ContainerPort: Sendable {
 private enum LocalPort {
     private static let timeout = TimeAmount.milliseconds(500)
 
-    static func answers(_ address: String, _ port: Int) async -> Bool {
+    static func responds(_ address: String, _ port: Int) async -> Bool {
         let bootstrap = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .connectTimeout(timeout)
         guard let channel = try? await bootstrap.connect(host: address, port: port).get() else {

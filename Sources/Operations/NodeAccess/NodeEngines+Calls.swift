@@ -13,12 +13,12 @@ extension NodeEngines {
         report: @escaping @Sendable (NodeReply) -> Void
     ) async {
         switch call {
-        case .reach(let nodes):
+        case .access(let nodes):
             await withDiscardingTaskGroup { group in
                 for node in nodes {
                     group.addTask {
                         let result = await self.test(node)
-                        if !Task.isCancelled { report(.reach(node, result)) }
+                        if !Task.isCancelled { report(.access(node, result)) }
                     }
                 }
             }
@@ -52,12 +52,12 @@ extension NodeEngines {
                 """
             return report(.failure(EngineError(status: 501, message: message)))
         }
-        let way = snapshot.hasRealReplicas ? "skep local" : "simulated"
+        let transport = snapshot.hasRealReplicas ? "skep local" : "simulated"
         let shown = Mutex<ForwardEvent?>(nil)
         await sites.open(port) { site, event in
             switch event {
             case .open:
-                let port = ForwardedPort(localPort: Int(site.local), way: way)
+                let port = ForwardedPort(localPort: Int(site.local), transport: transport)
                 let event = ForwardEvent(port, report)
                 shown.withLock { $0 = event }
             case .refused(let message):
@@ -91,13 +91,13 @@ extension NodeEngines {
                     address: isSimulated ? "simulated" : "\(link.connection.target.address)",
                     version: facts.version,
                     took: .now - start,
-                    answeredIn: facts.answeredIn,
+                    responseTime: facts.responseTime,
                     clockLead: isSimulated ? nil : facts.clockLead,
                     tried: link.tried
                 )
             )
         } catch {
-            return .failure(await told(error))
+            return .failure(await reported(error))
         }
     }
 

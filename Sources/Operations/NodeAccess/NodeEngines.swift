@@ -11,7 +11,7 @@ import SwarmStore
 /// unreachable node fails immediately with the cached error until its backoff expires.
 package actor NodeEngines {
     private enum Status {
-        case opening(Task<Result<NodeLink, UnreachedNode>?, Never>, wanted: Int)
+        case opening(Task<Result<NodeLink, UnreachedNode>?, Never>, isNeeded: Int)
         case open(NodeLink)
         /// The node is not retried before `until`, unless its state in the swarm changes.
         case failed(UnreachedNode, until: ContinuousClock.Instant, times: Int, NodeStatus.State)
@@ -47,7 +47,7 @@ package actor NodeEngines {
     private var tunnels: [SSHTunnel] = []
     private var sweep: Task<Void, Never>?
     /// The transport that last reached a node, which is tried first for the next node.
-    private var lastWay: EngineAddress.Kind?
+    private var lastTransport: EngineAddress.Kind?
 
     /// - Parameters:
     ///   - session: the session of the cluster.
@@ -193,10 +193,10 @@ extension NodeEngines {
         let task: Task<Result<NodeLink, UnreachedNode>?, Never>
         if case .opening(let other, let desired) = standings[node.id] {
             task = other
-            standings[node.id] = .opening(other, wanted: desired + 1)
+            standings[node.id] = .opening(other, isNeeded: desired + 1)
         } else {
             task = Task { await turns.take { await self.search(for: node) } }
-            standings[node.id] = .opening(task, wanted: 1)
+            standings[node.id] = .opening(task, isNeeded: 1)
             Task { settle(await task.value, of: node, times: times, task) }
         }
         let result = await withTaskCancellationHandler {
@@ -214,7 +214,7 @@ extension NodeEngines {
     private func leave(_ node: NodeID, _ task: Task<Result<NodeLink, UnreachedNode>?, Never>) {
         guard case .opening(task, let desired) = standings[node] else { return }
         if desired > 1 {
-            standings[node] = .opening(task, wanted: desired - 1)
+            standings[node] = .opening(task, isNeeded: desired - 1)
         } else {
             standings[node] = nil
             task.cancel()
@@ -235,7 +235,7 @@ extension NodeEngines {
         switch result {
         case .success(let link):
             standings[node.id] = .open(link)
-            lastWay = link.connection.target.address.kind
+            lastTransport = link.connection.target.address.kind
             if sweep == nil { sweep = Task { await closeIdle() } }
         case .failure(let failure):
             let rest = min(limits.rest * (1 << min(times, 10)), limits.longestRest)
@@ -279,13 +279,13 @@ extension NodeEngines {
         do throws(AttachFailure) {
             var transports = try await transports(to: node)
             // The transport that reached another node is likely to reach this node too.
-            if let index = transports.firstIndex(where: { $0.address.kind == lastWay }) {
+            if let index = transports.firstIndex(where: { $0.address.kind == lastTransport }) {
                 transports.insert(transports.remove(at: index), at: 0)
             }
             let search = TransportSearch(node: node, timeout: limits.timeout, leftovers: leftovers)
             switch await search.first(of: transports) {
             case .success(let link): return .success(link)
-            case .failure(let failure): return .failure(await told(failure))
+            case .failure(let failure): return .failure(await reported(failure))
             }
         } catch {
             return .failure(UnreachedNode([FailedConnection(address: "", reason: "\(error)")]))
@@ -294,7 +294,7 @@ extension NodeEngines {
 
     /// Removes the internal socket of simulated machines from a failure, because the user cannot
     /// fix it.
-    func told(_ failure: UnreachedNode) async -> UnreachedNode {
+    func reported(_ failure: UnreachedNode) async -> UnreachedNode {
         guard await session.snapshot().source.isEmbedded else { return failure }
         return UnreachedNode(
             failure.attempts.map { FailedConnection(address: "", reason: $0.reason) }

@@ -29,7 +29,7 @@ extension EngineConnection {
 struct EngineFacts: Sendable {
     let node: NodeID?
     let version: String
-    let answeredIn: Duration
+    let responseTime: Duration
     /// How far the engine's clock is ahead of the local clock.
     let clockLead: Duration?
 
@@ -60,7 +60,7 @@ struct EngineFacts: Sendable {
     private init?(containersOf connection: EngineConnection) async throws {
         let start = ContinuousClock.now
         let about = try JSONValue(bytes: await connection.send(EngineRequest(.get, "/version")))
-        answeredIn = .now - start
+        responseTime = .now - start
         let list = try JSONValue(
             bytes: await connection.send(EngineRequest(.get, "/containers/json"))
         )
@@ -76,14 +76,14 @@ struct EngineFacts: Sendable {
     private init(infoOf connection: EngineConnection) async throws(EngineError) {
         let start = (tick: ContinuousClock.now, wall: Self.wallNow)
         let bytes = try await connection.send(EngineRequest(.get, "/info"))
-        answeredIn = .now - start.tick
+        responseTime = .now - start.tick
         guard let info = try? JSONValue(bytes: bytes) else {
             throw EngineError(status: 0, message: "the server is not a Docker engine")
         }
         node = info["Swarm"]?["NodeID"]?.text.flatMap { NodeID($0) }
         version = info["ServerVersion"]?.text ?? ""
         // Assume that the engine read its clock halfway through the round trip.
-        let then = start.wall + answeredIn / 2
+        let then = start.wall + responseTime / 2
         clockLead = info["SystemTime"]?.text.flatMap { WallTime(rfc3339: $0) }.map { $0 - then }
     }
 

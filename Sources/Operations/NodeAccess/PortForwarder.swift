@@ -27,7 +27,7 @@ struct PortForwarder: Sendable {
             let first = try await route.port()
             let server = try await open()
             let local = server.channel.localAddress?.port ?? 0
-            let event = ForwardEvent(ForwardedPort(localPort: local, way: first.name), report)
+            let event = ForwardEvent(ForwardedPort(localPort: local, transport: first.name), report)
             if first.isListening == false {
                 event.change {
                     $0.problem = "the container is not listening on port \(forward.port) yet"
@@ -101,7 +101,7 @@ struct PortForwarder: Sendable {
             guard isWelcome else { return }
             do {
                 let port = try await route.port()
-                event.change { $0.way = port.name }
+                event.change { $0.transport = port.name }
                 problem = try await port.carry(client, input, route.turnstile)
             } catch let error as EngineError {
                 problem = error.message
@@ -125,7 +125,7 @@ extension ContainerPort {
         _ input: ByteStream,
         _ turnstile: Turnstile
     ) async throws -> String {
-        switch way {
+        switch route {
         case .end(let end):
             await turnstile.enter()
             let pass = Pass(turnstile)
@@ -163,14 +163,14 @@ private actor ForwardRoute {
     func port() async throws(EngineError) -> ContainerPort {
         let store = await engines.session.snapshot().store
         let own = store.task(forward.task)
-        if slot == nil, let own { slot = (own.serviceID, store.shownPlace(of: own)) }
+        if slot == nil, let own { slot = (own.serviceID, store.shownSlot(of: own)) }
         var task = known.flatMap { store.task($0.task) } ?? own
         if task?.isDead != false, let slot {
             task = store.currentTask(of: slot.service, in: slot.slot)
         }
         guard let task else { throw .notFound("task", "\(forward.task)") }
         if let known, known.task == task.id {
-            if case .tunnel = known.port.way { return known.port }
+            if case .tunnel = known.port.route { return known.port }
             // Refresh the engine connection, which is closed when idle.
             var port = known.port
             port.engine = try await engines.container(of: task.id).engine
@@ -183,17 +183,17 @@ private actor ForwardRoute {
         let port = try await ContainerPort.find(forward.port, of: container, by: engine)
         // A concurrent call may have found the port first and may already be using it.
         if let known, known.task == task.id {
-            if case .tunnel(let tunnel) = port.way { tunnel.close() }
+            if case .tunnel(let tunnel) = port.route { tunnel.close() }
             return known.port
         }
         close()
         known = (task.id, port)
-        if case .tunnel(let tunnel) = port.way { await engines.keep(tunnel) }
+        if case .tunnel(let tunnel) = port.route { await engines.keep(tunnel) }
         return port
     }
 
     func close() {
-        if case .tunnel(let tunnel)? = known?.port.way { tunnel.close() }
+        if case .tunnel(let tunnel)? = known?.port.route { tunnel.close() }
         known = nil
     }
 }

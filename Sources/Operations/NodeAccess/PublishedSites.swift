@@ -143,7 +143,7 @@ private final class SiteBoard: Sendable {
     }
 
     private struct State {
-        var wishes: [Int: Request] = [:]
+        var requests: [Int: Request] = [:]
         /// The status of each port, keyed by its local port number.
         var standings: [UInt32: OpenPorts.State] = [:]
         var last = 0
@@ -152,7 +152,7 @@ private final class SiteBoard: Sendable {
         ///
         /// A service that publishes exactly that port takes precedence.
         var sites: [UInt32: PublishedSite] {
-            Dictionary(wishes.values.flatMap(\.sites).map { ($0.local, $0) }) {
+            Dictionary(requests.values.flatMap(\.sites).map { ($0.local, $0) }) {
                 $0.published == $0.local ? $0 : $1
             }
         }
@@ -163,15 +163,15 @@ private final class SiteBoard: Sendable {
     func add(_ report: @escaping PublishedSites.Report) -> Int {
         state.withLock { state in
             state.last += 1
-            state.wishes[state.last] = Request(report: report)
+            state.requests[state.last] = Request(report: report)
             return state.last
         }
     }
 
     func want(_ sites: Set<PublishedSite>, by requested: Int, _ ports: OpenPorts) {
         let (known, report) = state.withLock { state in
-            let new = sites.subtracting(state.wishes[requested]?.sites ?? [])
-            state.wishes[requested]?.sites = sites
+            let new = sites.subtracting(state.requests[requested]?.sites ?? [])
+            state.requests[requested]?.sites = sites
             keep(&state, ports)
             let leading = state.sites
             // Report the current status of ports that are already open, which produce no new event.
@@ -182,14 +182,14 @@ private final class SiteBoard: Sendable {
                 }
                 return state.standings[site.local].map { (site, $0) }
             }
-            return (known, state.wishes[requested]?.report)
+            return (known, state.requests[requested]?.report)
         }
         for (site, status) in known { report?(site, .init(status)) }
     }
 
     func remove(_ requested: Int, _ ports: OpenPorts) {
         state.withLock { state in
-            state.wishes[requested] = nil
+            state.requests[requested] = nil
             keep(&state, ports)
         }
     }
@@ -212,7 +212,7 @@ private final class SiteBoard: Sendable {
     func site(at port: UInt32) -> PublishedSite? { state.withLock { $0.sites[port] } }
 
     func report(_ site: PublishedSite, _ event: PublishedSites.Event) {
-        let requests = state.withLock { $0.wishes.values.filter { $0.sites.contains(site) } }
+        let requests = state.withLock { $0.requests.values.filter { $0.sites.contains(site) } }
         for request in requests { request.report(site, event) }
     }
 }

@@ -27,15 +27,15 @@ struct SSHNames {
             return
         }
         for line in String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline) {
-            let words = line.split { $0 == " " || $0 == "\t" || $0 == "=" }
+            let fields = line.split { $0 == " " || $0 == "\t" || $0 == "=" }
                 .map { $0.filter { $0 != "\"" } }
-            switch words.first?.lowercased() {
+            switch fields.first?.lowercased() {
             case "host":
-                for name in words.dropFirst() where !name.contains(where: { "*?!".contains($0) }) {
+                for name in fields.dropFirst() where !name.contains(where: { "*?!".contains($0) }) {
                     hosts.insert(name)
                 }
             case "include":
-                for pattern in words.dropFirst() {
+                for pattern in fields.dropFirst() {
                     for file in Self.files(pattern, beside: path) { read(file, depth: depth + 1) }
                 }
             default: break

@@ -10,13 +10,13 @@ struct SimulatedRequest {
 
     /// - Returns: `nil` if the text is not an HTTP request.
     init?(head: String) {
-        let words = head.prefix { $0 != "\r" && $0 != "\n" && $0 != "\r\n" }
+        let fields = head.prefix { $0 != "\r" && $0 != "\n" && $0 != "\r\n" }
             .split(separator: " ").map(String.init)
-        guard words.count == 3, words[2].hasPrefix("HTTP/"), words[1].hasPrefix("/") else {
+        guard fields.count == 3, fields[2].hasPrefix("HTTP/"), fields[1].hasPrefix("/") else {
             return nil
         }
-        path = words[1]
-        isHead = words[0] == "HEAD"
+        path = fields[1]
+        isHead = fields[0] == "HEAD"
     }
 
     /// Reads a request head, or returns `nil` if the client disconnects without sending anything.

@@ -8,7 +8,7 @@ package enum NodeCall: Hashable, Sendable {
     /// Tests the connections to the nodes' engines.
     ///
     /// Each node gets a separate response.
-    case reach([NodeID])
+    case access([NodeID])
     /// Attaches the terminal to the detached shell with the given number.
     case shell(Int)
     /// Loads the exit details of a task's container.
@@ -27,7 +27,7 @@ package enum NodeCall: Hashable, Sendable {
 
 /// A complete or partial response to a ``NodeCall``.
 package enum NodeReply: Sendable {
-    case reach(NodeID, Result<ReachedNode, UnreachedNode>)
+    case access(NodeID, Result<ReachedNode, UnreachedNode>)
     /// All detached shells, and the shell that has just exited, if any.
     case shells([LeftShell], ended: LeftShell?)
     case postMortem(PostMortem)

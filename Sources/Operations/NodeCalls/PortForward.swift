@@ -32,7 +32,7 @@ package struct PortForward: Hashable, Sendable {
 package struct ForwardedPort: Hashable, Sendable {
     package var localPort: Int
     /// How the data is relayed to the container: by `perl`, by `ssh` or within the simulation.
-    package var way: String
+    package var transport: String
     /// The number of open connections.
     ///
     /// `total` also counts closed connections.
@@ -41,9 +41,9 @@ package struct ForwardedPort: Hashable, Sendable {
     /// The most recent error, or an empty string.
     package var problem: String
 
-    package init(localPort: Int, way: String) {
+    package init(localPort: Int, transport: String) {
         self.localPort = localPort
-        self.way = way
+        self.transport = transport
         open = 0
         total = 0
         problem = ""

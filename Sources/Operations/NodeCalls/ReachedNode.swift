@@ -9,7 +9,7 @@ package struct ReachedNode: Hashable, Sendable {
     /// The total time until the response, including the time to connect.
     package var took: Duration
     /// The engine's response time, excluding the time to connect.
-    package var answeredIn: Duration
+    package var responseTime: Duration
     /// The node's clock offset from the local clock (positive if ahead), or `nil` for a simulated
     /// node.
     package var clockLead: Duration?
@@ -20,14 +20,14 @@ package struct ReachedNode: Hashable, Sendable {
         address: String,
         version: String,
         took: Duration = .zero,
-        answeredIn: Duration = .zero,
+        responseTime: Duration = .zero,
         clockLead: Duration? = nil,
         tried: [FailedConnection] = []
     ) {
         self.address = address
         self.version = version
         self.took = took
-        self.answeredIn = answeredIn
+        self.responseTime = responseTime
         self.clockLead = clockLead
         self.tried = tried
     }
@@ -62,10 +62,10 @@ package struct UnreachedNode: Error, Hashable, Sendable, CustomStringConvertible
     /// A specific rejection is preferred to a network error.
     package var description: String {
         let silent = ["refused", "no answer", "no route", "unreachable", "timed out"]
-        let telling = attempts.first { attempt in
+        let informative = attempts.first { attempt in
             !silent.contains { attempt.reason.lowercased().contains($0) }
         }
-        guard let attempt = telling ?? attempts.first else {
+        guard let attempt = informative ?? attempts.first else {
             return "no connection to the node's engine is available"
         }
         return attempt.address.isEmpty ? attempt.reason : "\(attempt.address): \(attempt.reason)"

@@ -87,7 +87,7 @@ package struct PruneOutcome: Hashable, Sendable {
 
 /// A complete or partial response to a ``StorageCall``.
 package enum StorageReply: Sendable {
-    case holdings(NodeID, Result<NodeDiskUsage, EngineError>)
+    case diskUsage(NodeID, Result<NodeDiskUsage, EngineError>)
     case pull(NodeID, PullStep)
     case pruned(NodeID, PruneOutcome)
     /// No more responses will follow.

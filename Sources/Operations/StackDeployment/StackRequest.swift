@@ -80,7 +80,7 @@ package struct StackRequest: Hashable, Sendable {
     /// Adds a service's location in the Compose files to an error.
     func located(_ error: StackError, of service: String) -> StackError {
         let written = stack.services.first { name.scoped($0.name) == service }
-        return written.map { .written(error, at: $0.place) } ?? error
+        return written.map { .written(error, at: $0.location) } ?? error
     }
 
     /// Returns whether a secret contains this data, or `nil` if unknown.

@@ -32,7 +32,7 @@ extension StackRequest {
     /// The files that define the services.
     package var files: [String] {
         if let record { return record.files }
-        return stack.services.map(\.place.file).reduce(into: []) { files, file in
+        return stack.services.map(\.location.file).reduce(into: []) { files, file in
             if !files.contains(file) { files.append(file) }
         }
     }

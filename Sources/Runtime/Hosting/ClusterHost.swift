@@ -158,12 +158,12 @@ package actor ClusterHost {
         deliver(effects)
         changed()
         if let response = try result?.get() { return response }
-        if let result = answerWhilePaused(to: id) { return try result.get() }
+        if let result = respondWhilePaused(to: id) { return try result.get() }
         return try await wait(for: id).get()
     }
 
     /// Advances a paused clock just long enough for the managers to commit a command.
-    private func answerWhilePaused(to id: RequestID) -> Response? {
+    private func respondWhilePaused(to id: RequestID) -> Response? {
         guard virtualClock.state.isPaused else { return nil }
         let end = now + Self.agreementTime
         while let due = world.nextDeadline, due <= end {
@@ -193,7 +193,7 @@ package actor ClusterHost {
     }
 
     private func deliver(_ effects: [Effect]) {
-        for case .answer(let id, let result) in effects {
+        for case .response(let id, let result) in effects {
             pending.removeValue(forKey: id)?.resume(returning: result)
         }
     }
@@ -395,7 +395,7 @@ package actor ClusterHost {
         catchUp()
         var other = world
         _ = other.apply(.timePassed, at: now)
-        other = other.begunAnew
+        other = other.restarted
         do {
             _ = try keeper.branch(to: other, sequence: sequence, at: clock.now)
         } catch {

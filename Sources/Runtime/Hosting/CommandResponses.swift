@@ -4,7 +4,7 @@ import SwarmWorld
 // The responses that a `ClusterHost` gives to a waiting caller.
 extension [Effect] {
     func response(to id: RequestID) -> ClusterHost.Response? {
-        for case .answer(id, let result) in self { return result }
+        for case .response(id, let result) in self { return result }
         return nil
     }
 }

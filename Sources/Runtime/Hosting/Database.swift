@@ -111,8 +111,8 @@ final class Database {
     }
 
     private func failure(_ code: Int32) -> DatabaseError {
-        let words = handle.flatMap { sqlite3_errmsg($0) } ?? sqlite3_errstr(code)
-        return DatabaseError(code: code, message: words.map { String(cString: $0) } ?? "")
+        let message = handle.flatMap { sqlite3_errmsg($0) } ?? sqlite3_errstr(code)
+        return DatabaseError(code: code, message: message.map { String(cString: $0) } ?? "")
     }
 }
 

@@ -63,7 +63,7 @@ actor LogReader {
     private var ends: [TaskID: Moment] = [:]
     /// All lines up to this time have been read.
     private var cursor = Moment.zero
-    private var reach = LogReader.shortestRest
+    private var interval = LogReader.shortestRest
     /// Whether ``cursor`` has caught up with the available lines.
     private var isAtPresent = false
     /// The end time for a reader that does not follow, or `nil` when following.
@@ -136,12 +136,14 @@ actor LogReader {
         let tasks = view.tasks(of: request.target)
         let present = min(view.now, last ?? view.now)
         while true {
-            let horizon = min(present, cursor + reach)
+            let horizon = min(present, cursor + interval)
             guard let (lines, ends) = lines(of: tasks, upTo: horizon, view) else {
-                reach = max(reach / 4, Self.reaches.lowerBound)
+                interval = max(interval / 4, Self.reaches.lowerBound)
                 continue
             }
-            if lines.count < Self.batchMaximum { reach = min(reach * 2, Self.reaches.upperBound) }
+            if lines.count < Self.batchMaximum {
+                interval = min(interval * 2, Self.reaches.upperBound)
+            }
             self.ends = ends
             cursor = horizon
             isAtPresent = horizon == present
@@ -166,7 +168,7 @@ actor LogReader {
                 ? view.lines(of: task, after: end, upTo: horizon, limit: Self.lookMaximum) : []
             ends[task.id] = new.last?.moment ?? end
             lines += new
-            if lines.count >= Self.lookMaximum, reach > Self.reaches.lowerBound { return nil }
+            if lines.count >= Self.lookMaximum, interval > Self.reaches.lowerBound { return nil }
         }
         return (lines, ends)
     }

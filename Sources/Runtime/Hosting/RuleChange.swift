@@ -21,9 +21,9 @@ struct RuleChange: Hashable, Sendable {
     }
 
     init?(_ text: String) {
-        let words = text.split(separator: " ")
-        guard words.count == 3, let version = Int(words[0]).flatMap(RuleVersion.init),
-            let sequence = UInt64(words[1]), let moment = Int64(words[2])
+        let fields = text.split(separator: " ")
+        guard fields.count == 3, let version = Int(fields[0]).flatMap(RuleVersion.init),
+            let sequence = UInt64(fields[1]), let moment = Int64(fields[2])
         else { return nil }
         self.init(to: version, after: sequence, at: Moment(nanoseconds: moment))
     }

@@ -18,7 +18,7 @@ final class RelaySide: ChannelInboundHandler {
     /// Data arrives this early if the client closes its sending side, because the connection is
     /// then read to the end.
     private var early: [ByteBuffer]? = []
-    private var hasSaidAll = false
+    private var hasFinishedSending = false
 
     var isOpen: Bool { context != nil }
 
@@ -29,7 +29,7 @@ final class RelaySide: ChannelInboundHandler {
         for bytes in early ?? [] { other.write(bytes) }
         early = nil
         other.context?.flush()
-        if hasSaidAll { other.end(.output) }
+        if hasFinishedSending { other.end(.output) }
         goOn()
         other.goOn()
     }
@@ -47,7 +47,7 @@ final class RelaySide: ChannelInboundHandler {
     private func write(_ bytes: ByteBuffer) { context?.write(wrapOutboundOut(bytes), promise: nil) }
 
     private func goOn() {
-        guard !hasSaidAll, other?.context?.channel.isWritable == true else { return }
+        guard !hasFinishedSending, other?.context?.channel.isWritable == true else { return }
         context?.read()
     }
 
@@ -77,7 +77,7 @@ final class RelaySide: ChannelInboundHandler {
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         guard case .inputClosed? = event as? ChannelEvent else { return }
-        hasSaidAll = true
+        hasFinishedSending = true
         other?.end(.output)
     }
 

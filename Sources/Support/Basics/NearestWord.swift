@@ -1,10 +1,10 @@
 /// Suggests the closest match for a misspelled word.
 package enum NearestWord {
     /// Returns the word with the smallest edit distance, or `nil` if no word is close enough.
-    package static func nearest(to word: String, among words: [String]) -> String? {
+    package static func nearest(to word: String, among choices: [String]) -> String? {
         guard word.utf8.count <= 40 else { return nil }
         let limit = max(1, word.count / 3)
-        let ranked = words.map { (word: $0, distance: distance(word, $0)) }
+        let ranked = choices.map { (word: $0, distance: distance(word, $0)) }
         let best = ranked.min { ($0.distance, $0.word) < ($1.distance, $1.word) }
         guard let best, best.distance <= limit else { return nil }
         return best.word

@@ -28,8 +28,8 @@ extension WallTime {
         let date = CivilDate(daysSinceEpoch: days)
         // Writes directly into the string's buffer, because a task list has three timestamps per
         // task.
-        return String(unsafeUninitializedCapacity: 32) { place in
-            var digits = Digits(place: place)
+        return String(unsafeUninitializedCapacity: 32) { buffer in
+            var digits = Digits(buffer: buffer)
             digits.put(date.year, 4)
             digits.put(date.month, 2, after: "-")
             digits.put(date.day, 2, after: "-")
@@ -178,13 +178,13 @@ private struct CivilDate: Equatable {
 
 /// Appends zero-padded numbers to a buffer.
 private struct Digits {
-    let place: UnsafeMutableBufferPointer<UInt8>
+    let buffer: UnsafeMutableBufferPointer<UInt8>
     private(set) var count = 0
 
-    init(place: UnsafeMutableBufferPointer<UInt8>) { self.place = place }
+    init(buffer: UnsafeMutableBufferPointer<UInt8>) { self.buffer = buffer }
 
     mutating func put(_ character: Unicode.Scalar) {
-        place[count] = UInt8(ascii: character)
+        buffer[count] = UInt8(ascii: character)
         count += 1
     }
 
@@ -196,14 +196,14 @@ private struct Digits {
     mutating func put(_ number: Int64, _ width: Int) {
         var rest = number
         for offset in (0..<width).reversed() {
-            place[count + offset] = UInt8(ascii: "0") + UInt8(rest % 10)
+            buffer[count + offset] = UInt8(ascii: "0") + UInt8(rest % 10)
             rest /= 10
         }
         count += width
     }
 
     mutating func dropZeros() {
-        while place[count - 1] == UInt8(ascii: "0") { count -= 1 }
+        while buffer[count - 1] == UInt8(ascii: "0") { count -= 1 }
     }
 }
 

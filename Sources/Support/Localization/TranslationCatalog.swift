@@ -52,7 +52,7 @@ package struct TranslationCatalog: Sendable {
     func text(_ key: String, _ arguments: [String], gaps: MissingTranslations?) -> String? {
         let key = key.trimmed
         guard let template = templates[key.text] else {
-            if let gaps, Self.needsWords(key.text) { gaps.record(key.text) }
+            if let gaps, Self.needsTranslation(key.text) { gaps.record(key.text) }
             return nil
         }
         return "\(key.before)\(template.text(with: arguments))\(key.after)"
@@ -62,7 +62,7 @@ package struct TranslationCatalog: Sendable {
     /// values.
     ///
     /// Text that contains Hangul is already translated.
-    private static func needsWords(_ key: String) -> Bool {
+    private static func needsTranslation(_ key: String) -> Bool {
         var letters = 0
         for scalar in key.unicodeScalars {
             if scalar.value >= 0xAC00, scalar.value <= 0xD7A3 { return false }

@@ -90,7 +90,7 @@ private final class YAMLParser {
         if options.isForSettings {
             let end = try next()
             guard end.kind == YAML_STREAM_END_EVENT else {
-                throw failure("multiple documents are not supported", at: end.place)
+                throw failure("multiple documents are not supported", at: end.location)
             }
         }
         return root
@@ -99,7 +99,7 @@ private final class YAMLParser {
     /// A libyaml event, copied into Swift-managed memory.
     private struct Event {
         let kind: yaml_event_type_t
-        let place: YAMLLocation
+        let location: YAMLLocation
         var tag = ""
         var anchor: String?
         var text = ""
@@ -110,7 +110,7 @@ private final class YAMLParser {
         var raw = yaml_event_t()
         guard yaml_parser_parse(&parser, &raw) == 1 else { throw parserError }
         defer { yaml_event_delete(&raw) }
-        var event = Event(kind: raw.type, place: Self.location(raw.start_mark))
+        var event = Event(kind: raw.type, location: Self.location(raw.start_mark))
         switch raw.type {
         case YAML_SCALAR_EVENT:
             let scalar = raw.data.scalar
@@ -140,7 +140,7 @@ private final class YAMLParser {
         try count(
             target?.size ?? Size(values: 1, bytes: event.text.utf8.count),
             depth: depth + (target?.height ?? 0),
-            at: event.place
+            at: event.location
         )
         let content: YAMLElement.Content
         switch event.kind {
@@ -149,7 +149,7 @@ private final class YAMLParser {
                 content = .alias(event.anchor ?? "")
                 break
             }
-            guard let target else { throw failure("found undefined alias", at: event.place) }
+            guard let target else { throw failure("found undefined alias", at: event.location) }
             return target.element
         case YAML_SEQUENCE_START_EVENT:
             var items: [YAMLElement] = []
@@ -167,7 +167,7 @@ private final class YAMLParser {
             content: content,
             tag: event.tag,
             anchor: anchor,
-            location: event.place
+            location: event.location
         )
         if let anchor {
             let own = Size(
@@ -205,7 +205,7 @@ private final class YAMLParser {
             let key = try element(event, depth: depth)
             guard size.bytes - bytesBefore <= Self.keyLimit else {
                 let problem = "a key is longer than \(Self.keyLimit) bytes"
-                throw YAMLError(kind: .limit, problem: problem, location: event.place)
+                throw YAMLError(kind: .limit, problem: problem, location: event.location)
             }
             if options.isForSettings, let name = key.text, !names.insert(name).inserted {
                 throw YAMLError(

@@ -16,13 +16,13 @@ package struct ClassDirectory: Sendable {
         package let call: String
 
         /// Parses untrusted fields, or returns `nil` if they are invalid.
-        init?(_ words: [String]) {
-            guard words.count == 3, let step = Int(words[1]), ClassDirectory.steps.contains(step)
+        init?(_ fields: [String]) {
+            guard fields.count == 3, let step = Int(fields[1]), ClassDirectory.steps.contains(step)
             else { return nil }
-            (lesson, self.step, call) = (words[0], step, words[2])
+            (lesson, self.step, call) = (fields[0], step, fields[2])
         }
 
-        var words: [String] { [lesson, "\(step)", call] }
+        var fields: [String] { [lesson, "\(step)", call] }
     }
 
     package let path: String
@@ -45,8 +45,8 @@ package struct ClassDirectory: Sendable {
         return String(decoding: data.prefix(1_000), as: UTF8.self)
     }
 
-    private func write(_ words: [String], to file: String) throws {
-        let line = words.joined(separator: " ") + "\n"
+    private func write(_ fields: [String], to file: String) throws {
+        let line = fields.joined(separator: " ") + "\n"
         try line.write(toFile: "\(path)/\(file)", atomically: true, encoding: .utf8)
     }
 
@@ -110,18 +110,18 @@ package struct ClassDirectory: Sendable {
     package func learners() -> [ClassBoard.Learner] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         return names.sorted().filter { $0.hasSuffix(Self.progress) }.compactMap { file in
-            let words = text(of: file).split(whereSeparator: \.isWhitespace).map(String.init)
-            guard words.count == 5, let step = Int(words[1]), let steps = Int(words[2]),
+            let fields = text(of: file).split(whereSeparator: \.isWhitespace).map(String.init)
+            guard fields.count == 5, let step = Int(fields[1]), let steps = Int(fields[2]),
                 Self.steps.contains(step), Self.steps.contains(steps),
-                let time = Int64(words[3]), !words[4].contains("/")
+                let time = Int64(fields[3]), !fields[4].contains("/")
             else { return nil }
             return ClassBoard.Learner(
                 name: String(file.dropLast(Self.progress.count)),
-                lesson: words[0],
+                lesson: fields[0],
                 step: step,
                 steps: steps,
                 since: WallTime(nanoseconds: time),
-                socket: words[4]
+                socket: fields[4]
             )
         }
     }
@@ -134,5 +134,5 @@ package struct ClassDirectory: Sendable {
     }
 
     /// Writes a request received from a remote trainer.
-    func pass(on summons: Summons) throws { try write(summons.words, to: Self.call) }
+    func pass(on summons: Summons) throws { try write(summons.fields, to: Self.call) }
 }

@@ -137,18 +137,18 @@ package actor ClassGate {
     // MARK: - Incoming connections
 
     private func greet(_ wire: Wire) async {
-        guard let words = await wire.words(within: Self.greetingTime), words.count >= 4,
+        guard let fields = await wire.fields(within: Self.greetingTime), fields.count >= 4,
             let code, listener != nil
         else { return wire.close() }
         // Check the version first, so that learners with another version get an error instead of no
         // response.
-        guard words[0] == ClassLine.greeting else { return refuse(wire, .otherVersion) }
-        guard code.invites(words[1]) else { return refuse(wire, .uninvited) }
-        switch (words[2], words.count) {
-        case (ClassLine.join, 5): await attend(wire, name: words[3], seat: words[4])
+        guard fields[0] == ClassLine.greeting else { return refuse(wire, .otherVersion) }
+        guard code.invites(fields[1]) else { return refuse(wire, .uninvited) }
+        switch (fields[2], fields.count) {
+        case (ClassLine.join, 5): await attend(wire, name: fields[3], seat: fields[4])
         case (ClassLine.show, 4):
-            guard let visit = expected.removeValue(forKey: words[3]) else { return wire.close() }
-            wire.say([ClassLine.welcome])
+            guard let visit = expected.removeValue(forKey: fields[3]) else { return wire.close() }
+            wire.send([ClassLine.welcome])
             // The client that wanted this connection may already have timed out.
             if case .terminated = visit.yield(wire) { wire.close() }
             visit.finish()
@@ -157,7 +157,7 @@ package actor ClassGate {
     }
 
     private func refuse(_ wire: Wire, _ rejection: ClassRejection) {
-        wire.say([ClassLine.no, rejection.rawValue])
+        wire.send([ClassLine.no, rejection.rawValue])
         // Delay closing so that the rejection is delivered.
         wire.channel.eventLoop.scheduleTask(in: .seconds(1)) { wire.close() }
     }
@@ -176,11 +176,11 @@ package actor ClassGate {
         lastID += 1
         let id = lastID
         members[name] = Member(id: id, seat: seat, wire: wire)
-        wire.say([ClassLine.welcome])
-        while let words = await wire.words(within: silence), members[name]?.id == id {
-            await note(words, of: name, id)
-            let response = [ClassLine.here] + (directory.summons()?.words ?? [])
-            guard await wire.say(response, within: silence) else { break }
+        wire.send([ClassLine.welcome])
+        while let fields = await wire.fields(within: silence), members[name]?.id == id {
+            await note(fields, of: name, id)
+            let response = [ClassLine.here] + (directory.summons()?.fields ?? [])
+            guard await wire.send(response, within: silence) else { break }
         }
         if let member = members[name], member.id == id {
             members[name] = nil
@@ -203,9 +203,9 @@ package actor ClassGate {
 
     // MARK: - Progress reports
 
-    private func note(_ words: [String], of name: String, _ id: Int) async {
-        guard let location = ClassLine.Location(words) else {
-            if words == [ClassLine.away], members[name]?.shown.isEmpty == false {
+    private func note(_ fields: [String], of name: String, _ id: Int) async {
+        guard let location = ClassLine.Location(fields) else {
+            if fields == [ClassLine.away], members[name]?.shown.isEmpty == false {
                 members[name]?.shown = []
                 directory.leave(name)
             }
@@ -288,7 +288,7 @@ package actor ClassGate {
         let token = ClassLine.token()
         let (visits, sink) = AsyncStream<Wire>.makeStream()
         expected[token] = sink
-        member.wire.say([ClassLine.open, token, target])
+        member.wire.send([ClassLine.open, token, target])
         let alarm = visitor.channel.eventLoop.scheduleTask(in: Self.silence) { sink.finish() }
         for await wire in visits {
             alarm.cancel()

@@ -46,23 +46,23 @@ enum ClassLine {
         }
 
         /// Parses the format of ``words``, or returns `nil` if it is invalid.
-        init?(_ words: [String]) {
-            guard words.count == 6, words[0] == ClassLine.at, words[1].utf8.count <= 100,
-                let step = Int(words[2]), let steps = Int(words[3]),
+        init?(_ fields: [String]) {
+            guard fields.count == 6, fields[0] == ClassLine.at, fields[1].utf8.count <= 100,
+                let step = Int(fields[2]), let steps = Int(fields[3]),
                 ClassDirectory.steps.contains(step), ClassDirectory.steps.contains(steps),
-                let seconds = Int(words[4]), (0...10_000_000).contains(seconds),
-                ClassLine.isSocket(words[5])
+                let seconds = Int(fields[4]), (0...10_000_000).contains(seconds),
+                ClassLine.isSocket(fields[5])
             else { return nil }
             self.init(
-                lesson: words[1],
+                lesson: fields[1],
                 step: step,
                 steps: steps,
                 age: .seconds(seconds),
-                socket: words[5]
+                socket: fields[5]
             )
         }
 
-        var words: [String] {
+        var fields: [String] {
             let seconds = min(max(0, age.components.seconds), 10_000_000)
             return [ClassLine.at, lesson, "\(step)", "\(steps)", "\(seconds)", socket]
         }

@@ -65,7 +65,7 @@ package final class ClassLink: Sendable {
     }
 
     /// Connects and sends the greeting.
-    private func connect(_ context: TLSContext, _ words: [String]) async throws -> Wire {
+    private func connect(_ context: TLSContext, _ fields: [String]) async throws -> Wire {
         let code = invitation.code
         let wire = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .connectTimeout(Self.timeout)
@@ -77,7 +77,7 @@ package final class ClassLink: Sendable {
                     return try Wire(on: channel)
                 }
             }
-        wire.say([ClassLine.greeting, code.secret] + words)
+        wire.send([ClassLine.greeting, code.secret] + fields)
         return wire
     }
 
@@ -93,7 +93,7 @@ package final class ClassLink: Sendable {
             ), let wire = try? await connect(context, [ClassLine.join, name, seat])
         else { return .unreachable }
         defer { wire.close() }
-        guard let response = await wire.words(within: Self.timeout) else {
+        guard let response = await wire.fields(within: Self.timeout) else {
             if case .distrusted? = wire.failure as? TLSFailure { return .stranger }
             return .unreachable
         }
@@ -104,14 +104,14 @@ package final class ClassLink: Sendable {
         await withDiscardingTaskGroup { group in
             group.addTask {
                 repeat {
-                    wire.say(self.location)
+                    wire.send(self.location)
                 } while (try? await Task.sleep(for: Self.beat)) != nil
             }
-            while let words = await wire.words(within: ClassGate.silence) {
-                if words.first == ClassLine.here {
-                    follow(ClassDirectory.Summons(Array(words.dropFirst())))
-                } else if words.count == 3, words[0] == ClassLine.open {
-                    group.addTask { await self.show(words[2], to: words[1], context) }
+            while let fields = await wire.fields(within: ClassGate.silence) {
+                if fields.first == ClassLine.here {
+                    follow(ClassDirectory.Summons(Array(fields.dropFirst())))
+                } else if fields.count == 3, fields[0] == ClassLine.open {
+                    group.addTask { await self.show(fields[2], to: fields[1], context) }
                 }
             }
             group.cancelAll()
@@ -130,7 +130,7 @@ package final class ClassLink: Sendable {
             steps: own.steps,
             age: .current - own.since,
             socket: own.socket
-        ).words
+        ).fields
     }
 
     /// Applies the trainer's request to move to a step if the request is new.
@@ -148,7 +148,7 @@ package final class ClassLink: Sendable {
             let wire = try? await connect(context, [ClassLine.show, visitor])
         else { return }
         defer { wire.close() }
-        guard await wire.words(within: Self.timeout) == [ClassLine.welcome] else { return }
+        guard await wire.fields(within: Self.timeout) == [ClassLine.welcome] else { return }
         let own = try? await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .channelOption(ChannelOptions.autoRead, value: false)
             .connect(unixDomainSocketPath: "\(directory.path)/\(socket)") { channel in

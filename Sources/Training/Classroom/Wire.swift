@@ -34,7 +34,7 @@ final class Wire: Sendable {
     /// Returns the fields of the next line, or `nil` if the connection has ended.
     ///
     /// A timeout or an overlong line closes the connection.
-    func words(within time: TimeAmount) async -> [String]? {
+    func fields(within time: TimeAmount) async -> [String]? {
         let alarm = channel.eventLoop.scheduleTask(in: time) { [channel] in
             channel.close(promise: nil)
         }
@@ -66,23 +66,23 @@ final class Wire: Sendable {
     }
 
     /// Sends a line without waiting for the write to complete.
-    func say(_ words: [String]) {
-        channel.writeAndFlush(Self.line(words), promise: nil)
+    func send(_ fields: [String]) {
+        channel.writeAndFlush(Self.line(fields), promise: nil)
     }
 
     /// Sends a line and waits until it is written.
     ///
     /// Returns `false` on failure or timeout.
-    func say(_ words: [String], within time: TimeAmount) async -> Bool {
+    func send(_ fields: [String], within time: TimeAmount) async -> Bool {
         let alarm = channel.eventLoop.scheduleTask(in: time) { [channel] in
             channel.close(promise: nil)
         }
         defer { alarm.cancel() }
-        return (try? await channel.writeAndFlush(Self.line(words)).get()) != nil
+        return (try? await channel.writeAndFlush(Self.line(fields)).get()) != nil
     }
 
-    private static func line(_ words: [String]) -> ByteBuffer {
-        ByteBuffer(string: words.joined(separator: " ") + "\n")
+    private static func line(_ fields: [String]) -> ByteBuffer {
+        ByteBuffer(string: fields.joined(separator: " ") + "\n")
     }
 
     // MARK: - Bytes

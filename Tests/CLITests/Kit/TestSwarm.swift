@@ -54,7 +54,7 @@ struct TestSwarm {
     }
 
     private func response(in effects: [Effect]) -> Result<CommandOutcome, EngineError>? {
-        for case .answer(requests, let result) in effects { return result }
+        for case .response(requests, let result) in effects { return result }
         return nil
     }
 

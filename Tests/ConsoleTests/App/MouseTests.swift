@@ -95,8 +95,8 @@ struct MouseTests {
     @Test func `a dialog's alternative action has its own button`() throws {
         var driver = driver("nodes")
         driver.type("jjjr")
-        let way = try #require(driver.dialog?.contents.alternative)
-        let safe = "[ \(way.verb.english) ]"
+        let alternative = try #require(driver.dialog?.contents.alternative)
+        let safe = "[ \(alternative.verb.english) ]"
         try click(safe, &driver)
         #expect(driver.dialog == nil)
         #expect(driver.model.surface == .safeDrain)

@@ -369,7 +369,7 @@ struct CommandLineTests {
         ("a b", ["a", "b"]), ("a  'b c'", ["a", "b c"]), ("k=\"x y\"z", ["k=x yz"]), ("", []),
         ("''", [""]),
     ])
-    func `splits arguments like a shell`(line: String, words: [String]) {
-        #expect(CommandWords.split(line) == words)
+    func `splits arguments like a shell`(line: String, arguments: [String]) {
+        #expect(CommandArguments.split(line) == arguments)
     }
 }

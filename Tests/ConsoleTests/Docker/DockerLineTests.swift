@@ -21,8 +21,8 @@ struct DockerLineTests {
 
     private static func plan(_ line: String, in driver: ConsoleDriver) throws -> CommandPlan {
         let store = try #require(driver.model.cluster?.store)
-        let words = line.split(separator: " ").map(String.init)
-        guard case .call(let call) = try DockerGrammar.read(words) else {
+        let arguments = line.split(separator: " ").map(String.init)
+        guard case .call(let call) = try DockerGrammar.read(arguments) else {
             throw CommandFailure("it is no call")
         }
         return try CommandPlan(call, in: CallerEnvironment(store: store))
@@ -51,14 +51,14 @@ struct DockerLineTests {
         #expect(driver.text.contains("this cannot be undone"))
         _ = driver.takeEffects()
         driver.type("<esc>")
-        #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [])))
+        #expect(driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [])))
         driver.type("j")
-        #expect(!driver.takeEffects().contains(.answerDocker(Self.id, agreed: [])))
+        #expect(!driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [])))
         driver.command(line)
         let second = OperationID(number: 2)
         driver.send(.dockerAsks(second, .changes(try Self.plan(line, in: driver))))
         driver.type("shop_web<enter>")
-        #expect(driver.takeEffects().contains(.answerDocker(second, agreed: [0])))
+        #expect(driver.takeEffects().contains(.confirmDocker(second, agreed: [0])))
     }
 
     @Test func `lists the fields of a change that has no equivalent key`() throws {
@@ -70,7 +70,7 @@ struct DockerLineTests {
         #expect(driver.koreanGrid().text.contains("서비스 new 생성"))
         _ = driver.takeEffects()
         driver.type("<enter>")
-        #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [0])))
+        #expect(driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [0])))
     }
 
     @Test func `a read-only console rejects changes and shows why below the command`() throws {
@@ -80,7 +80,7 @@ struct DockerLineTests {
         driver.command(line)
         driver.send(.dockerAsks(Self.id, .changes(try Self.plan(line, in: driver))))
         #expect(driver.dialog == nil)
-        #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [])))
+        #expect(driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [])))
         #expect(driver.text.contains("read-only"))
     }
 
@@ -152,7 +152,7 @@ struct DockerLineTests {
         #expect(driver.text.contains("+ service shop_new"))
         _ = driver.takeEffects()
         driver.type("<enter>")
-        #expect(driver.takeEffects().contains(.answerDocker(Self.id, agreed: [0])))
+        #expect(driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [0])))
     }
 
     @Test func `copies an action as a Docker command and lists it in the history once run`() {

@@ -82,7 +82,7 @@ struct QuotedCommandTests {
             ),
             sample(
                 .flagged(.serviceLabels(service), [.withRegistryAuth]),
-                CommandWords.quoted(entry),
+                CommandArguments.quoted(entry),
                 update + ["--with-registry-auth", "--label-add", entry, name]
             ),
             sample(.forceUpdate(service), nil, update + ["--force", name]),

@@ -20,7 +20,7 @@ struct GoldenScenarioTests {
         }
     }
 
-    static let words = [
+    static let texts = [
         "GET / 200 12ms", "GET /cart 200 31ms", "\u{1B}[33mWARN\u{1B}[0m pool is at 90 %",
         "POST /order 201 88ms",
         "ERROR upstream timed out after 30 s while reading the answer's header",
@@ -41,7 +41,7 @@ struct GoldenScenarioTests {
                 task: tasks[index * 5 % tasks.count].id,
                 node: nil,
                 stream: index % 9 == 4 ? .stderr : .stdout,
-                text: Self.words[index % Self.words.count]
+                text: Self.texts[index % Self.texts.count]
             )
         }
         driver.send(.logLines(stream, lines, ended: false))
@@ -223,10 +223,10 @@ struct GoldenScenarioTests {
     }
 
     @Test(arguments: [
-        ("box-kill-leader", "fault kill node1"),
-        ("box-partition", "fault partition node1,node2,node3 node4"),
-        ("box-no-quorum", "fault kill node2,node3"), ("box-drain-warnings", "drain node4"),
-        ("box-demote-warnings", "demote node1"),
+        ("dialog-kill-leader", "fault kill node1"),
+        ("dialog-partition", "fault partition node1,node2,node3 node4"),
+        ("dialog-no-quorum", "fault kill node2,node3"), ("dialog-drain-warnings", "drain node4"),
+        ("dialog-demote-warnings", "demote node1"),
     ])
     func `renders the warnings of a forecast`(name: String, line: String) throws {
         var live = try LiveCluster(managers: 3, workers: 1)
@@ -270,7 +270,7 @@ struct GoldenScenarioTests {
     }
 
     @Test func `renders a dialog whose object has changed`() throws {
-        try play("box-moved") { driver, demo in
+        try play("dialog-moved") { driver, demo in
             driver.command("image worker acme/worker:10")
             demo.builder.update(demo.worker) { $0.mode = .replicated(replicas: 7) }
             driver.show(demo.builder)
@@ -278,7 +278,7 @@ struct GoldenScenarioTests {
     }
 
     @Test func `renders lost quorum, stale data and a fast clock`() throws {
-        try play("trouble") { driver, demo in
+        try play("problems") { driver, demo in
             for node in demo.nodes[1...2] {
                 demo.builder.change(node) {
                     $0.manager?.reachability = .unreachable

@@ -10,7 +10,7 @@ import Testing
 /// Compares every screen at four sizes with human-readable golden files.
 struct GoldenScreenTests {
     /// The keys or command that open a screen from the dashboard.
-    enum Way: Sendable {
+    enum Route: Sendable {
         case keys(String)
         case command(String)
 
@@ -29,11 +29,11 @@ struct GoldenScreenTests {
         }
     }
 
-    static let ways: [(name: String, way: Way)] = [
-        ("deck", .keys("")),
-        ("deck-nodes", .keys("<tab>")),
-        ("deck-map", .keys("<tab><tab>")),
-        ("deck-events", .keys("<tab><tab><tab>")),
+    static let routes: [(name: String, way: Route)] = [
+        ("dashboard", .keys("")),
+        ("dashboard-nodes", .keys("<tab>")),
+        ("dashboard-map", .keys("<tab><tab>")),
+        ("dashboard-events", .keys("<tab><tab><tab>")),
         ("nodes", .command("nodes")),
         ("services", .command("services")),
         ("tasks-of-service", .command("tasks worker")),
@@ -57,22 +57,22 @@ struct GoldenScreenTests {
         ("help", .keys("?")),
         ("menu", .keys("m")),
         ("ops", .command("ops")),
-        ("box-drain", .command("drain node4")),
-        ("box-scale", .command("scale shop_web 8")),
-        ("box-rollback", .command("rollback shop_web")),
-        ("box-demote", .command("demote node1")),
-        ("box-remove-stack", .command("stack rm shop")),
+        ("dialog-drain", .command("drain node4")),
+        ("dialog-scale", .command("scale shop_web 8")),
+        ("dialog-rollback", .command("rollback shop_web")),
+        ("dialog-demote", .command("demote node1")),
+        ("dialog-remove-stack", .command("stack rm shop")),
         ("prompt", .keys(":sc<tab>")),
         ("filter", .keys("/we")),
         ("training", .keys("<f9>>")),
         ("marks", .keys("<tab><space><space>c")),
     ]
 
-    @Test(arguments: ways.map(\.name))
+    @Test(arguments: routes.map(\.name))
     func `screens match their golden files`(name: String) throws {
-        let way = try #require(Self.ways.first { $0.name == name }?.way)
+        let route = try #require(Self.routes.first { $0.name == name }?.way)
         for (columns, rows) in Golden.sizes {
-            let driver = way.driver(columns, rows)
+            let driver = route.driver(columns, rows)
             try Golden.check(driver.grid(), name)
         }
     }

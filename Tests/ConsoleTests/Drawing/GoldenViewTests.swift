@@ -12,10 +12,10 @@ import Testing
 /// Tests the remaining screens at the four sizes: descriptions, nested lists, table modes and
 /// rarely used dialogs.
 struct GoldenViewTests {
-    typealias Way = GoldenScreenTests.Way
+    typealias Route = GoldenScreenTests.Route
 
-    static let ways: [(name: String, way: Way)] = [
-        ("deck-logs", .keys("<tab><tab><tab><tab>")),
+    static let routes: [(name: String, way: Route)] = [
+        ("dashboard-logs", .keys("<tab><tab><tab><tab>")),
         ("describe-task", .command("describe task shop_web.1")),
         ("describe-stack", .command("describe stack shop")),
         ("describe-config", .command("describe config shop_nginx")),
@@ -43,31 +43,31 @@ struct GoldenViewTests {
         ("filter-labels", .keys(":nodes<enter>/-l zone=b,disk!=ssd<enter>")),
         ("filter-broken", .keys(":services<enter>/-r [a<enter>")),
         ("filter-nothing", .keys(":services<enter>/nothing of the kind<enter>")),
-        ("box-image", .command("image shop_web shop/web:6")),
-        ("box-env", .command("env shop_api LOG=debug")),
-        ("box-labels", .keys(":nodes<enter>L")),
-        ("box-restart", .command("update shop_api")),
-        ("box-kill", .command("kill shop_web.6")),
-        ("box-promote", .command("promote node4")),
-        ("box-pause", .command("pause node4")),
-        ("box-remove-node", .keys(":nodes<enter>G^d")),
-        ("box-remove-service", .command("rm service worker")),
-        ("box-remove-used", .command("rm config shop_nginx")),
-        ("box-rotate", .command("rotate worker")),
-        ("box-lock", .command("lock on")),
-        ("box-join", .command("join worker node6")),
-        ("box-latency", .command("fault latency node1 node2 400ms")),
-        ("box-heal", .command("heal")),
-        ("box-hold", .command("hold shop_web")),
+        ("dialog-image", .command("image shop_web shop/web:6")),
+        ("dialog-env", .command("env shop_api LOG=debug")),
+        ("dialog-labels", .keys(":nodes<enter>L")),
+        ("dialog-restart", .command("update shop_api")),
+        ("dialog-kill", .command("kill shop_web.6")),
+        ("dialog-promote", .command("promote node4")),
+        ("dialog-pause", .command("pause node4")),
+        ("dialog-remove-node", .keys(":nodes<enter>G^d")),
+        ("dialog-remove-service", .command("rm service worker")),
+        ("dialog-remove-used", .command("rm config shop_nginx")),
+        ("dialog-rotate", .command("rotate worker")),
+        ("dialog-lock", .command("lock on")),
+        ("dialog-join", .command("join worker node6")),
+        ("dialog-latency", .command("fault latency node1 node2 400ms")),
+        ("dialog-heal", .command("heal")),
+        ("dialog-hold", .command("hold shop_web")),
         ("messages", .keys(":nodes<enter>uJ<f8>:messages<enter>")),
         ("prompt-refused", .command("scale nothing 3")),
     ]
 
-    @Test(arguments: ways.map(\.name))
+    @Test(arguments: routes.map(\.name))
     func `the remaining screens match their golden files`(name: String) throws {
-        let way = try #require(Self.ways.first { $0.name == name }?.way)
+        let route = try #require(Self.routes.first { $0.name == name }?.way)
         for (columns, rows) in Golden.sizes {
-            let driver = way.driver(columns, rows)
+            let driver = route.driver(columns, rows)
             try Golden.check(driver.grid(), name)
         }
     }
@@ -75,11 +75,11 @@ struct GoldenViewTests {
     /// Returns the name of a screen's golden file, which can differ from the screen's name.
     static func picture(of surface: ScreenKind) -> String {
         switch surface {
-        case .dashboardServices: "deck"
-        case .dashboardNodes: "deck-nodes"
-        case .dashboardMap: "deck-map"
-        case .dashboardEvents: "deck-events"
-        case .dashboardLogs: "deck-logs"
+        case .dashboardServices: "dashboard"
+        case .dashboardNodes: "dashboard-nodes"
+        case .dashboardMap: "dashboard-map"
+        case .dashboardEvents: "dashboard-events"
+        case .dashboardLogs: "dashboard-logs"
         case .operations: "ops"
         case .describe: "describe-service"
         case .secretText: "join-token"
@@ -172,8 +172,8 @@ extension GoldenScenarioTests {
     }
 
     @Test func `renders task logs and node logs`() throws {
-        try play("logs-task") { fill(&$0, $1, "logs shop_web.1", Self.words) }
-        try play("logs-node") { fill(&$0, $1, "logs node2", Self.words) }
+        try play("logs-task") { fill(&$0, $1, "logs shop_web.1", Self.texts) }
+        try play("logs-node") { fill(&$0, $1, "logs node2", Self.texts) }
     }
 
     @Test func `renders an ended log with late lines`() throws {

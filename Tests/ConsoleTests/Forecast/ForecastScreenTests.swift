@@ -447,7 +447,7 @@ struct ForecastScreenTests {
     }
 
     @Test func `renders the drain dialog with its forecast`() throws {
-        try play("forecast-box") { driver, demo in
+        try play("forecast-dialog") { driver, demo in
             driver.command("drain node4")
             driver.send(.forecast(ForecastID(number: 1), .success(demo.drain())))
         }

@@ -23,7 +23,9 @@ struct ForwardTests {
         #expect(forward.port == 80)
         #expect(forward.localPort == nil)
         #expect(driver.text.contains("connecting …"))
-        driver.send(.nodes(id, .forward(.success(ForwardedPort(localPort: 8_080, way: "perl")))))
+        driver.send(
+            .nodes(id, .forward(.success(ForwardedPort(localPort: 8_080, transport: "perl"))))
+        )
         #expect(driver.text.contains("localhost:8080"))
         #expect(driver.text.contains("→ shop_web.1:80"))
         driver.type("<enter>")
@@ -94,7 +96,7 @@ struct ForwardTests {
             driver.command("forward shop_web.2 5432")
             let second = try call(&driver).1
             driver.command("forward shop_api.1 8080")
-            var port = ForwardedPort(localPort: 8_080, way: "perl")
+            var port = ForwardedPort(localPort: 8_080, transport: "perl")
             port.open = 2
             port.total = 17
             driver.send(.nodes(first, .forward(.success(port))))

@@ -31,9 +31,10 @@ enum Golden {
     private static func hasPicture(_ name: String, _ columns: Int, _ rows: Int) -> Bool {
         if whole.contains(name) || !sizes.contains(where: { $0 == (columns, rows) }) { return true }
         // Overlays cover much of a small screen, so they are also checked at the smallest size.
-        let isQuestion = ["box-", "forecast-box", "prompt", "menu", "marks", "themes"].contains {
-            name.hasPrefix($0)
-        }
+        let isQuestion = ["dialog-", "forecast-dialog", "prompt", "menu", "marks", "themes"]
+            .contains {
+                name.hasPrefix($0)
+            }
         return columns == 80 || isQuestion && columns == 40
     }
 
@@ -58,7 +59,7 @@ enum Golden {
         guard hasPicture(name, grid.columns, grid.rows) else {
             let text = grid.text
             #expect(text.hasPrefix("skep"), "\(name):\n\(text)", sourceLocation: sourceLocation)
-            let isQuestion = name.hasPrefix("box-")
+            let isQuestion = name.hasPrefix("dialog-")
             #expect(!isQuestion || text.contains("[ Cancel ]"), sourceLocation: sourceLocation)
             return
         }

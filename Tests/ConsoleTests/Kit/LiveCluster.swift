@@ -21,7 +21,7 @@ struct LiveCluster {
     /// The notifications sent while the user is not watching the console.
     private(set) var notices: [SafeText] = []
     /// The requests made by a lesson.
-    private(set) var wishes: [LessonRequest] = []
+    private(set) var desired: [LessonRequest] = []
     /// The requests made to the tab manager.
     private(set) var tabRequests: [TabRequest] = []
 
@@ -53,7 +53,7 @@ struct LiveCluster {
 
     private var snapshot: ClusterSnapshot {
         var snapshot = ClusterSnapshot(
-            store: isAttached ? store.asToldByEngine : store,
+            store: isAttached ? store.asReportedByEngine : store,
             now: world.now,
             epoch: ClusterBuilder.epoch,
             source: .simulated(name: "test"),
@@ -95,7 +95,7 @@ struct LiveCluster {
     }
 
     private func response(in effects: [Effect]) -> Result<CommandOutcome, EngineError>? {
-        for case .answer(requests, let result) in effects { return result }
+        for case .response(requests, let result) in effects { return result }
         return nil
     }
 
@@ -163,7 +163,7 @@ struct LiveCluster {
                     driver.send(.placement(question, .failure(error)))
                 }
             case .notify(let message): notices.append(message)
-            case .lesson(let wish): wishes.append(wish)
+            case .lesson(let lessonRequest): desired.append(lessonRequest)
             case .tab(let request): tabRequests.append(request)
             default: break
             }

@@ -100,7 +100,7 @@ struct NetworkDemo {
     var tasksAnswer: Result<NameAnswer, EngineError> {
         let records = webTasks.compactMap { builder.store.task($0) }.map { task in
             NameAnswer.Record(
-                address: task.addressWords(on: network),
+                address: task.addressText(on: network),
                 owner: .task(task.id),
                 name: task.name
             )
@@ -128,7 +128,7 @@ struct NetworkDemo {
                 .init(
                     task: task.id,
                     node: node,
-                    address: task.addressWords(on: ingress),
+                    address: task.addressText(on: ingress),
                     status: index % 3 == 2 ? 500 : 200
                 )
             )

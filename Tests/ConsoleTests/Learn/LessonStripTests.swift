@@ -93,7 +93,7 @@ import Testing
         live.run(.seconds(20))
         #expect(live.text.contains("It runs: that is web."))
         #expect(live.text.contains("✔ goal reached F4 next"))
-        #expect(live.wishes == [.note(step: "web", of: "first")])
+        #expect(live.desired == [.note(step: "web", of: "first")])
     }
 
     @Test func `explains a Docker error until the next command succeeds`() throws {
@@ -116,7 +116,7 @@ import Testing
         live.type("<f4><f4>2")
         live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), rejection: nil)))
         live.type("<f4>")
-        guard case .note(nil, "first", let took?)? = live.wishes.dropLast().last else {
+        guard case .note(nil, "first", let took?)? = live.desired.dropLast().last else {
             Issue.record("no time is kept")
             return
         }
@@ -136,16 +136,16 @@ import Testing
         var live = try Self.open()
         live.type("<f2>u")
         let began = try #require(live.driver.model.lessons.run).began
-        #expect(live.wishes == [.undo(since: began)])
+        #expect(live.desired == [.undo(since: began)])
         live.type("<f2>a")
-        #expect(live.wishes.count == 1)
+        #expect(live.desired.count == 1)
         live.send(.lesson(.carriedOut(.undo(since: began), rejection: "nothing was done")))
         #expect(live.text.contains("nothing was done"))
         live.type("<f2>a<f2>a")
         live.send(.lesson(.carriedOut(.back(to: began), rejection: nil)))
         live.type("<f4>")
-        #expect(live.wishes.last == .skip(step: 0, from: began))
-        live.send(.lesson(.carriedOut(try #require(live.wishes.last), rejection: nil)))
+        #expect(live.desired.last == .skip(step: 0, from: began))
+        live.send(.lesson(.carriedOut(try #require(live.desired.last), rejection: nil)))
         #expect(live.text.contains("step 2 of 2"))
     }
 
@@ -176,7 +176,9 @@ import Testing
         live.type("2")
         // Answering completes the lesson, even if the learner leaves right away.
         #expect(
-            live.wishes.suffix(2) == [.note(step: nil, of: "first"), .happen([.wait(.seconds(1))])]
+            live.desired.suffix(2) == [
+                .note(step: nil, of: "first"), .happen([.wait(.seconds(1))]),
+            ]
         )
         #expect(live.text.contains("running the scenario …"))
         live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), rejection: nil)))

@@ -52,9 +52,9 @@ struct NodeLogTests {
         driver.pass(.seconds(1))
         let text = driver.text
         let order = (0..<2).flatMap { round in tasks.indices.map { "line \(round) \($0)" } }
-        let places = order.compactMap { text.firstRange(of: $0)?.lowerBound }
-        #expect(places.count == order.count)
-        #expect(places == places.sorted())
+        let locations = order.compactMap { text.firstRange(of: $0)?.lowerBound }
+        #expect(locations.count == order.count)
+        #expect(locations == locations.sorted())
         for task in tasks {
             let name = driver.model.cluster?.nameOnNode(of: task).string ?? "?"
             #expect(text.contains("\(name) "))

@@ -23,7 +23,9 @@ struct AccessPageTests {
 
     /// Returns the console's pending request to the nodes' engines.
     private func call(_ driver: inout ConsoleDriver) -> (nodes: [NodeID], id: NodeCallID)? {
-        for case .askNodes(.reach(let nodes), let id) in driver.takeEffects() { return (nodes, id) }
+        for case .askNodes(.access(let nodes), let id) in driver.takeEffects() {
+            return (nodes, id)
+        }
         return nil
     }
 
@@ -37,10 +39,10 @@ struct AccessPageTests {
             address: "ssh://10.0.0.2",
             version: "28.2.2",
             took: .milliseconds(230),
-            answeredIn: .milliseconds(4),
+            responseTime: .milliseconds(4),
             clockLead: .seconds(-3)
         )
-        driver.send(.nodes(asked.id, .reach(asked.nodes[0], .success(node))))
+        driver.send(.nodes(asked.id, .access(asked.nodes[0], .success(node))))
         for message in ["connected to node2 in 230ms", "ssh://10.0.0.2", "28.2.2", "3.0s behind"] {
             #expect(driver.text.contains(message), "\(message)")
         }
@@ -53,10 +55,10 @@ struct AccessPageTests {
         #expect(asked.nodes.count == demo.nodes.count)
         for node in asked.nodes.dropFirst() {
             let reached = ReachedNode(address: "ssh://\(node)", version: "28.2.2")
-            driver.send(.nodes(asked.id, .reach(node, .success(reached))))
+            driver.send(.nodes(asked.id, .access(node, .success(reached))))
         }
         #expect(driver.text.contains("connecting: 4/5"))
-        driver.send(.nodes(asked.id, .reach(asked.nodes[0], .failure(Self.refused))))
+        driver.send(.nodes(asked.id, .access(asked.nodes[0], .failure(Self.refused))))
         #expect(driver.text.contains("4/5 nodes are reachable"))
         #expect(driver.text.contains("Host key verification failed."))
         #expect(driver.text.contains("ssh 10.0.0.2  shows the host key"))

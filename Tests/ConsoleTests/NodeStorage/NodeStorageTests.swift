@@ -51,7 +51,7 @@ import Testing
     ) {
         for (index, node) in demo.nodes.enumerated() {
             let reported = diskUsage(index, free: free)
-            driver.send(.nodes(id, .storage(.holdings(node, .success(reported)))))
+            driver.send(.nodes(id, .storage(.diskUsage(node, .success(reported)))))
         }
         driver.send(.nodes(id, .storage(.ended)))
     }
@@ -83,10 +83,10 @@ import Testing
         driver.command("disks")
         let id = try #require(calls(&driver).first).id
         for (index, node) in demo.nodes.dropLast().enumerated() {
-            driver.send(.nodes(id, .storage(.holdings(node, .success(diskUsage(index))))))
+            driver.send(.nodes(id, .storage(.diskUsage(node, .success(diskUsage(index))))))
         }
         let rejection = EngineError(status: 503, message: "node5 is not this machine")
-        driver.send(.nodes(id, .storage(.holdings(demo.nodes[4], .failure(rejection)))))
+        driver.send(.nodes(id, .storage(.diskUsage(demo.nodes[4], .failure(rejection)))))
         let text = driver.text
         #expect(text.contains("4 of 5 nodes reported"))
         #expect(text.contains("node5  node5 is not this machine"))

@@ -45,9 +45,9 @@ struct RandomRebalanceTests {
         stage.run(.seconds(10))
         #expect(RebalancePlan(stage.store).isEmpty, "it is not level")
         // The number of relocated tasks equals the number of moves.
-        let places = before.allTasks.filter { $0.desiredState <= .running }
-        let stayed = places.count { stage.store.task($0.id)?.desiredState == .running }
-        #expect(places.count - stayed == plan.moves.count)
+        let slots = before.allTasks.filter { $0.desiredState <= .running }
+        let stayed = slots.count { stage.store.task($0.id)?.desiredState == .running }
+        #expect(slots.count - stayed == plan.moves.count)
         var least = LeastMoves(before)
         let squares = LeastMoves.squares(stage.store)
         let isTooMany = least.isPossible(inFewerThan: plan.moves.count, squares: squares)

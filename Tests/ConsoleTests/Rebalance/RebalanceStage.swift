@@ -40,7 +40,7 @@ struct RebalanceStage {
     }
 
     private mutating func take(_ effects: [Effect]) {
-        for case .answer(let id, let result) in effects where waiting.remove(id) != nil {
+        for case .response(let id, let result) in effects where waiting.remove(id) != nil {
             rebalance?.receive(result, now: world.now)
         }
     }
@@ -58,7 +58,7 @@ struct RebalanceStage {
     mutating func perform(_ command: ClusterCommand) throws {
         requests += 1
         let effects = world.apply(.request(requests, command), at: world.now)
-        for case .answer(_, let result) in effects { _ = try result.get() }
+        for case .response(_, let result) in effects { _ = try result.get() }
     }
 
     mutating func create(

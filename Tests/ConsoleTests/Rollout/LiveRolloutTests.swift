@@ -44,7 +44,7 @@ struct LiveRolloutTests {
     }
 
     /// Returns a stalled update: five replicas, one per node, with start-first order.
-    private func standing() throws -> LiveCluster {
+    private func stalled() throws -> LiveCluster {
         var live = try LiveCluster()
         try live.create("one", replicas: 5) {
             $0.task.placement.maxReplicas = 1
@@ -60,7 +60,7 @@ struct LiveRolloutTests {
     @Test func `the header reports no missing replica while a replacement task is pending`()
         throws
     {
-        var live = try standing()
+        var live = try stalled()
         #expect(live.text.contains("tasks 5/6 running") && !live.text.contains("one 5/6"))
         try live.update("one") { $0.mode = .replicated(replicas: 7) }
         live.run(.seconds(20))
@@ -70,7 +70,7 @@ struct LiveRolloutTests {
     @Test func `shows an update that no node can accept as stalled, with the cause and fixes`()
         throws
     {
-        var live = try standing()
+        var live = try stalled()
         #expect(live.text.contains("update STALLED"))
         #expect(live.text.contains("max replicas per node limit exceed"))
         #expect(!live.text.contains("left"))
@@ -85,7 +85,7 @@ struct LiveRolloutTests {
 
     @Test(arguments: ["a rollback", "stop-first"])
     func `a global service's update stalls on a port that the old task holds`(
-        way: String
+        method: String
     ) throws {
         var live = try LiveCluster()
         try live.create("web", replicas: nil) {
@@ -104,7 +104,7 @@ struct LiveRolloutTests {
         live.command("rollout web")
         #expect(live.text.contains("update STALLED"))
         #expect(live.text.contains("possible fixes: roll back, use stop-first"))
-        if way == "a rollback" {
+        if method == "a rollback" {
             let service = try live.service("web")
             try live.perform(.rollbackService(service.id, version: service.meta.version))
         } else {
@@ -139,9 +139,9 @@ struct LiveRolloutTests {
     }
 
     @Test(arguments: ["a rollback", "add a node", "raise max replicas and use stop-first"])
-    func `each suggested fix unblocks the update`(way: String) throws {
-        var live = try standing()
-        switch way {
+    func `each suggested fix unblocks the update`(method: String) throws {
+        var live = try stalled()
+        switch method {
         case "a rollback":
             let service = try live.service("one")
             try live.perform(.rollbackService(service.id, version: service.meta.version))

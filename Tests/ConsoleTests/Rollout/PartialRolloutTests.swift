@@ -99,7 +99,7 @@ struct PartialRolloutTests {
         [false, true]
     )
     func `an update stalls when its new task is lost with its node, until a fix is applied`(
-        way: String,
+        method: String,
         attached: Bool
     ) throws {
         var live = try cluster(attached: attached, replicas: nil) { $0.update?.delay = .zero }
@@ -120,7 +120,7 @@ struct PartialRolloutTests {
         #expect(live.text.contains("✗ update stalled"))
         live.command("rollout web")
         let web = try live.service("web")
-        if way == "a rollback" {
+        if method == "a rollback" {
             try live.perform(.rollbackService(web.id, version: web.meta.version))
         } else {
             try live.update("web") { $0.task.forceUpdate = 1 }
@@ -158,12 +158,14 @@ struct PartialRolloutTests {
         }
         try live.update("web") { $0.task.container.image = "myapp:v2" }
         live.run(.seconds(20))
-        let ways =
+        let variants =
             "possible fixes: roll back, \(replicas == nil ? "" : "add a node, ")use stop-first"
         live.command("why web")
-        #expect(live.text.contains(ways) && live.text.contains("9002/tcp is used by web"))
+        #expect(live.text.contains(variants) && live.text.contains("9002/tcp is used by web"))
         #expect(!live.text.contains("The task would run on"))
         let finding = try #require(live.findings.first)
-        #expect(finding.reason.contains("port already in use") && finding.reason.hasSuffix(ways))
+        #expect(
+            finding.reason.contains("port already in use") && finding.reason.hasSuffix(variants)
+        )
     }
 }

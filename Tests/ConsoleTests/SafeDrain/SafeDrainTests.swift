@@ -21,7 +21,7 @@ struct SafeDrainTests {
         /// The number of responses to drop.
         ///
         /// A dropped response counts as a rejection.
-        var losesAnswers = 0
+        var lostResponses = 0
 
         init(managers: Int = 1, workers: Int = 3) throws {
             world = World(seed: 5, catalog: .standard, name: "test", preloadsImages: true)
@@ -45,9 +45,9 @@ struct SafeDrainTests {
         }
 
         private mutating func take(_ effects: [Effect]) {
-            for case .answer(let id, let result) in effects where waiting.remove(id) != nil {
-                if losesAnswers > 0 {
-                    losesAnswers -= 1
+            for case .response(let id, let result) in effects where waiting.remove(id) != nil {
+                if lostResponses > 0 {
+                    lostResponses -= 1
                     let error = EngineError(status: 503, message: "the answer was lost")
                     let now = world.now
                     drain?.receive(.failure(error), now: now)
@@ -71,7 +71,7 @@ struct SafeDrainTests {
         mutating func perform(_ command: ClusterCommand) throws {
             requests += 1
             let effects = world.apply(.request(requests, command), at: world.now)
-            for case .answer(_, let result) in effects { _ = try result.get() }
+            for case .response(_, let result) in effects { _ = try result.get() }
         }
 
         mutating func create(
@@ -330,7 +330,7 @@ struct SafeDrainTests {
         var stage = try Stage(managers: 3, workers: 3)
         try stage.create("web", replicas: 9)
         let spec = try stage.service("web").spec
-        stage.losesAnswers = 2
+        stage.lostResponses = 2
         try stage.begin("node5")
         #expect(try stage.follow(atMost: 60) { $0.moves.first?.state == .moving })
         #expect(stage.drain?.lastError == "the answer was lost")

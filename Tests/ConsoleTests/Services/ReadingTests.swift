@@ -13,7 +13,7 @@ struct EventTests {
     var demo = DemoCluster()
 
     /// Returns the messages of the events that a change causes, oldest first.
-    mutating func words(_ change: (inout DemoCluster) -> Void) -> [String] {
+    mutating func message(_ change: (inout DemoCluster) -> Void) -> [String] {
         var driver = ConsoleDriver(demo.builder)
         change(&demo)
         driver.show(demo.builder)
@@ -21,7 +21,7 @@ struct EventTests {
     }
 
     @Test mutating func `reports node changes`() {
-        let words = words { demo in
+        let message = message { demo in
             demo.builder.change(demo.nodes[3]) {
                 $0.status = NodeStatus(state: .down, message: "heartbeat failure")
                 $0.spec.availability = .drain
@@ -33,7 +33,7 @@ struct EventTests {
             demo.builder.node("node6")
         }
         #expect(
-            words == [
+            message == [
                 "node node6 joined", "node node2 is now the leader",
                 "node node4 is down: heartbeat failure", "node node4 availability active → drain",
             ]
@@ -55,7 +55,7 @@ struct EventTests {
     }
 
     @Test mutating func `reports service changes`() {
-        let words = words { demo in
+        let message = message { demo in
             demo.builder.update(demo.api) {
                 $0.mode = .replicated(replicas: 5)
                 $0.task.container.environment = ["LOG=debug", "PORT=80"]
@@ -64,14 +64,14 @@ struct EventTests {
             demo.builder.service("fresh")
         }
         #expect(
-            words.contains("shop_api: environment LOG info → debug, replicas 3 → 5")
+            message.contains("shop_api: environment LOG info → debug, replicas 3 → 5")
         )
-        #expect(words.contains("service worker removed"))
-        #expect(words.contains("service fresh created"))
+        #expect(message.contains("service worker removed"))
+        #expect(message.contains("service fresh created"))
     }
 
     @Test mutating func `reports task changes`() {
-        let words = words { demo in
+        let message = message { demo in
             demo.builder.task(
                 demo.api,
                 slot: 1,
@@ -91,22 +91,22 @@ struct EventTests {
                 error: "no suitable node"
             )
         }
-        #expect(words.contains("shop_api.1 failed on node1: task: non-zero exit (1)"))
-        #expect(words.contains("shop_api.1 running on node2 after 2.6s"))
-        #expect(words.contains("shop_api.2 cannot be scheduled: no suitable node"))
+        #expect(message.contains("shop_api.1 failed on node1: task: non-zero exit (1)"))
+        #expect(message.contains("shop_api.1 running on node2 after 2.6s"))
+        #expect(message.contains("shop_api.2 cannot be scheduled: no suitable node"))
     }
 
     @Test mutating func `groups many similar events into one`() {
-        let words = words { demo in
+        let message = message { demo in
             for slot in 10...30 { demo.builder.task(demo.api, slot: slot, on: demo.nodes[0]) }
         }
-        #expect(words == ["shop_api: 21 tasks are running"])
+        #expect(message == ["shop_api: 21 tasks are running"])
     }
 
     @Test mutating func `reports an update's state with the engine's message`() {
-        let words = words { $0.beginUpdate() }
-        #expect(words.contains("shop_web: image shop/web:4 → shop/web:5"))
-        #expect(words.contains("shop_web: update in progress"))
+        let message = message { $0.beginUpdate() }
+        #expect(message.contains("shop_web: image shop/web:4 → shop/web:5"))
+        #expect(message.contains("shop_web: update in progress"))
     }
 
     @Test mutating func `enter on an event describes its object`() {

@@ -180,8 +180,8 @@ struct StandstillTests {
             $0.update = UpdateConfig(parallelism: 0)
         }
         live.run(.seconds(60))
-        for isAnew in [false, true] {
-            if isAnew { live.attachAgain() }
+        for isRestarted in [false, true] {
+            if isRestarted { live.attachAgain() }
             live.command("services")
             #expect(live.text.contains("✗ restarting"))
             live.command("rollout web")

@@ -13,16 +13,16 @@ import Testing
 /// ``ConsoleDriver`` checks that every text has a Korean translation.
 struct KoreanTests {
     static let screens = [
-        "deck", "deck-map", "nodes", "services", "tasks-of-service", "swarm", "rollout",
-        "describe-service", "help", "menu", "box-drain", "box-scale", "box-rollback",
-        "box-remove-stack", "training", "marks",
+        "dashboard", "dashboard-map", "nodes", "services", "tasks-of-service", "swarm", "rollout",
+        "describe-service", "help", "menu", "dialog-drain", "dialog-scale", "dialog-rollback",
+        "dialog-remove-stack", "training", "marks",
     ]
 
     @Test(arguments: screens)
     func `Korean screens match their golden files`(name: String) throws {
-        let way = try #require(GoldenScreenTests.ways.first { $0.name == name }?.way)
+        let route = try #require(GoldenScreenTests.routes.first { $0.name == name }?.way)
         for (columns, rows) in [(80, 24), (120, 40)] {
-            let driver = way.driver(columns, rows)
+            let driver = route.driver(columns, rows)
             try Golden.check(driver.koreanGrid(), "ko-\(name)")
         }
     }

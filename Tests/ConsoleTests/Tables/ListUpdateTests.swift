@@ -18,7 +18,7 @@ struct ListUpdateTests {
             return
         }
         // The test is meaningful only if most updates were incremental.
-        #expect(scenario.followed > scenario.madeAnew, "seed \(seed)")
+        #expect(scenario.followed > scenario.rebuilds, "seed \(seed)")
     }
 
     @Test func `a change to one task updates only its slot`() throws {
@@ -46,7 +46,7 @@ private struct ListScenario {
     private var cluster: ClusterState
     private var tables: [TablePage] = []
     private(set) var followed = 0
-    private(set) var madeAnew = 0
+    private(set) var rebuilds = 0
     private var names = 0
 
     init(seed: UInt64) {
@@ -167,7 +167,7 @@ private struct ListScenario {
             let table = tables[index]
             let lister = RowListBuilder(table, reader: reader.reading(table.kind))
             let scratch = lister.list()
-            if case .everything = table.pendingWork { madeAnew += 1 } else { followed += 1 }
+            if case .everything = table.pendingWork { rebuilds += 1 } else { followed += 1 }
             var list = table.list
             if table.isStale { list = lister.list(from: table.list, table.pendingWork) }
             guard list.entries == scratch.entries, list.total == scratch.total,

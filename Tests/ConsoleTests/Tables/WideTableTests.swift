@@ -16,8 +16,8 @@ struct WideTableTests {
         guard let row = rows.first(where: { $0.contains("NAME") }) else {
             return ([], false, false)
         }
-        let words = row.split { " │‹›↑↓".contains($0) }.map(String.init)
-        return (words, row.hasPrefix("‹"), row.hasSuffix("›"))
+        let fields = row.split { " │‹›↑↓".contains($0) }.map(String.init)
+        return (fields, row.hasPrefix("‹"), row.hasSuffix("›"))
     }
 
     func driver(_ command: String, columns: Int = 80) -> ConsoleDriver {

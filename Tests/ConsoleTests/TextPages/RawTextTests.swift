@@ -192,7 +192,7 @@ struct RawTextTests {
                 isRaw
                 ? "this screen is already a description; press y for the raw form"
                 : "\(key) has no action on this screen; press ? to list the keys"
-            #expect(driver.model.messages.entries.last?.words.string == text, "\(command)")
+            #expect(driver.model.messages.entries.last?.message.string == text, "\(command)")
             #expect(driver.model.surface == surface)
             // The next key dismisses the message.
             driver.type("j")

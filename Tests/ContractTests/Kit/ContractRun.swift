@@ -110,7 +110,7 @@ struct ContractRun {
         var met: Set<String> = []
         for (reported, step) in script.steps.enumerated() {
             guard !Limits.isTimeUp else {
-                findings.stop = .timeIsUp(told: reported, steps: script.steps.count)
+                findings.stop = .timeIsUp(message: reported, steps: script.steps.count)
                 return
             }
             guard findings.all.count < Limits.differences else {

@@ -42,8 +42,8 @@ final class Enclosure: Sendable {
         )
         state.withLock { $0 = State(process: process, input: goings) }
         for end in [input.reading, output.writing] { close(end) }
-        var said = Data()
-        while !String(decoding: said, as: UTF8.self).contains("ready\n") {
+        var message = Data()
+        while !String(decoding: message, as: UTF8.self).contains("ready\n") {
             var watched = pollfd(
                 fd: output.reading,
                 events: Int16(POLLIN),
@@ -53,10 +53,11 @@ final class Enclosure: Sendable {
             let piece = isReady ? sayings.availableData : Data()
             guard !piece.isEmpty else {
                 throw LabError(
-                    text: "cannot create the namespaces: \(String(decoding: said, as: UTF8.self))"
+                    text:
+                        "cannot create the namespaces: \(String(decoding: message, as: UTF8.self))"
                 )
             }
-            said += piece
+            message += piece
         }
     }
 

@@ -10,7 +10,7 @@ struct Findings: Equatable {
     /// A reason to end a run early that does not count as a failure of skep.
     enum Stop: Equatable, CustomStringConvertible {
         case muchDiffers
-        case timeIsUp(told: Int, steps: Int)
+        case timeIsUp(message: Int, steps: Int)
         /// The real machines failed to start or were lost.
         case noRealMachines(String)
 

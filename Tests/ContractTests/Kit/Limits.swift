@@ -24,7 +24,7 @@ enum Limits {
 final class Whereabouts: Sendable {
     static let shared = Whereabouts()
 
-    private let places = Mutex<[String: (place: String, since: ContinuousClock.Instant)]>([:])
+    private let locations = Mutex<[String: (place: String, since: ContinuousClock.Instant)]>([:])
 
     private init() {
         Thread.detachNewThread { [self] in
@@ -36,14 +36,14 @@ final class Whereabouts: Sendable {
     }
 
     func enter(_ script: String, _ location: String) {
-        places.withLock { $0[script] = (location, .now) }
+        locations.withLock { $0[script] = (location, .now) }
     }
 
-    func leave(_ script: String) { places.withLock { $0[script] = nil } }
+    func leave(_ script: String) { locations.withLock { $0[script] = nil } }
 
     private func report() {
-        let lines = places.withLock { places in
-            places.sorted { $0.key < $1.key }.map { script, at in
+        let lines = locations.withLock { locations in
+            locations.sorted { $0.key < $1.key }.map { script, at in
                 "contract: \(script): \(at.place), for \((ContinuousClock.now - at.since).components.seconds) s\n"
             }
         }

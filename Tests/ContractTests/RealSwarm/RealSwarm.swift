@@ -72,10 +72,10 @@ struct RealSwarm {
         try await RealEngine.with { engine in
             let bound = try engine.file("bound.yml", Self.stack(constraint: "node.role == manager"))
             let free = try engine.file("free.yml", Self.stack(constraint: ""))
-            func mustLive(_ way: Comment) async throws {
+            func mustLive(_ reason: Comment) async throws {
                 try await engine.restart()
                 let tasks = try await engine.runningTasks(of: "shop", count: 1)
-                #expect(tasks.count == 1, way)
+                #expect(tasks.count == 1, reason)
             }
             try await engine.deployBySkep(bound, as: "shop")
             try await engine.deployBySkep(free, as: "shop")

@@ -48,7 +48,7 @@ struct RealSwarmDays {
         .init(line: "skep plan -c good.yml shop", code: 2),
         .init(
             line: "skep deploy -c good.yml shop --wait --timeout 60s",
-            says: ["shop_web: done"],
+            messages: ["shop_web: done"],
             question: "service ls --format '{{.Name}} {{.Replicas}}'",
             response: "shop_web 5/5"
         ),
@@ -56,15 +56,17 @@ struct RealSwarmDays {
         .init(
             line: "skep deploy -c back.yml shop --wait --timeout 90s",
             code: 1,
-            says: ["shop_web: was rolled back", "non-zero exit (1)", "cannot start"],
+            messages: ["shop_web: was rolled back", "non-zero exit (1)", "cannot start"],
             question: state,
             response: "rollback_completed"
         ),
-        .init(line: "skep rollout status shop", code: 1, says: ["was rolled back"]),
+        .init(line: "skep rollout status shop", code: 1, messages: ["was rolled back"]),
         .init(
             line: "skep deploy -c stop.yml shop --wait --timeout 90s",
             code: 1,
-            says: ["shop_web: update paused: shop_web.", "last log lines:\n      cannot start"],
+            messages: [
+                "shop_web: update paused: shop_web.", "last log lines:\n      cannot start",
+            ],
             question: state,
             response: "paused"
         ),
@@ -78,14 +80,14 @@ struct RealSwarmDays {
         .init(
             line: "skep deploy -c lost.yml lost --wait --timeout 2s",
             code: 124,
-            says: ["no suitable node", "skep: timed out\n"],
+            messages: ["no suitable node", "skep: timed out\n"],
             question: "service ls --format '{{.Replicas}}' -f name=lost_web",
             response: "0/1"
         ),
         .init(
             line: "timeout --preserve-status -s INT 3 skep scale lost_web=2 --wait",
             code: 130,
-            says: ["interrupted", "The cluster continues to apply any changes already sent"],
+            messages: ["interrupted", "The cluster continues to apply any changes already sent"],
             question: "service ls --format '{{.Replicas}}' -f name=lost_web",
             response: "0/2"
         ),
@@ -93,8 +95,8 @@ struct RealSwarmDays {
     ]
 
     private static let outputs: [ScriptDay] = [
-        .init(line: "skep status > /dev/full", code: 1, says: ["cannot write: No space left"]),
-        .init(line: "skep status --checks >&-", code: 1, says: ["cannot write: Bad file desc"]),
+        .init(line: "skep status > /dev/full", code: 1, messages: ["cannot write: No space left"]),
+        .init(line: "skep status --checks >&-", code: 1, messages: ["cannot write: Bad file desc"]),
         .init(
             line: "skep scale shop_web=6 --wait --timeout 60s >&- 2>&- <&-",
             code: 1,
@@ -123,7 +125,7 @@ struct RealSwarmDays {
         .init(line: "skep why shop_web && skep what-if 'node4 fails' && skep status --checks"),
         .init(
             line: "skep drain node4 --safe --timeout 90s",
-            says: ["node4 is drained, safely"],
+            messages: ["node4 is drained, safely"],
             question: "node ps node4 -q -f desired-state=running",
             response: ""
         ),
@@ -134,7 +136,7 @@ struct RealSwarmDays {
         ),
         .init(
             line: "skep rebalance --timeout 90s",
-            says: ["1 of 1 tasks moved"],
+            messages: ["1 of 1 tasks moved"],
             question: "node ps node4 --format {{.Name}} -f desired-state=running | wc -l",
             response: "1"
         ),
@@ -148,14 +150,14 @@ struct RealSwarmDays {
         .init(
             line: "skep drain node4 --safe --timeout 60s",
             code: 1,
-            says: ["its update is paused by an operator"],
+            messages: ["its update is paused by an operator"],
             question: availability("node4"),
             response: "active"
         ),
         .init(line: "skep rollout undo shop --to 1 --wait --timeout 90s"),
         .init(
             line: "skep promote node4 --timeout 60s && skep demote node4 --timeout 60s",
-            says: ["node4 is now a worker"],
+            messages: ["node4 is now a worker"],
             question: "node inspect node4 --format {{.Spec.Role}}",
             response: "worker"
         ),
@@ -216,7 +218,7 @@ struct RealSwarmDays {
         let day = ScriptDay(
             line: "skep deploy -c next.yml shop --wait --timeout 100s",
             // skep may not notice a short outage, so the test does not expect a message about it.
-            says: ["shop_web: done"],
+            messages: ["shop_web: done"],
             question: "service ls --format '{{.Name}} {{.Replicas}}'",
             response: "shop_web 5/5",
             isEventual: true
@@ -236,7 +238,7 @@ struct RealSwarmDays {
         let times = "--steady 5s --node-timeout 60s"
         let both = ScriptDay(
             line: "skep maintenance node4 node5 \(times) \(command)",
-            says: ["node4 is done", "node5 is done"],
+            messages: ["node4 is done", "node5 is done"],
             question: "node ls --format '{{.Status}} {{.Availability}}' | sort -u",
             response: "Ready Active"
         )
@@ -252,7 +254,7 @@ struct RealSwarmDays {
             .init(
                 line: "skep maintenance node5 \(times) -- sh -c 'exit 255'",
                 code: 1,
-                says: [
+                messages: [
                     "exited with code 255, but node5 did not restart", "--resume to continue",
                 ],
                 question: Self.availability("node5"),
@@ -261,11 +263,11 @@ struct RealSwarmDays {
             .init(
                 line: "skep maintenance node4 \(command)",
                 code: 1,
-                says: ["the command failed for node5, which stays drained"]
+                messages: ["the command failed for node5, which stays drained"]
             ),
             .init(
                 line: "skep maintenance --resume --skip-command \(times)",
-                says: ["node5 is done"],
+                messages: ["node5 is done"],
                 question: Self.availability("node5"),
                 response: "active"
             ),
@@ -280,7 +282,7 @@ struct RealSwarmDays {
             let day = ScriptDay(
                 line: "skep deploy -c one.yml shop --wait --timeout 100s",
                 // Whether skep notices the outage depends on how fast the manager restarts.
-                says: ["shop_web: done"],
+                messages: ["shop_web: done"],
                 question: "service ls --format '{{.Name}} {{.Replicas}}'",
                 response: "shop_web 1/1",
                 isEventual: true

@@ -9,7 +9,7 @@ struct ScriptDay: Sendable {
     /// The expected exit code.
     var code: Int32 = 0
     /// Texts that stderr must contain.
-    var says: [String] = []
+    var messages: [String] = []
     /// A Docker command to run afterward, and its expected output.
     var question = ""
     var response = ""
@@ -23,7 +23,7 @@ struct ScriptDay: Sendable {
     func pass(on engine: RealEngine) async throws {
         let reported = try await engine.shell(line)
         #expect(reported.code == code, "\(line)\n\(reported.errors)\(reported.output)")
-        for message in says {
+        for message in messages {
             #expect(
                 reported.errors.contains(message),
                 "\(line)\n\(reported.errors)\(reported.output)"

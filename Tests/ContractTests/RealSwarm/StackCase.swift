@@ -44,8 +44,8 @@ struct StackCase: Sendable {
         var environment = Lab.environment
         let text = (try? String(contentsOfFile: variables, encoding: .utf8)) ?? ""
         for line in text.split(separator: "\n") {
-            guard let sign = line.firstIndex(of: "=") else { continue }
-            environment[String(line[..<sign])] = String(line[line.index(after: sign)...])
+            guard let separator = line.firstIndex(of: "=") else { continue }
+            environment[String(line[..<separator])] = String(line[line.index(after: separator)...])
         }
         self.environment = environment
     }

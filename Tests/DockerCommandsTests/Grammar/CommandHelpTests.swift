@@ -6,7 +6,7 @@ struct CommandHelpTests {
     @Test(arguments: [
         ["docker", "ps", "--help"], ["docker", "help", "ps"], ["docker", "ps", "-h"],
     ])
-    func `help uses docker's layout`(words: [String]) throws {
+    func `help uses docker's layout`(arguments: [String]) throws {
         let help = """
             Usage:  docker ps [OPTIONS]
 
@@ -25,7 +25,7 @@ struct CommandHelpTests {
               -q, --quiet           Show only IDs
               -s, --size            Show disk usage
             """
-        #expect(try DockerGrammar.read(words) == .help(help))
+        #expect(try DockerGrammar.read(arguments) == .help(help))
     }
 
     @Test func `wraps long descriptions with a hanging indent`() {

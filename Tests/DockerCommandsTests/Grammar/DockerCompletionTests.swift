@@ -71,8 +71,8 @@ struct DockerCompletionTests {
             [.init("web", summary: "3/3")]
         }
         #expect(names.candidates.map(\.summary) == ["3/3"])
-        let words = DockerCompletion(of: "docker service create --update-order ") { _, _ in [] }
-        #expect(words.candidates.map(\.summary) == ["", "default"])
+        let fields = DockerCompletion(of: "docker service create --update-order ") { _, _ in [] }
+        #expect(fields.candidates.map(\.summary) == ["", "default"])
         let flags = DockerCompletion(of: "docker node update --ro") { _, _ in [] }
         #expect(flags.candidates.map(\.summary) == ["Role of the node"])
     }

@@ -5,8 +5,10 @@ import Testing
 
 struct DockerGrammarTests {
     private static func read(_ line: String) throws -> Invocation {
-        let words = line.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-        guard case .call(let call) = try DockerGrammar.read(["docker"] + words) else {
+        let arguments = line.split(separator: " ", omittingEmptySubsequences: false).map(
+            String.init
+        )
+        guard case .call(let call) = try DockerGrammar.read(["docker"] + arguments) else {
             throw CommandFailure("help")
         }
         return call

@@ -149,7 +149,7 @@ struct ShellScriptTests {
     /// Any input must produce a result or an error, and its completions must extend it.
     @Test(arguments: UInt64(0)..<200) func `handles arbitrary input lines`(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
-        let signs = [
+        let symbols = [
             "docker ", "service ", "create ", "ls ", "--format=", "-", "'", "\"", "$(", ")", "|",
             "&",
             ";", ">", "<", "\\", "\n", "\r\n", " ", "#", "=", ",", "한", "é", "\u{301}", "x ",
@@ -157,7 +157,7 @@ struct ShellScriptTests {
         ]
         for _ in 0..<20 {
             let line = (0..<Int.random(in: 0...14, using: &random))
-                .map { _ in signs.randomElement(using: &random) ?? "" }.joined()
+                .map { _ in symbols.randomElement(using: &random) ?? "" }.joined()
             let completion = DockerCompletion(of: line) { _, _ in [.init("name")] }
             for candidate in completion.candidates {
                 #expect(candidate.text.hasPrefix(completion.word), "\(line)")

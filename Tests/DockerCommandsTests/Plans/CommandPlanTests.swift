@@ -23,7 +23,7 @@ import Testing
     }
 
     /// Formats each change as `kind object name: field old → new, …`.
-    private func words(_ plan: CommandPlan) -> [String] {
+    private func tokens(_ plan: CommandPlan) -> [String] {
         plan.changes.map { change in
             let fields = change.differences.map { "\($0.field) \($0.old) → \($0.new)" }
             return "\(change.kind) \(change.object) \(change.name): "
@@ -74,13 +74,13 @@ import Testing
         ("docker volume rm v1", ["remove volume v1: "]),
     ])
     func `a plan lists the changes`(line: String, expected: [String]) throws {
-        let found = words(try plan(line))
+        let found = tokens(try plan(line))
         #expect(found.count == expected.count)
         for (one, other) in zip(found, expected) { #expect(one.hasPrefix(other), "\(one)") }
     }
 
     @Test func `a no-op update lists no fields`() throws {
-        #expect(words(try plan("docker service scale web=2")) == ["update service web: "])
+        #expect(tokens(try plan("docker service scale web=2")) == ["update service web: "])
     }
 
     @Test(arguments: [

@@ -103,11 +103,11 @@ enum ExampleCluster {
         var store = Store(cluster: Cluster(id: ClusterID(using: &random)))
         store.beginTransaction()
         for (key, text) in DockerExamples.ids {
-            let words = key.split(separator: " ")
-            let name = String(words[1])
-            if words[0] == "network", let id = NetworkID(text) {
+            let arguments = key.split(separator: " ")
+            let name = String(arguments[1])
+            if arguments[0] == "network", let id = NetworkID(text) {
                 store.put(Network(id: id, spec: NetworkSpec(name: name)))
-            } else if words[0] == "secret", let id = SecretID(text) {
+            } else if arguments[0] == "secret", let id = SecretID(text) {
                 store.put(Secret(id: id, spec: SecretSpec(name: name, data: .plain([1]))))
             } else if let id = ConfigID(text) {
                 store.put(Config(id: id, spec: ConfigSpec(name: name, data: [1])))

@@ -135,12 +135,12 @@ private struct Solitude {
     private var since = 0
     private var term: UInt64 = 0
     private var voters: [RaftID] = []
-    private var lastWords: [(peer: RaftID, tick: Int)] = []
+    private var lastMessages: [(peer: RaftID, tick: Int)] = []
 
     mutating func heard(_ message: SimulatedPeer.Message, _ peer: SimulatedPeer) {
         guard peer.isLeader, message.term == peer.term else { return }
-        lastWords.removeAll { $0.peer == message.from }
-        lastWords.append((message.from, ticks))
+        lastMessages.removeAll { $0.peer == message.from }
+        lastMessages.append((message.from, ticks))
     }
 
     /// Checks that a leader steps down within two election timeouts of losing its quorum.
@@ -151,13 +151,13 @@ private struct Solitude {
             term = peer.term
             voters = peer.membership.voters
             since = ticks
-            lastWords = []
+            lastMessages = []
         }
         let limit = 2 * peer.configuration.electionTicks
         guard ticks - since > limit else { return }
         let heard = voters.count { voter in
             voter == peer.id
-                || lastWords.contains { $0.peer == voter && ticks - $0.tick <= limit }
+                || lastMessages.contains { $0.peer == voter && ticks - $0.tick <= limit }
         }
         if heard < peer.membership.quorum {
             throw Violation("Check quorum: \(peer.id) has led alone for \(limit) ticks")

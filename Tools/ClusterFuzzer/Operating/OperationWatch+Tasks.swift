@@ -25,14 +25,14 @@ extension OperationWatch {
                 findings.expect(
                     isActivated == true || model.wasRolledBackByClient,
                     .operationsKeepReplicas,
-                    "the constraint enforcer stopped \(task.words) during a move"
+                    "the constraint enforcer stopped \(task.text) during a move"
                 )
             }
             guard isCalm, task.state != .failed, !model.wasRolledBackByClient else { continue }
             findings.expect(
                 !Self.mayOverlap(model.spec) || others.contains(where: \.isDesired),
                 .operationsKeepReplicas,
-                "\(task.words) was stopped before its replacement ran"
+                "\(task.text) was stopped before its replacement ran"
             )
             guard task.nodeID != source, Self.hasData(model.spec), others.isEmpty else { continue }
             models[service.id]?.stoppedElsewhere += 1
@@ -58,7 +58,7 @@ extension OperationWatch {
         findings.expect(
             Self.mayOverlap(model.spec) || !overlaps,
             .dataHasOneWriter,
-            "\(task.words) runs on the same data as its predecessor"
+            "\(task.text) runs on the same data as its predecessor"
         )
     }
 
@@ -77,7 +77,7 @@ extension OperationWatch {
         findings.expect(
             task.nodeID == home,
             .dataStaysWithService,
-            "\(task.words) left its data behind during maintenance"
+            "\(task.text) left its data behind during maintenance"
         )
     }
 

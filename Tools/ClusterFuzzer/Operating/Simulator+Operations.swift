@@ -17,7 +17,7 @@ extension Simulator {
     private var snapshot: ClusterSnapshot {
         let isMirrored = scenario.seed % 4 == 1 && world.store.flaw == nil
         var snapshot = ClusterSnapshot(
-            store: isMirrored ? world.store.asToldByEngine : world.store,
+            store: isMirrored ? world.store.asReportedByEngine : world.store,
             now: world.now,
             epoch: WallTime(nanoseconds: 0),
             source: .simulated(name: "simulated"),

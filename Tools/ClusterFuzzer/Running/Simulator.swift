@@ -185,12 +185,12 @@ package struct Simulator {
         guard !voters.isEmpty else { return nil }
         readCount += 1
         let node = voters[readCount % voters.count]
-        guard case .success(let store) = world.answeredStore(by: node) else { return nil }
+        guard case .success(let store) = world.servedStore(by: node) else { return nil }
         return store
     }
 
     private mutating func take(_ effect: Effect, since sent: SentRequest?) -> Answered? {
-        guard case .answer(let id, let result) = effect,
+        guard case .response(let id, let result) = effect,
             let request = outstanding.removeValue(forKey: id)
         else { return nil }
         if let job = jobs.removeValue(forKey: id) { user.receive(result, job: job, now: world.now) }

@@ -29,7 +29,7 @@ struct AddressWatch {
         }
         for change in sight.differences.tasks {
             guard let task = change.after else { continue }
-            for address in Self.addresses(task) { claim(address, for: task.words, &findings) }
+            for address in Self.addresses(task) { claim(address, for: task.text, &findings) }
         }
         for change in sight.differences.services {
             guard let service = change.after else { continue }

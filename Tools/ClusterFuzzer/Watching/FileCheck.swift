@@ -54,7 +54,7 @@ enum FileCheck {
             findings.expect(
                 hasAll,
                 .filesWhereNeeded,
-                "\(task.words) runs on \(node.displayName) without its secrets or configs"
+                "\(task.text) runs on \(node.displayName) without its secrets or configs"
             )
         }
     }

@@ -6,7 +6,7 @@ import SwarmModel
 /// - Source: SCH-20, ACC-3.
 enum Generics {
     /// Returns the problem with the resources assigned to a task, or `nil` if there is none.
-    static func fault(of task: SwarmTask, among tasks: [SwarmTask], on node: Node) -> String? {
+    static func violation(of task: SwarmTask, among tasks: [SwarmTask], on node: Node) -> String? {
         let given = task.assignedGenericResources
         for want in task.spec.value.resources.reservations.generic
         where amount(of: want.kind, in: given) != amount(of: want) {

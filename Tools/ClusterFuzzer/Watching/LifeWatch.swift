@@ -30,19 +30,19 @@ struct LifeWatch {
         findings.expect(
             after.state >= before.state,
             .statesOnlyGrow,
-            "\(after.words) went back from state \(before.state)"
+            "\(after.text) went back from state \(before.state)"
         )
         findings.expect(
             after.desiredState >= before.desiredState,
             .statesOnlyGrow,
-            "\(after.words) went back from desired state \(before.desiredState)"
+            "\(after.text) went back from desired state \(before.desiredState)"
         )
         let isSame =
             before.serviceID == after.serviceID && before.slot == after.slot
             && before.spec == after.spec && before.specVersion == after.specVersion
             && before.jobIteration == after.jobIteration
             && (before.nodeID == nil || before.nodeID == after.nodeID)
-        findings.expect(isSame, .identityIsFixed, "\(before.words) became \(after.words)")
+        findings.expect(isSame, .identityIsFixed, "\(before.text) became \(after.text)")
         compare(before.meta, after.meta, &findings)
     }
 
@@ -65,13 +65,13 @@ struct LifeWatch {
             let node = task.nodeID, sight.after.node(node) != nil
         else { return }
         let others = sight.after.tasks(of: task.serviceID, in: task.slotKey)
-        let places = sight.after.slotKeys(of: task.serviceID).count
+        let slots = sight.after.slotKeys(of: task.serviceID).count
         let replicas = sight.after.service(task.serviceID)?.spec.mode.replicas ?? 0
         findings.expect(
-            places >= replicas
+            slots >= replicas
                 && !others.contains { $0.isDesired && sight.before.task($0.id) != nil },
             .liveTaskKept,
-            "\(task.words) was deleted while it was live"
+            "\(task.text) was deleted while it was live"
         )
     }
 }

@@ -7,7 +7,7 @@ import SwarmStore
 /// - Source: RFT-1, RFT-22.
 struct ManagerWatch {
     /// An upper bound on message delivery time, including retransmissions.
-    private static let longestWay = Duration.seconds(15)
+    private static let longestDelay = Duration.seconds(15)
 
     private var leaders: [UInt64: NodeID] = [:]
     private var lastMajority = Moment.zero
@@ -24,7 +24,7 @@ struct ManagerWatch {
         }
         if sight.leadership.mayHaveCommitted { lastMajority = sight.now }
         // Acknowledgments from an earlier majority may still be on their way to the leader.
-        guard sight.now - lastMajority > Self.longestWay, sight.leadership.before.term > 0 else {
+        guard sight.now - lastMajority > Self.longestDelay, sight.leadership.before.term > 0 else {
             return
         }
         let wrote =

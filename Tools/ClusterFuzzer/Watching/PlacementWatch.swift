@@ -55,7 +55,7 @@ struct PlacementWatch {
             findings.expect(
                 ((try? Constraint.parse(expressions)) ?? []).allMatch(node),
                 .constraintsAreKept,
-                "\(task.words) is no longer allowed on \(node.displayName)"
+                "\(task.text) is no longer allowed on \(node.displayName)"
             )
         }
     }
@@ -70,7 +70,7 @@ struct PlacementWatch {
         findings.expect(
             hosts.contains { Fit.rejection(of: task, by: $0) == nil },
             .placementFits,
-            "\(task.words) was assigned to "
+            "\(task.text) was assigned to "
                 + (hosts.last.map { "\($0.displayName): \(Fit.rejection(of: task, by: $0) ?? "")" }
                     ?? "a node that no longer exists")
         )
@@ -80,18 +80,18 @@ struct PlacementWatch {
         findings.expect(
             free.nanoCPUs >= 0 && free.memoryBytes >= 0 || !Fit.reserves(task),
             .roomIsNotOversold,
-            "\(task.words) on \(host.displayName) leaves \(free)"
+            "\(task.text) on \(host.displayName) leaves \(free)"
         )
         for port in Fit.hostPorts(of: task) {
             let users = others.filter { Fit.hostPorts(of: $0).contains(port) }
             findings.expect(
                 users.count <= 1,
                 .hostPortsAreFree,
-                "\(users.map(\.words).joined(separator: " and ")) share port \(port)"
+                "\(users.map(\.text).joined(separator: " and ")) share port \(port)"
             )
         }
-        if let text = Generics.fault(of: task, among: others, on: host) {
-            findings.record(.genericsAreGivenOnce, "\(task.words) on \(host.displayName): \(text)")
+        if let text = Generics.violation(of: task, among: others, on: host) {
+            findings.record(.genericsAreGivenOnce, "\(task.text) on \(host.displayName): \(text)")
         }
         let limit = Int(clamping: task.spec.value.placement.maxReplicas)
         // Tasks with a different spec may be assigned at the same instant and have no limit.
@@ -103,7 +103,7 @@ struct PlacementWatch {
         findings.expect(
             limit == 0 || same <= limit,
             .replicasPerNode,
-            "\(task.words) is replica \(same) on \(host.displayName), but the limit is \(limit)"
+            "\(task.text) is replica \(same) on \(host.displayName), but the limit is \(limit)"
         )
     }
 }

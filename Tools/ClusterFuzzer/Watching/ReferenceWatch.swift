@@ -54,7 +54,7 @@ struct ReferenceWatch {
         findings.expect(
             store.node(node) != nil,
             .referencesHold,
-            "\(task.words) is on a node that no longer exists"
+            "\(task.text) is on a node that no longer exists"
         )
     }
 }

@@ -26,7 +26,7 @@ struct RestCheck {
         }
         for id in store.servicesWithTasks where store.service(id) == nil {
             for task in store.tasks(of: id) where !Self.isOnSilentNode(task, store) {
-                findings.record(.removedServicesGo, "\(task.words) outlives its service")
+                findings.record(.removedServicesGo, "\(task.text) outlives its service")
             }
         }
     }
@@ -81,7 +81,7 @@ struct RestCheck {
             filled == replicas || filled < replicas && mayGiveUp,
             .replicasConverge,
             "\(service.name) has \(filled) of \(replicas) replicas: "
-                + store.tasks(of: service.id).filter(\.isDesired).map(\.words)
+                + store.tasks(of: service.id).filter(\.isDesired).map(\.text)
                 .joined(separator: ", ")
         )
     }
@@ -118,7 +118,7 @@ struct RestCheck {
                             && (mayBeReaped || Self.mayBeGivenUp(tasks, service)),
                     .globalOnEveryNode,
                     "\(service.name) on \(node.displayName): "
-                        + tasks.map(\.words).joined(separator: ", ")
+                        + tasks.map(\.text).joined(separator: ", ")
                 )
             } else if node.spec.availability != .pause, node.status.state == .ready {
                 findings.expect(
@@ -158,7 +158,7 @@ struct RestCheck {
         _ store: Store,
         _ findings: inout Findings
     ) {
-        let isUnderWay =
+        let isInProgress =
             service.updateStatus?.state == .updating
             || service.updateStatus?.state == .rollbackStarted
         // An update waits for pending tasks, even those that are no longer desired, and for tasks
@@ -168,7 +168,7 @@ struct RestCheck {
                 $0.state <= .pending || $0.isLive && Self.isOnSilentNode($0, store)
             }
         findings.expect(
-            !isUnderWay || isWaiting,
+            !isInProgress || isWaiting,
             .updatesEnd,
             "the update of \(service.name) did not end: \(service.updateStatus?.message ?? "")"
         )
@@ -208,7 +208,7 @@ struct RestCheck {
             findings.expect(
                 Self.lacksPort(task, store) || Self.lacksNetwork(task, store),
                 .pendingIsExplained,
-                "\(task.words) was never allocated"
+                "\(task.text) was never allocated"
             )
             return
         }
@@ -221,7 +221,7 @@ struct RestCheck {
             findings.expect(
                 Fit.rejection(of: task, by: node, in: store) != nil && !task.status.error.isEmpty,
                 .pendingIsExplained,
-                "\(task.words) is pending on \(node.displayName): \"\(task.status.error)\""
+                "\(task.text) is pending on \(node.displayName): \"\(task.status.error)\""
             )
             return
         }
@@ -229,12 +229,12 @@ struct RestCheck {
         findings.expect(
             taker == nil,
             .pendingIsExplained,
-            "\(task.words) is pending, but \(taker?.displayName ?? "") could run it"
+            "\(task.text) is pending, but \(taker?.displayName ?? "") could run it"
         )
         findings.expect(
             task.status.error.hasPrefix("no suitable node"),
             .pendingIsExplained,
-            "\(task.words) is pending with the error \"\(task.status.error)\""
+            "\(task.text) is pending with the error \"\(task.status.error)\""
         )
     }
 
@@ -247,7 +247,7 @@ struct RestCheck {
             findings.expect(
                 task.state != .running || isThere,
                 .containersAgree,
-                "\(task.words) has no container on \(node.displayName)"
+                "\(task.text) has no container on \(node.displayName)"
             )
             guard node.spec.availability == .active, task.isDesired, task.takesRoom,
                 let service = world.store.service(task.serviceID), !service.spec.mode.isJob
@@ -258,7 +258,7 @@ struct RestCheck {
             findings.expect(
                 meets,
                 .constraintsAreKept,
-                "\(task.words) is not allowed on \(node.displayName)"
+                "\(task.text) is not allowed on \(node.displayName)"
             )
         }
     }
@@ -268,7 +268,7 @@ struct RestCheck {
         guard node.status.state == .ready else { return }
         for task in store.tasks(on: node.id)
         where task.takesRoom && task.jobIteration == nil {
-            findings.record(.drainedIsEmpty, "\(task.words) is on \(node.displayName)")
+            findings.record(.drainedIsEmpty, "\(task.text) is on \(node.displayName)")
         }
     }
 

@@ -13,7 +13,7 @@ struct RestartWatch {
 
     private struct SlotKey: Hashable {
         let service: ServiceID
-        let place: TaskSlot
+        let slotKey: TaskSlot
     }
 
     /// Replacement tasks that must not start yet.
@@ -49,7 +49,7 @@ struct RestartWatch {
                 findings.expect(
                     after.desiredState > .complete || sight.now >= hold.earliest,
                     .restartDelay,
-                    "\(after.words) starts \(hold.earliest - sight.now) early"
+                    "\(after.text) starts \(hold.earliest - sight.now) early"
                 )
             }
         }
@@ -76,7 +76,7 @@ struct RestartWatch {
             || ended.nodeID.flatMap { sight.after.node($0) }?.spec.availability == .drain
         if !isLeaving, delay > .zero, task.isDesired {
             let slotTasks = sight.after.tasks(of: task.serviceID, in: task.slotKey)
-            if Self.fillsAnew(task, after: ended, in: slotTasks, of: service, sight) { return }
+            if Self.refills(task, after: ended, in: slotTasks, of: service, sight) { return }
             // An update may have created another task in the same slot.
             let isHeld = slotTasks.contains {
                 $0.desiredState == .ready && sight.before.task($0.id) == nil
@@ -84,7 +84,7 @@ struct RestartWatch {
             findings.expect(
                 isHeld,
                 .restartDelay,
-                "\(task.words) replaces \(ended.words) without the delay of \(delay)"
+                "\(task.text) replaces \(ended.text) without the delay of \(delay)"
             )
             guard task.desiredState == .ready else { return }
             // If a slot has two tasks, an update keeps the task that matches the new spec and
@@ -109,7 +109,7 @@ struct RestartWatch {
     /// policy has abandoned.
     ///
     /// - Source: REP-10, REP-11, REP-13, UPD-4, UPD-7, INI-2.
-    private static func fillsAnew(
+    private static func refills(
         _ task: SwarmTask,
         after ended: SwarmTask,
         in slotTasks: [SwarmTask],
@@ -161,7 +161,7 @@ struct RestartWatch {
         let isAlone = sight.after.tasks(of: service.id, in: task.slotKey)
             .count { $0.id != task.id && sight.before.task($0.id)?.desiredState != $0.desiredState }
         guard isAlone == 1 else { return }
-        let slot = SlotKey(service: service.id, place: task.slotKey)
+        let slot = SlotKey(service: service.id, slotKey: task.slotKey)
         var moments = made[slot, default: []]
         // Count the earlier restarts within the window that ends when the task ended (RST-15).
         let end = ended.status.appliedAt ?? (ended.isDead ? sight.now : ended.status.timestamp)
@@ -174,7 +174,7 @@ struct RestartWatch {
         findings.expect(
             counting.count < policy.maxAttempts,
             .restartAttempts,
-            "\(task.words) is restart \(counting.count + 1) of \(policy.maxAttempts)"
+            "\(task.text) is restart \(counting.count + 1) of \(policy.maxAttempts)"
         )
     }
 

@@ -17,7 +17,7 @@ struct SlotWatch {
 
     private struct SlotKey: Hashable {
         let service: ServiceID
-        let place: TaskSlot
+        let slotKey: TaskSlot
         let node: NodeID?
     }
 
@@ -77,7 +77,7 @@ struct SlotWatch {
     ) {
         let slot = SlotKey(
             service: task.serviceID,
-            place: task.slotKey,
+            slotKey: task.slotKey,
             node: task.jobIteration == nil ? nil : task.nodeID
         )
         // A task that has terminated but is still desired is about to be replaced.
@@ -97,7 +97,7 @@ struct SlotWatch {
         findings.expect(
             desired.count <= most,
             .slotHoldsOne,
-            "\(task.rowName) has \(desired.map(\.words).joined(separator: " and "))"
+            "\(task.rowName) has \(desired.map(\.text).joined(separator: " and "))"
         )
     }
 
@@ -127,7 +127,7 @@ struct SlotWatch {
         else { return }
         findings.record(
             .predecessorStopsFirst,
-            "\(task.words) starts before \(awaited.words) stopped"
+            "\(task.text) starts before \(awaited.text) stopped"
         )
     }
 

@@ -162,7 +162,7 @@ struct UpdateWatch {
         findings.expect(
             !run.startsFirst || !task.isDesired || others.contains(where: \.isDesired),
             .startFirstKeepsOld,
-            "\(task.words) was created after the old task in its slot was shut down"
+            "\(task.text) was created after the old task in its slot was shut down"
         )
         findings.expect(
             run.config.parallelism == 0 || run.working.count <= run.config.parallelism,

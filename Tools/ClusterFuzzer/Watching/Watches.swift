@@ -100,5 +100,5 @@ extension SwarmTask {
     var takesRoom: Bool { nodeID != nil && state >= .assigned && state <= .running }
 
     /// A short description for messages.
-    var words: String { "\(rowName) (\(id.short), \(state), desired \(desiredState))" }
+    var text: String { "\(rowName) (\(id.short), \(state), desired \(desiredState))" }
 }

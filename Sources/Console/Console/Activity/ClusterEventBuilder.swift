@@ -193,7 +193,7 @@ extension ClusterEventBuilder {
                 .filter {
                     !$0.field.hasPrefix("deploy.labels skep.") || $0.field.hasSuffix("overlap")
                 }
-            let first = fields.prefix(3).map(\.words).joined(separator: ", ")
+            let first = fields.prefix(3).map(\.summary).joined(separator: ", ")
             let rest: LocalizedText = fields.count > 3 ? " and \(fields.count - 3) more" : ""
             if !fields.isEmpty {
                 let attributes = Self.attributes(before, after)
@@ -301,14 +301,14 @@ private enum TaskEvent: Int {
 extension ClusterEventBuilder {
     private mutating func read(_ changes: [Difference<SwarmTask>]) {
         var groups: [(service: ServiceID, event: TaskEvent, tasks: [SwarmTask], count: Int)] = []
-        var places: [ServiceID: [Int]] = [:]
+        var slots: [ServiceID: [Int]] = [:]
         for change in changes {
             guard let event = TaskEvent(change), let task = change.after else { continue }
-            if let index = places[task.serviceID]?.first(where: { groups[$0].event == event }) {
+            if let index = slots[task.serviceID]?.first(where: { groups[$0].event == event }) {
                 groups[index].count += 1
                 if groups[index].tasks.count < Self.groupLimit { groups[index].tasks.append(task) }
             } else {
-                places[task.serviceID, default: []].append(groups.count)
+                slots[task.serviceID, default: []].append(groups.count)
                 groups.append((task.serviceID, event, [task], 1))
             }
         }
@@ -393,7 +393,7 @@ extension ClusterState {
 
     /// Returns a task's full name, such as `web.3`, or `agent@node2` for a global service.
     func slotName(of task: SwarmTask) -> SafeText {
-        switch store.shownPlace(of: task) {
+        switch store.shownSlot(of: task) {
         case .slot(let slot): "\(task.serviceName).\(slot)".safe
         case .node(let node): task.serviceName.safe + "@" + nodeName(node)
         }

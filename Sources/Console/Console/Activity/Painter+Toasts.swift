@@ -45,10 +45,10 @@ extension Painter {
         )
         let limit = min(limit, Self.toastLines)
         guard all.count > limit else { return all }
-        let way: SafeText = " … :messages"
+        let hint: SafeText = " … :messages"
         var last = all[limit - 1]
-        last = Line(last.text.prefix(fittingWidth: max(0, width - way.width)), slot)
-        last += Span(way, slot)
+        last = Line(last.text.prefix(fittingWidth: max(0, width - hint.width)), slot)
+        last += Span(hint, slot)
         return all.prefix(limit - 1) + [last]
     }
 

@@ -53,7 +53,7 @@ struct ToastQueue: Sendable {
 struct MessageLog: Sendable {
     struct Entry: Hashable, Sendable {
         let at: WallTime
-        let words: SafeText
+        let message: SafeText
         let severity: Severity
         /// The number of consecutive repeats.
         var count = 1
@@ -64,8 +64,8 @@ struct MessageLog: Sendable {
     private static let limit = 200
 
     mutating func add(_ message: SafeText, _ severity: Severity, at time: WallTime) {
-        var entry = Entry(at: time, words: message, severity: severity)
-        if let last = entries.last, last.words == message, last.severity == severity {
+        var entry = Entry(at: time, message: message, severity: severity)
+        if let last = entries.last, last.message == message, last.severity == severity {
             entry.count = last.count + 1
             entries.removeLast()
         }
@@ -92,7 +92,7 @@ enum MessageText {
             let time = Age.timeOfDay(nanoseconds: entry.at.nanoseconds)
             var line: Line = [
                 Span(time + "  ", .dim),
-                Span(entry.severity.symbol + entry.words, entry.severity.slot),
+                Span(entry.severity.symbol + entry.message, entry.severity.slot),
             ]
             if entry.count > 1 { line += Span("  ×\(entry.count)".safe, .dim) }
             return line.wrapped(toWidth: max(20, width), indent: indent)

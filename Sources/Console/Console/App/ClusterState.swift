@@ -17,9 +17,9 @@ struct ClusterState: Sendable {
     private(set) var nodeNames: [NodeID: SafeText] = [:]
     private(set) var readyNodes = 0
     /// The health of each node in `nodeOrder`, cached for maps of large clusters.
-    private(set) var nodeSigns: [NodeHealth] = []
+    private(set) var nodeHealth: [NodeHealth] = []
     private var zones: [NodeID: String] = [:]
-    private var nodePlaces: [NodeID: Int] = [:]
+    private var nodeIndices: [NodeID: Int] = [:]
     private(set) var usage = ReferenceIndex()
     private(set) var stacks = StackIndex()
     private(set) var hues = VersionHues()
@@ -119,16 +119,16 @@ struct ClusterState: Sendable {
 
     private mutating func record(_ change: Difference<Node>) {
         readyNodes += change.readyDelta
-        guard let node = change.after, let index = nodePlaces[node.id] else { return }
-        nodeSigns[index] = NodeHealth(node)
+        guard let node = change.after, let index = nodeIndices[node.id] else { return }
+        nodeHealth[index] = NodeHealth(node)
     }
 
     private mutating func orderNodes() {
         let nodes = snapshot.store.nodes
             .sorted { NaturalOrder.isLess($0.displayName, $1.displayName) }
         nodeOrder = nodes.map(\.id)
-        nodeSigns = nodes.map { NodeHealth($0) }
-        nodePlaces = Dictionary(uniqueKeysWithValues: zip(nodeOrder, 0...))
+        nodeHealth = nodes.map { NodeHealth($0) }
+        nodeIndices = Dictionary(uniqueKeysWithValues: zip(nodeOrder, 0...))
         nodeNames = [:]
         for node in nodes { nodeNames[node.id] = node.displayName.safe }
         readyNodes = nodes.count { $0.status.state == .ready }

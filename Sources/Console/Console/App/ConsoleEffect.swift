@@ -73,7 +73,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Run a docker command line and report with ``ConsoleMessage/dockerOutput(_:_:status:)``.
     case runDocker(DockerCall, OperationID)
     /// Send the user's confirmation: the indices of the planned commands to apply.
-    case answerDocker(OperationID, agreed: [Int])
+    case confirmDocker(OperationID, agreed: [Int])
     /// Stop a running docker command line, such as one that follows logs.
     case stopDocker(OperationID)
     /// Stop a multi-step operation, with or without waiting for its current step.

@@ -47,7 +47,7 @@ package indirect enum ConsoleMessage: Sendable {
     /// New output from a docker command line, and its exit code once it exits.
     case dockerOutput(OperationID, [ShellRun.Piece], status: Int32?)
     /// The changes that a docker command line will make if
-    /// ``ConsoleEffect/answerDocker(_:agreed:)`` confirms them.
+    /// ``ConsoleEffect/confirmDocker(_:agreed:)`` confirms them.
     case dockerAsks(OperationID, DockerQuestion)
     /// A theme was applied, or failed to load with `error`.
     case themeChanged(name: String, error: SafeText?)

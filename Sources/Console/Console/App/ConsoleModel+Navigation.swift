@@ -208,7 +208,7 @@ extension TextPage.Content {
         case .safeDrain: .safeDrain
         case .rebalance: .rebalance
         case .checks: .checks
-        case .reach: .reach
+        case .access: .access
         case .forwards: .forwards
         case .storage: .disks
         }
@@ -222,10 +222,10 @@ extension TextPage.Content {
             case .task(let id): .task(id)
             case .next(let id): .service(id)
             }
-        case .safeDrain(let id), .reach(.node(let id)): .node(id)
+        case .safeDrain(let id), .access(.node(let id)): .node(id)
         case .help, .operations, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey,
             .swarm, .events, .aliases, .messages, .docker, .plugin, .whatIf, .raw, .rebalance,
-            .checks, .forwards, .lessons, .reach, .storage(.pull), .storage(.prune):
+            .checks, .forwards, .lessons, .access, .storage(.pull), .storage(.prune):
             nil
         case .storage(.disks(let node)): node.map { .node($0) }
         }

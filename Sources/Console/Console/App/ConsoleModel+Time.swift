@@ -27,15 +27,17 @@ extension ConsoleModel {
 
     @_disfavoredOverload
     mutating func toast(_ message: SafeText, _ severity: Severity) {
-        say(message, severity)
+        emit(message, severity)
     }
 
     /// Shows a message about the last key press.
     ///
     /// The next key press dismisses it.
-    mutating func remark(_ phrase: LocalizedText) { say(phrase.safe, .information, isRemark: true) }
+    mutating func remark(_ phrase: LocalizedText) {
+        emit(phrase.safe, .information, isRemark: true)
+    }
 
-    private mutating func say(_ message: SafeText, _ severity: Severity, isRemark: Bool = false) {
+    private mutating func emit(_ message: SafeText, _ severity: Severity, isRemark: Bool = false) {
         let until = now + Toast.time(for: message)
         toasts.add(Toast(message: message, severity: severity, until: until, isRemark: isRemark))
         messages.add(message, severity, at: now)

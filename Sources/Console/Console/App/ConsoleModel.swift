@@ -121,7 +121,7 @@ package struct ConsoleModel: Sendable {
         case .workProgress(let id, let lines, let ended): handle(id, progress: lines, ended: ended)
         case .themeChanged(let name, let error): handle(theme: name, error: error)
         case .themeRequested(let name): return [.setTheme(name)]
-        case .notice(let words, let severity): toast(words, severity)
+        case .notice(let messages, let severity): toast(messages, severity)
         case .saved(let outcome): handle(outcome)
         case .connection(let state): connection = state
         case .configured(let settings): handle(settings)

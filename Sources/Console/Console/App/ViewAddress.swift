@@ -45,13 +45,13 @@ struct ViewAddress: Hashable, Sendable {
     init(_ text: String) {
         let halves = text.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         let path = halves.first ?? ""
-        let words = path.split(separator: "/", maxSplits: 1)
-        let first = words.first.map { String($0) } ?? ""
+        let fields = path.split(separator: "/", maxSplits: 1)
+        let first = fields.first.map { String($0) } ?? ""
         // `deck` is an alias that saved addresses may still use.
         location = first == "deck" ? "dashboard" : first
         filter = halves.count > 1 ? String(halves[1]) : ""
-        guard words.count == 2 else { return }
-        var name = words[1]
+        guard fields.count == 2 else { return }
+        var name = fields[1]
         while name.hasSuffix("/") { name = name.dropLast() }
         guard let slash = name.lastIndex(of: "/"),
             let part = Part(rawValue: String(name[name.index(after: slash)...]))

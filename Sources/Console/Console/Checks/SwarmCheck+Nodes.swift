@@ -139,7 +139,7 @@ extension SwarmCheck {
             + "can get other tasks killed",
         fix: "docker service update --limit-memory SIZE SERVICE"
     ) { context in
-        var places: [ServiceID: [String]] = [:]
+        var nodeNames: [ServiceID: [String]] = [:]
         for node in context.nodes {
             let all = node.description.resources.memoryBytes
             guard all > 0, let reserved = context.reservedMemory[node.id], reserved >= all / 10 * 9
@@ -148,11 +148,11 @@ extension SwarmCheck {
             for task in context.store.tasks(on: node.id)
             where task.isLive && task.spec.value.resources.limits.memoryBytes == 0 {
                 guard !task.isServiceless, seen.insert(task.serviceID).inserted else { continue }
-                places[task.serviceID, default: []].append(node.displayName)
+                nodeNames[task.serviceID, default: []].append(node.displayName)
             }
         }
         return context.services.compactMap { service in
-            places[service.id].map { context.subject(service, "on \(Amount.list($0))") }
+            nodeNames[service.id].map { context.subject(service, "on \(Amount.list($0))") }
         }
     }
 }
@@ -170,9 +170,9 @@ struct EngineRelease: Hashable, Comparable, Sendable {
     ///
     /// Returns `nil` for other text.
     init?(_ text: String) {
-        let words = text.prefix { $0.isNumber || $0 == "." }.split(separator: ".")
-        let numbers = words.compactMap { Int($0) }
-        guard numbers.count >= 2, numbers.count == words.count else { return nil }
+        let fields = text.prefix { $0.isNumber || $0 == "." }.split(separator: ".")
+        let numbers = fields.compactMap { Int($0) }
+        guard numbers.count >= 2, numbers.count == fields.count else { return nil }
         parts = Array((numbers + [0]).prefix(3))
     }
 

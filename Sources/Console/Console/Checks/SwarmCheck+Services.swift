@@ -70,7 +70,8 @@ extension SwarmCheck {
     }
 
     /// Describes a limit that stopping the old task first would avoid.
-    private static func text(of limit: Refusal, _ service: Service, port: UInt32?) -> LocalizedText?
+    private static func text(of limit: FilterRejection, _ service: Service, port: UInt32?)
+        -> LocalizedText?
     {
         switch limit {
         case .hostPortInUse: "host port \(port ?? 0) on every node"

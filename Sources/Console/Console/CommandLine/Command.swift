@@ -23,7 +23,7 @@ struct Command: Sendable {
         case cluster
         /// A column of the current table.
         case column
-        case words([String])
+        case arguments([String])
         case text
     }
 
@@ -138,19 +138,19 @@ extension ConsoleModel {
     ///
     /// - Throws: The reason that the command was rejected.
     mutating func run(line: String) throws(CommandRejection) -> [ConsoleEffect] {
-        let words = CommandWords.split(line)
-        guard let first = words.first else { return [] }
+        let arguments = CommandArguments.split(line)
+        guard let first = arguments.first else { return [] }
         if let alias = settings.aliases.first(where: { $0.name == first }) {
             return try run(
-                line: ([alias.line] + words.dropFirst()).joined(separator: " "),
+                line: ([alias.line] + arguments.dropFirst()).joined(separator: " "),
                 of: alias
             )
         }
         let command = try CommandRegistry.command(first)
         let call = Command.Call(
-            arguments: words.dropFirst().filter { !command.flags.contains($0) },
+            arguments: arguments.dropFirst().filter { !command.flags.contains($0) },
             line: line,
-            flags: Set(words.dropFirst()).intersection(command.flags),
+            flags: Set(arguments.dropFirst()).intersection(command.flags),
             isForced: first.hasSuffix("!")
         )
         guard command.counts.contains(call.arguments.count) else {

@@ -13,8 +13,10 @@ extension ConsoleModel {
     ///
     /// Returns the error, or `nil` if the name is valid.
     package static func problem(ofCommandLine line: String) -> String? {
-        let words = CommandWords.split(line.hasPrefix(":") ? String(line.dropFirst()) : line)
-        guard let first = words.first else { return "the command is empty" }
+        let arguments = CommandArguments.split(
+            line.hasPrefix(":") ? String(line.dropFirst()) : line
+        )
+        guard let first = arguments.first else { return "the command is empty" }
         do throws(CommandRejection) {
             _ = try CommandRegistry.command(first)
             return nil
@@ -26,12 +28,12 @@ extension ConsoleModel {
     /// Validates a table's columns.
     ///
     /// Returns the error, or `nil` if they are valid.
-    package static func problem(ofColumns words: [String], in noun: String) -> String? {
+    package static func problem(ofColumns arguments: [String], in noun: String) -> String? {
         guard let kind = tableKinds.first(where: { $0.noun == noun }) else {
             return "unknown table \(noun)"
         }
         do throws(CommandRejection) {
-            _ = try ColumnChoice(words, for: kind, now: [])
+            _ = try ColumnChoice(arguments, for: kind, now: [])
             return nil
         } catch {
             return error.message
@@ -44,8 +46,8 @@ extension ConsoleModel {
     static func columnChoices(_ settings: ConsoleSettings) -> [String: [ColumnID]] {
         var choices = settings.memory.columns
         for kind in tableKinds {
-            guard let words = settings.columns[kind.noun] else { continue }
-            choices[kind.noun] = (try? ColumnChoice(words, for: kind, now: []))?.columns
+            guard let arguments = settings.columns[kind.noun] else { continue }
+            choices[kind.noun] = (try? ColumnChoice(arguments, for: kind, now: []))?.columns
         }
         return choices
     }

@@ -9,7 +9,7 @@ enum ConsoleCommands {
             "rm KIND NAME",
             "remove an object",
             docker: "docker KIND rm NAME",
-            arguments: [.words(ViewCommands.kinds), .service],
+            arguments: [.arguments(ViewCommands.kinds), .service],
             counts: 2...2
         ) { model, call throws(CommandRejection) in
             let reference = try model.resolver().object(call.word(0), call.word(1))

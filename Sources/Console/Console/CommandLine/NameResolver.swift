@@ -9,7 +9,7 @@ package struct CommandRejection: Error, Hashable, Sendable {
     init(_ phrase: LocalizedText) { message = localized(phrase) }
 
     @_disfavoredOverload
-    init(_ words: some StringProtocol) { self.message = String(words) }
+    init(_ message: some StringProtocol) { self.message = String(message) }
 }
 
 /// Finds objects by full ID, then by name, then by a unique prefix of an ID or name.
@@ -142,14 +142,14 @@ struct NameResolver {
         id: @escaping (Object) -> String,
         name: @escaping (Object) -> String
     ) throws(CommandRejection) -> Object {
-        let ways: [(Object) -> Bool] = [
+        let matchers: [(Object) -> Bool] = [
             { id($0) == text }, { name($0) == text },
             { name($0).lowercased() == text.lowercased() },
             { !id($0).isEmpty && id($0).hasPrefix(text) }, { name($0).hasPrefix(text) },
         ]
         guard !text.isEmpty else { throw CommandRejection("missing \(word: kind) name") }
-        for way in ways {
-            let found = objects.filter(way)
+        for matcher in matchers {
+            let found = objects.filter(matcher)
             guard let first = found.first else { continue }
             guard found.count == 1 else { throw Self.ambiguous(kind, text, found.count) }
             return first

@@ -83,9 +83,9 @@ struct Prompt: Sendable {
         editor = LineEditor(kept + word + tail)
     }
 
-    private static func commonBeginning(_ words: [String]) -> String {
-        guard var common = words.first else { return "" }
-        for word in words.dropFirst() {
+    private static func commonBeginning(_ choices: [String]) -> String {
+        guard var common = choices.first else { return "" }
+        for word in choices.dropFirst() {
             while !word.hasPrefix(common) { common.removeLast() }
         }
         return common
@@ -106,14 +106,14 @@ struct Completion: Sendable {
             self = .ofDocker(line, model: model)
             return
         }
-        var words = CommandWords.split(line)
-        if line.isEmpty || line.hasSuffix(" ") { words.append("") }
-        let word = words.last ?? ""
+        var choices = CommandArguments.split(line)
+        if line.isEmpty || line.hasSuffix(" ") { choices.append("") }
+        let word = choices.last ?? ""
         self.word = word
         let all =
-            words.count <= 1
+            choices.count <= 1
             ? (CommandRegistry.all.map(\.name) + model.settings.aliases.map(\.name)).sorted()
-            : Self.arguments(words, model: model)
+            : Self.arguments(choices, model: model)
         candidates = Array(all.filter { $0.hasPrefix(word) }.prefix(Self.limit))
     }
 
@@ -147,28 +147,28 @@ struct Completion: Sendable {
         )
     }
 
-    private static func arguments(_ words: [String], model: ConsoleModel) -> [String] {
+    private static func arguments(_ choices: [String], model: ConsoleModel) -> [String] {
         // The arguments of `whatif` are themselves a command.
-        if words.count > 2, words[0] == "whatif" {
-            return arguments(Array(words.dropFirst()), model: model)
+        if choices.count > 2, choices[0] == "whatif" {
+            return arguments(Array(choices.dropFirst()), model: model)
         }
-        guard let command = try? CommandRegistry.command(words[0]), !command.arguments.isEmpty
+        guard let command = try? CommandRegistry.command(choices[0]), !command.arguments.isEmpty
         else {
             return []
         }
-        if words.last?.hasPrefix("-") == true, !command.flags.isEmpty {
-            return command.flags.filter { !words.dropLast().contains($0) }
+        if choices.last?.hasPrefix("-") == true, !command.flags.isEmpty {
+            return command.flags.filter { !choices.dropLast().contains($0) }
         }
-        let words = words.filter { !command.flags.contains($0) }
-        let position = min(words.count - 2, command.arguments.count - 1)
+        let choices = choices.filter { !command.flags.contains($0) }
+        let position = min(choices.count - 2, command.arguments.count - 1)
         var argument = command.arguments[position]
-        if position == 1, argument != .text, ViewCommands.kinds.contains(words[1]) {
+        if position == 1, argument != .text, ViewCommands.kinds.contains(choices[1]) {
             switch command.arguments[0] {
-            case .words, .object: argument = kind(words[1])
+            case .arguments, .object: argument = kind(choices[1])
             default: break
             }
         }
-        return names(argument, model: model, word: words.last ?? "")
+        return names(argument, model: model, word: choices.last ?? "")
     }
 
     private static func kind(_ word: String) -> Command.Argument {
@@ -190,7 +190,7 @@ struct Completion: Sendable {
         model: ConsoleModel,
         word: String
     ) -> [String] {
-        if case .words(let words) = argument { return words }
+        if case .arguments(let choices) = argument { return choices }
         if argument == .theme { return model.settings.themeNames }
         if argument == .cluster {
             return ["local", "demo", "default"] + model.settings.contexts
@@ -224,7 +224,7 @@ struct Completion: Sendable {
         case .secret: store.secrets.map(\.name)
         case .volume: store.volumes.map { "\($0.name)@\(cluster.nodeName($0.node))" }
         case .image: cluster.usage.images
-        case .words, .theme, .column, .text, .cluster: []
+        case .arguments, .theme, .column, .text, .cluster: []
         }
     }
 

@@ -226,9 +226,9 @@ extension Painter {
         guard area.columns > 0 else { return }
         let first = top * area.columns
         let room = area.rows * area.columns
-        let nodes = zip(cluster.nodeOrder, cluster.nodeSigns).dropFirst(first).prefix(room)
-        for (offset, (id, sign)) in nodes.enumerated() {
-            let (glyph, slot) = Self.look(of: sign, cluster.store.tally(on: id))
+        let nodes = zip(cluster.nodeOrder, cluster.nodeHealth).dropFirst(first).prefix(room)
+        for (offset, (id, symbol)) in nodes.enumerated() {
+            let (glyph, slot) = Self.look(of: symbol, cluster.store.tally(on: id))
             grid.write(
                 glyph,
                 row: area.row + offset / area.columns,
@@ -239,8 +239,8 @@ extension Painter {
         }
     }
 
-    private static func look(of sign: NodeHealth, _ tally: TaskTally) -> (SafeText, StyleRole) {
-        switch sign {
+    private static func look(of symbol: NodeHealth, _ tally: TaskTally) -> (SafeText, StyleRole) {
+        switch symbol {
         case .down: (Self.cross, .bad)
         case .unknown: (Self.question, .unknown)
         case .inactive: (Self.dash, .off)

@@ -216,8 +216,8 @@ struct DialogContent: Sendable {
     }
 
     @_disfavoredOverload
-    mutating func addLine(_ words: some StringProtocol, _ slot: StyleRole = .text) {
-        lines.append(Line(words, slot))
+    mutating func addLine(_ message: some StringProtocol, _ slot: StyleRole = .text) {
+        lines.append(Line(message, slot))
     }
 
     mutating func warn(_ message: LocalizedText) {

@@ -196,7 +196,7 @@ extension ConsoleModel {
         }
         switch result {
         case .success(let outcome):
-            let warnings = (outcome.warnings + words(of: outcome, id)).joined(separator: "; ")
+            let warnings = (outcome.warnings + notes(of: outcome, id)).joined(separator: "; ")
             guard let operation = operations.finish(id, .done(warnings.safe), at: now) else {
                 return []
             }
@@ -217,7 +217,7 @@ extension ConsoleModel {
 
     /// Returns a message that says where the history discarded by a rewind is saved, and for how
     /// long.
-    private func words(of outcome: CommandOutcome, _ id: OperationID) -> [String] {
+    private func notes(of outcome: CommandOutcome, _ id: OperationID) -> [String] {
         guard let path = outcome.createdID,
             case .branch(_, _, let isForgotten)? = operations[id]?.change
         else { return [] }

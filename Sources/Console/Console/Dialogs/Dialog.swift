@@ -176,7 +176,7 @@ struct Dialog: Sendable {
         focus = .cancel
     }
 
-    mutating func show(_ words: [String]) { notice = words }
+    mutating func show(_ message: [String]) { notice = message }
 
     mutating func moveFocus(by step: Int) {
         defer { (hasMoved, isUnread) = (true, false) }

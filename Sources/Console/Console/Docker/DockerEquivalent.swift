@@ -19,12 +19,12 @@ struct DockerEquivalent {
         guard CommandPlan.isFor(call) else {
             return closest(Self.commands).map { "console command: :\($0.usage)" }
         }
-        guard let action = closest(Self.changes), let place = action.contexts.first else {
+        guard let action = closest(Self.changes), let position = action.contexts.first else {
             return nil
         }
         let keys = keymap.text(for: action.id)
         return keys.isEmpty
-            ? nil : "console key: \(keys) (\(action.title), \(word: place.title))"
+            ? nil : "console key: \(keys) (\(action.title), \(word: position.title))"
     }
 
     private static let commands = read(CommandRegistry.all, \.docker)

@@ -79,7 +79,7 @@ extension ConsoleModel {
         asks question: DockerQuestion
     ) -> [ConsoleEffect] {
         guard let cluster, let entry = docker.transcript[id] else {
-            return [.answerDocker(id, agreed: [])]
+            return [.confirmDocker(id, agreed: [])]
         }
         var parts = [[0]]
         if case .changes(let plan) = question {
@@ -101,7 +101,7 @@ extension ConsoleModel {
         }
         if let reason = situation.standstill(needsQuorum: changes.contains(where: \.needsQuorum)) {
             handle(docker: id, [ShellRun.Piece(reason)], status: nil)
-            return [.answerDocker(id, agreed: [])]
+            return [.confirmDocker(id, agreed: [])]
         }
         docker.transcript.asked = id
         let dialog = Dialog(
@@ -132,7 +132,7 @@ extension ConsoleModel {
                 isAsynchronous: agreed.contains { Change.docker($0).isAsynchronous }
             )
         )
-        return [.answerDocker(first.run, agreed: agreed.flatMap(\.indices))]
+        return [.confirmDocker(first.run, agreed: agreed.flatMap(\.indices))]
     }
 
     /// Declines the changes of a dismissed dialog, and stops streaming commands whose page was
@@ -142,7 +142,7 @@ extension ConsoleModel {
         var effects: [ConsoleEffect] = []
         if let id = docker.transcript.asked, !isAsking(about: id) {
             docker.transcript.asked = nil
-            effects.append(.answerDocker(id, agreed: []))
+            effects.append(.confirmDocker(id, agreed: []))
         }
         let isOpen = pages.path.contains { page in
             if case .text(let text) = page.body { text.content == .docker } else { false }

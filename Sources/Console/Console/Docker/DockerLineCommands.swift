@@ -96,13 +96,13 @@ extension ShellScript {
     var onlyCommand: [String]? {
         guard pipelines.count == 1, pipelines[0].target == nil, pipelines[0].stages.count == 1
         else { return nil }
-        return pipelines[0].stages[0].plainWords
+        return pipelines[0].stages[0].plainArguments
     }
 }
 
 extension [ShellWord] {
     /// The literal words, or `nil` if any word contains a command substitution.
-    fileprivate var plainWords: [String]? {
+    fileprivate var plainArguments: [String]? {
         var arguments: [String] = []
         for word in self {
             var text = ""

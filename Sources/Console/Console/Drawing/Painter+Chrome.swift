@@ -153,7 +153,7 @@ extension Painter {
         let absent =
             cluster.readyNodes == cluster.nodeOrder.count
             ? []
-            : zip(cluster.nodeOrder, cluster.nodeSigns).filter { $1 == .down || $1 == .unknown }
+            : zip(cluster.nodeOrder, cluster.nodeHealth).filter { $1 == .down || $1 == .unknown }
         if let (node, _) = absent.first {
             let name = cluster.nodeName(node)
             return absent.count == 1
@@ -398,8 +398,8 @@ extension Painter {
 
     /// Returns the usage of the command being typed, once its name is recognized.
     private func usage(of prompt: Prompt) -> SafeText? {
-        let words = CommandWords.split(prompt.editor.text)
-        guard let first = words.first, let command = try? CommandRegistry.command(first) else {
+        let arguments = CommandArguments.split(prompt.editor.text)
+        guard let first = arguments.first, let command = try? CommandRegistry.command(first) else {
             return nil
         }
         return "\(command.usage): \(command.summary.localized)".safe

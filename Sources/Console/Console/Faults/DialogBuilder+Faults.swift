@@ -27,7 +27,7 @@ extension DialogBuilder {
         case .links(let left, let right, .cut): "Partition \(names(left)) from \(names(right))"
         case .links(let left, let right, _):
             "Degrade the links between \(names(left)) and \(names(right))"
-        case .mend(let ends, let others):
+        case .restore(let ends, let others):
             others.isEmpty
                 ? "Reconnect \(names(ends))"
                 : "Restore the links between \(names(ends)) and \(names(others))"
@@ -42,7 +42,7 @@ extension DialogBuilder {
         case .isolate: "Isolate"
         case .links(_, _, .cut): "Partition"
         case .links: "Degrade"
-        case .mend: "Restore"
+        case .restore: "Restore"
         case .heal: "Restore"
         }
     }
@@ -91,7 +91,7 @@ extension DialogBuilder {
             )
         case .links(let left, let right, let problem):
             addLine(problem, left, right, links, into: &contents)
-        case .mend: contents.addLine("The faults on these links are removed.")
+        case .restore: contents.addLine("The faults on these links are removed.")
         case .heal:
             let topology = links.topology
             guard !topology.troubled.isEmpty || !topology.isolated.isEmpty else {
@@ -100,7 +100,7 @@ extension DialogBuilder {
             }
             for link in topology.troubled {
                 let ends = "\(cluster.name(of: link.one)) – \(cluster.name(of: link.other))"
-                contents.addLine("\(ends): restored (was \(link.quality.words))")
+                contents.addLine("\(ends): restored (was \(link.quality.text))")
             }
             if !topology.isolated.isEmpty {
                 contents.addLine("reconnected: \(names(topology.isolated))")
@@ -168,12 +168,12 @@ extension DialogBuilder {
             contents.docker = "iptables -A INPUT -s \(names) -j DROP"
         case .links(_, _, .latency(let latency, let jitter)):
             let times = jitter > .zero ? [latency, jitter] : [latency]
-            let words: [QuotedCommand] = times.map { "\(Age.milliseconds($0))" }
-            contents.docker = .joining(["tc qdisc add dev eth0 root netem delay"] + words)
+            let arguments: [QuotedCommand] = times.map { "\(Age.milliseconds($0))" }
+            contents.docker = .joining(["tc qdisc add dev eth0 root netem delay"] + arguments)
         case .links(_, _, .loss(let loss)):
             contents.docker = "tc qdisc add dev eth0 root netem loss \(LinkQuality.percent(loss))"
         // Show no command, because flushing all rules would also remove Docker's own rules.
-        case .mend, .heal: contents.docker = ""
+        case .restore, .heal: contents.docker = ""
         }
     }
 }

@@ -14,7 +14,7 @@ enum FaultCommands {
         Command(
             "fault kill|start|isolate|partition|latency|loss …",
             "inject a simulated machine or link fault; run fault alone for usage",
-            arguments: [.fault, .linkEnd, .linkEnd, .text, .words(["jitter"]), .text],
+            arguments: [.fault, .linkEnd, .linkEnd, .text, .arguments(["jitter"]), .text],
             counts: 0...6
         ) { model, call throws(CommandRejection) in
             guard !call.arguments.isEmpty else { throw CommandRejection("usage: \(usage)") }
@@ -97,7 +97,7 @@ private struct FaultReader {
                     "\(resolver.cluster.name(of: end)) is not isolated; run heal without arguments to restore all links"
                 )
             }
-            return .mend(ends, [])
+            return .restore(ends, [])
         default:
             let left = try ends(call.word(0))
             let right = try ends(call.word(1))
@@ -111,7 +111,7 @@ private struct FaultReader {
                         + "see :zones for the active faults"
                 )
             }
-            return .mend(left, right)
+            return .restore(left, right)
         }
     }
 

@@ -19,7 +19,7 @@ enum FaultPlan: Hashable, Sendable {
     /// Removes the faults on exactly these links.
     ///
     /// If the second list is empty, the isolated nodes in the first list are reconnected.
-    case mend([LinkEnd], [LinkEnd])
+    case restore([LinkEnd], [LinkEnd])
     case heal
 
     /// Expands the plan into individual faults, based on the current link status.
@@ -32,7 +32,7 @@ enum FaultPlan: Hashable, Sendable {
             return Self.pairs(left, right).map { one, other in
                 Self.fault(one, other, problem, now: links.quality(between: one, and: other))
             }
-        case .mend(let left, let right):
+        case .restore(let left, let right):
             if right.isEmpty { return left.map { .mend($0, $0) } }
             return Self.pairs(left, right).map { .mend($0, $1) }
         case .heal: return [.heal]
@@ -68,7 +68,7 @@ extension FaultPlan {
     var isAboutLinks: Bool {
         switch self {
         case .kill, .start, .isolate: false
-        case .links, .mend, .heal: true
+        case .links, .restore, .heal: true
         }
     }
 }

@@ -72,7 +72,7 @@ extension NetworkTopology.Link {
 
 extension LinkQuality {
     /// A short description, such as `cut`, `400ms ±50ms, 20% lost` or `0ms`.
-    var words: String {
+    var text: String {
         if isCut { return localized("cut") }
         var message = Age.milliseconds(latency)
         if jitter > .zero { message += " ±\(Age.milliseconds(jitter))" }

@@ -135,7 +135,7 @@ struct ZonesText {
         for link in topology.troubled {
             text.line([
                 Span("  \(cluster.name(of: link.one)) – \(cluster.name(of: link.other))  ", .text),
-                Span(link.quality.words, link.quality.isCut ? .bad : .warn),
+                Span(link.quality.text, link.quality.isCut ? .bad : .warn),
             ])
         }
         for node in topology.isolated {

@@ -16,7 +16,7 @@ enum ForecastCommands {
         Command(
             "whatif COMMAND …",
             "forecast the result of a command without running it, such as whatif drain node2",
-            arguments: [.words(verbs), .text],
+            arguments: [.arguments(verbs), .text],
             counts: 1...20
         ) { model, call throws(CommandRejection) in
             try model.openWhatIf(call)

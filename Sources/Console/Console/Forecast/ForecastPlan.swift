@@ -88,7 +88,7 @@ extension Dialog {
                 request.commands += more.commands
                 if case .docker = part.change { request.recordsReleases = false }
             case .rehearsal(let rehearsal)?: return .rehearsal(rehearsal)
-            case .without(let words)?: reason = words
+            case .without(let message)?: reason = message
             case nil: break
             }
         }

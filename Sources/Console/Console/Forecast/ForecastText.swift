@@ -163,7 +163,7 @@ struct ForecastText {
         let leaving = Span(from.map { $0 + " → " } ?? "", .accent)
         switch replica.outcome {
         case .running:
-            line += Span(way(from: from, to: replica), .accent)
+            line += Span(route(from: from, to: replica), .accent)
             if let after = replica.after { line += Span("  " + Self.time(after), .dim) }
         case .stopped:
             line += leaving
@@ -188,7 +188,7 @@ struct ForecastText {
         return line
     }
 
-    private func way(from: SafeText?, to replica: Forecast.Replica) -> SafeText {
+    private func route(from: SafeText?, to replica: Forecast.Replica) -> SafeText {
         let to =
             replica.to.map { node in
                 cluster.store.node(node) == nil

@@ -32,7 +32,7 @@ struct PlacementObstacles {
     }
 
     /// Returns the fix for a service whose eligible nodes are full.
-    static func help(for limit: Refusal?) -> LocalizedText {
+    static func help(for limit: FilterRejection?) -> LocalizedText {
         switch limit {
         case .insufficientResources:
             "to fix: lower the reservations (E on the service), or add a node"

@@ -116,7 +116,7 @@ struct PlacementText {
             text.respond(DeathReport.falseCompletion, .bad)
         } else if let (message, slot) = standstill(report) {
             // A forced update does not help if no node accepts the task.
-            let needsUpdate = [WaitReason.passedOverText, JobEnds.neverBegunWords]
+            let needsUpdate = [WaitReason.passedOverText, JobEnds.neverStartedText]
                 .contains { $0.english == message.english }
             if needsUpdate, ranked.open.isEmpty {
                 rejection(report, into: &text)
@@ -182,19 +182,19 @@ struct PlacementText {
             if health.isCompleteJob {
                 return ("The job is complete; any update reruns it", .ok)
             }
-            if health.isNeverBegun { return (JobEnds.neverBegunWords, .bad) }
-            if health.counts.ended.cutOff > 0 { return (JobEnds.cutOffWords, .bad) }
+            if health.isNeverBegun { return (JobEnds.neverStartedText, .bad) }
+            if health.counts.ended.cutOff > 0 { return (JobEnds.cutOffText, .bad) }
             if let end = health.counts.ended.reason {
                 return (end.text, end == .complete ? .ok : .bad)
             }
             return isGlobal ? standstill(ofGlobal: service) : nil
         case .task(let id):
             guard let task = cluster.store.task(id) else { return nil }
-            if JobEnds.isCutOff(task, in: cluster.store) { return (JobEnds.cutOffWords, .bad) }
+            if JobEnds.isCutOff(task, in: cluster.store) { return (JobEnds.cutOffText, .bad) }
             if let end = RestartEnd(task), isLast(task) {
                 if end == .complete { return (end.text, .ok) }
-                return JobEnds.fillsAnew(task, in: cluster.store)
-                    ? (JobEnds.fillsAnewWords, .warn) : (end.text, .bad)
+                return JobEnds.refills(task, in: cluster.store)
+                    ? (JobEnds.refillsText, .warn) : (end.text, .bad)
             }
             return report.isPassedOver ? (WaitReason.passedOverText, .bad) : nil
         }
@@ -213,7 +213,7 @@ struct PlacementText {
 
     /// Returns whether the task is the newest in its slot.
     private func isLast(_ task: SwarmTask) -> Bool {
-        let slot = cluster.store.shownPlace(of: task)
+        let slot = cluster.store.shownSlot(of: task)
         return cluster.store.tasks(of: task.serviceID, shownIn: slot).last?.id == task.id
     }
 
@@ -281,7 +281,9 @@ struct PlacementText {
     ///
     /// A stalled rollout needs different fixes than a single task.
     private func rollout(_ report: PlacementReport) -> RolloutProgress? {
-        cluster.store.service(report.service).flatMap { RolloutProgress(underWay: $0, in: cluster) }
+        cluster.store.service(report.service).flatMap {
+            RolloutProgress(inProgress: $0, in: cluster)
+        }
     }
 
     /// Returns the node that would get the task, or `nil` if scheduling is not attempted or fails.
@@ -308,7 +310,7 @@ struct PlacementText {
         for row in ranked.inOrder {
             var line = start(row, report, isBest: row.node == chosen, nameWidth)
             for (filter, title) in zip(PlacementFilter.allCases, titles) {
-                let (symbol, slot) = Self.sign(filter, row)
+                let (symbol, slot) = Self.symbol(filter, row)
                 line += Span(symbol.padded(toWidth: title.width + 1), slot)
             }
             line += numbers(row, report)
@@ -333,7 +335,7 @@ struct PlacementText {
         for row in ranked.inOrder {
             var line = start(row, report, isBest: row.node == chosen, nameWidth)
             for filter in PlacementFilter.allCases {
-                let (symbol, slot) = Self.sign(filter, row)
+                let (symbol, slot) = Self.symbol(filter, row)
                 line += Span(symbol, slot)
             }
             line += Span("  ")
@@ -364,7 +366,7 @@ struct PlacementText {
         ]
     }
 
-    private static func sign(
+    private static func symbol(
         _ filter: PlacementFilter,
         _ row: PlacementReport.Row
     ) -> (SafeText, StyleRole) {
@@ -394,7 +396,7 @@ struct PlacementText {
     }
 
     private func legend(_ report: PlacementReport, chosen: NodeID?) -> [LocalizedText] {
-        let signs: LocalizedText =
+        let symbols: LocalizedText =
             if chosen != nil {
                 "✓ passed  ✗ failed  · not checked  → would be chosen"
             } else if report.node != nil || isGlobal {
@@ -402,8 +404,8 @@ struct PlacementText {
             } else {
                 "✓ passed  ✗ failed  · not checked"
             }
-        var words: [LocalizedText] = [
-            signs,
+        var message: [LocalizedText] = [
+            symbols,
             "OWN: this service's tasks, ALL: all active tasks, FAIL: failures in 5 minutes",
             isGlobal
                 ? "a global service runs one task on each eligible node"
@@ -411,14 +413,14 @@ struct PlacementText {
                     + "OWN, then ALL; current counts, excluding this task",
         ]
         if !report.preferences.isEmpty {
-            words.append(
+            message.append(
                 "the spread group with the fewest tasks of the service is chosen first"
             )
         }
         if report.isEstimate {
-            words.append("estimate: skep calculated this from the state that the managers report")
+            message.append("estimate: skep calculated this from the state that the managers report")
         }
-        return words
+        return message
     }
 }
 

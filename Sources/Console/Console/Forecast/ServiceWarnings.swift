@@ -49,11 +49,11 @@ struct ServiceWarnings {
             isCertain = isCertain || isMoved && forecast.basis == .exact
         }
         guard !volumes.isEmpty else { return [] }
-        let (names, places) = (Amount.list(volumes.uniqued()), Amount.list(nodes.uniqued()))
+        let (names, nodeNames) = (Amount.list(volumes.uniqued()), Amount.list(nodes.uniqued()))
         let text: LocalizedText =
             isCertain
-            ? "\(name): volume \(names) stays on \(places), and the task starts on another node with an empty volume"
-            : "\(name): volume \(names) stays on \(places), and the task can start on another node with an empty volume"
+            ? "\(name): volume \(names) stays on \(nodeNames), and the task starts on another node with an empty volume"
+            : "\(name): volume \(names) stays on \(nodeNames), and the task can start on another node with an empty volume"
         return [warning(.data, text)]
     }
 

@@ -69,7 +69,7 @@ extension ForwardList.Entry {
             ]
         case .success(let local):
             let message: LocalizedText =
-                "\(local.open) open, \(local.total) total, via \(local.way)"
+                "\(local.open) open, \(local.total) total, via \(local.transport)"
             var line: Line = [
                 Span("● ", local.problem.isEmpty ? .ok : .warn),
                 Span(local.address.safe.padded(toWidth: Self.addressWidth), .accent),

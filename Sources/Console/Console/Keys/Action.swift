@@ -45,7 +45,7 @@ final class Action: Sendable {
     /// An availability check that is specific to this action and runs after the common checks.
     ///
     /// The closure returns the reason that the action is unavailable, or `nil`.
-    let refusal: @Sendable (ActionContext) -> LocalizedText?
+    let rejection: @Sendable (ActionContext) -> LocalizedText?
     let perform: @Sendable (inout ConsoleModel) -> [ConsoleEffect]
 
     init(
@@ -74,7 +74,7 @@ final class Action: Sendable {
             && contexts.contains(where: Self.aboutObjects.contains)
         isOnEnter = keys.contains(.enter)
         self.isForOne = isForOne
-        self.refusal = rejection
+        self.rejection = rejection
         self.perform = perform
     }
 
@@ -95,7 +95,7 @@ final class Action: Sendable {
             docker: docker,
             isAboutSelection: isAboutSelection,
             isForOne: isForOne,
-            rejection: refusal,
+            rejection: rejection,
             perform: perform
         )
     }

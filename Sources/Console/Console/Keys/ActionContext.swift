@@ -118,6 +118,6 @@ extension Action {
         if isForOne, situation.marksOthers {
             return "works on one object at a time; clear the marks first"
         }
-        return refusal(situation)
+        return rejection(situation)
     }
 }

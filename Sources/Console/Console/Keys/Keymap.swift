@@ -101,8 +101,8 @@ package struct Keymap: Sendable {
     static let fixedActions = ["command", "help"]
 
     func action(for key: Key, on surface: ScreenKind) -> Action? {
-        let places = surface.contexts
-        return byKey[key]?.last { $0.works(in: places) }
+        let scopes = surface.contexts
+        return byKey[key]?.last { $0.works(in: scopes) }
     }
 
     /// Returns the name of an action's first key for display, or an empty string if it has no key.
@@ -114,7 +114,7 @@ package struct Keymap: Sendable {
     package static var actionIDs: [String] { ActionRegistry.all.map(\.id) }
 
     /// The screens that a plugin can be assigned to.
-    package static var pluginPlaces: [String] { Plugin.places.map(\.rawValue) }
+    package static var pluginScopes: [String] { Plugin.scopes.map(\.rawValue) }
 
     /// The keys that are bound to two actions on the same screen, which is an error.
     package var conflicts: [KeyConflict] {
@@ -188,7 +188,7 @@ package struct KeyConflict: Hashable, Sendable {
 }
 
 extension Action {
-    func works(in places: some Collection<KeyGroup>) -> Bool {
-        contexts.contains { places.contains($0) }
+    func works(in scopes: some Collection<KeyGroup>) -> Bool {
+        contexts.contains { scopes.contains($0) }
     }
 }

@@ -16,7 +16,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
     case dashboardServices, dashboardNodes, dashboardMap, dashboardEvents, dashboardLogs
     case rollout, logs, help, operations, describe, json, plan, lookup, requests, zones, secretText
     case swarm, eventPage, aliases, messages, output, lessons
-    case whatIf, why, safeDrain, deployed, docker, rebalance, checks, reach, forwards, disks
+    case whatIf, why, safeDrain, deployed, docker, rebalance, checks, access, forwards, disks
 
     /// The key groups that are active on this screen.
     var contexts: [KeyGroup] {
@@ -37,7 +37,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .dashboardLogs: [.global, .deck, .deckLogs]
         case .rollout: [.global, .list, .objects, .service, .rollout]
         case .logs: [.global, .list, .logs]
-        case .help, .lookup, .secretText, .messages, .why, .docker, .lessons, .checks, .reach:
+        case .help, .lookup, .secretText, .messages, .why, .docker, .lessons, .checks, .access:
             [.global, .list, .text]
         case .rebalance: [.global, .list, .text, .rebalance]
         case .forwards: [.global, .list, .text, .forwards]
@@ -100,7 +100,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .safeDrain: "safe drain"
         case .rebalance: "rebalance"
         case .checks: "checks"
-        case .reach: "node access"
+        case .access: "node access"
         case .forwards: "forwarded ports"
         case .disks: "disks"
         }

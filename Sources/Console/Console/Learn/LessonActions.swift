@@ -49,7 +49,8 @@ enum LessonCommands {
             "lesson hint|solution|undo|again|next|from here [FILE]",
             "run a lesson action, or save this cluster as the start of your own lesson",
             arguments: [
-                .words(["again", "from", "hint", "next", "solution", "undo"]), .words(["here"]),
+                .arguments(["again", "from", "hint", "next", "solution", "undo"]),
+                .arguments(["here"]),
             ],
             counts: 1...3
         ) { model, call throws(CommandRejection) in

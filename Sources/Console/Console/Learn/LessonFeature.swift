@@ -217,7 +217,7 @@ extension ConsoleModel {
         return body(&self, run)
     }
 
-    private mutating func wish(_ request: LessonRequest) -> [ConsoleEffect] {
+    private mutating func submit(_ request: LessonRequest) -> [ConsoleEffect] {
         lessons.run?.pending = request
         lessons.run?.script = KeyScript()
         return [.lesson(request)]
@@ -254,7 +254,7 @@ extension ConsoleModel {
             model.lessons.run?.playsSolution = true
             // Viewing the solution after completing the step does not count as help.
             if run.phase == .working { model.lessons.run?.clock.isHelped = true }
-            return model.wish(.back(to: run.began))
+            return model.submit(.back(to: run.began))
         }
     }
 
@@ -268,13 +268,13 @@ extension ConsoleModel {
     }
 
     mutating func undoInLesson() -> [ConsoleEffect] {
-        withLesson { model, run in model.wish(.undo(since: run.began)) }
+        withLesson { model, run in model.submit(.undo(since: run.began)) }
     }
 
     mutating func restartStep() -> [ConsoleEffect] {
         withLesson { model, run in
             model.lessons.run?.hints = 0
-            return model.wish(.back(to: run.began))
+            return model.submit(.back(to: run.began))
         }
     }
 
@@ -287,7 +287,7 @@ extension ConsoleModel {
             switch run.phase {
             case .working:
                 model.lessons.run?.clock.isHelped = true
-                return model.wish(.skip(step: run.index, from: run.began))
+                return model.submit(.skip(step: run.index, from: run.began))
             case .reached: return model.goOn(from: snapshot)
             case .question:
                 model.remark("press the number of an answer")
@@ -330,7 +330,7 @@ extension ConsoleModel {
         lessons.run?.begin(step: run.index, in: snapshot, at: now)
         lessons.run?.phase = .answered(number)
         return [.lesson(.note(step: nil, of: run.lesson.name, took: run.clock.result))]
-            + wish(.happen(question.lines))
+            + submit(.happen(question.lines))
     }
 }
 

@@ -47,9 +47,9 @@ extension ConsoleModel {
             toast("these log lines have no node information", .information)
             return []
         }
-        let words = CommandWords.split(buffer.scan.filter.text)
-        let others = words.filter { !$0.hasPrefix("node:") }
-        let current = words.first { $0.hasPrefix("node:") }.map { String($0.dropFirst(5)) }
+        let arguments = CommandArguments.split(buffer.scan.filter.text)
+        let others = arguments.filter { !$0.hasPrefix("node:") }
+        let current = arguments.first { $0.hasPrefix("node:") }.map { String($0.dropFirst(5)) }
         let index = current.flatMap { names.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
         let next = names.indices.contains(index) ? ["node:" + names[index]] : []
         let all = (others + next).map { $0.contains(" ") ? "\"\($0)\"" : $0 }

@@ -39,12 +39,12 @@ struct LogFilter: Hashable, Sendable {
         self.text = text
         var terms: [Term] = []
         var problem: LocalizedText?
-        var words = CommandWords.split(text)[...]
-        while var word = words.popFirst() {
+        var arguments = CommandArguments.split(text)[...]
+        while var word = arguments.popFirst() {
             let isInverse = word.count > 1 && word.hasPrefix("!")
             if isInverse { word.removeFirst() }
             if word == "-r" {
-                guard let pattern = words.popFirst() else { break }
+                guard let pattern = arguments.popFirst() else { break }
                 let search = TextSearch(pattern: pattern)
                 problem = problem ?? search.problem
                 if search.problem == nil {

@@ -13,7 +13,7 @@ struct LogScan: Sendable {
     /// Unused without a filter.
     fileprivate(set) var kept: [Int] = []
     /// The index in ``LogBuffer/indices`` of the first element of ``kept``.
-    fileprivate(set) var firstPlace = 0
+    fileprivate(set) var firstIndex = 0
     /// The lowest line number that has been filtered so far.
     ///
     /// Scanning proceeds toward older lines.
@@ -37,9 +37,9 @@ struct LogScan: Sendable {
         if let first = kept.first, first < number {
             let gone = kept.prefix { $0 < number }.count
             kept.removeFirst(gone)
-            firstPlace += gone
+            firstIndex += gone
         }
-        let lowest = filter.isEmpty ? number : firstPlace
+        let lowest = filter.isEmpty ? number : firstIndex
         if let first = matches.first, first < lowest {
             matches.removeFirst(matches.prefix { $0 < lowest }.count)
         }
@@ -51,12 +51,12 @@ extension LogBuffer {
     /// The indices of the displayed lines.
     var indices: Range<Int> {
         scan.filter.isEmpty
-            ? numbers : scan.firstPlace..<scan.firstPlace + scan.kept.count
+            ? numbers : scan.firstIndex..<scan.firstIndex + scan.kept.count
     }
 
     /// Returns the line number for an index in ``indices``.
     func number(at index: Int) -> Int {
-        scan.filter.isEmpty ? index : scan.kept[index - scan.firstPlace]
+        scan.filter.isEmpty ? index : scan.kept[index - scan.firstIndex]
     }
 
     /// Returns the line at an index in ``indices``.
@@ -83,7 +83,7 @@ extension LogBuffer {
     mutating func keep(_ filter: LogFilter, names: LogNames) {
         scan.filter = filter
         scan.kept = []
-        scan.firstPlace = 0
+        scan.firstIndex = 0
         scan.filteredTo = endNumber
         find(scan.search, names: names)
     }
@@ -117,7 +117,7 @@ extension LogBuffer {
         scan.filteredTo = number
         guard !found.isEmpty else { return }
         scan.kept.insert(contentsOf: found.reversed(), at: 0)
-        scan.firstPlace -= found.count
+        scan.firstIndex -= found.count
     }
 
     private mutating func searchOlder() {
@@ -150,7 +150,7 @@ extension LogBuffer {
             var index = number
             if !scan.filter.isEmpty {
                 guard scan.filter.keeps(line, message: message, names: names) else { continue }
-                index = scan.firstPlace + scan.kept.count
+                index = scan.firstIndex + scan.kept.count
                 scan.kept.append(number)
             }
             if !scan.search.isEmpty, scan.search.isFound(in: message) { scan.matches.append(index) }

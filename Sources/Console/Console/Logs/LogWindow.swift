@@ -122,8 +122,8 @@ struct LogWindow {
         let matches = buffer.matches
         let indices = indices
         let from = view.found ?? (isForward ? start.index - 1 : indices.upperBound)
-        let index = matches.firstPlace { isForward ? $0 > from : $0 >= from }
-        let last = matches.firstPlace { $0 >= indices.upperBound } - 1
+        let index = matches.firstIndex { isForward ? $0 > from : $0 >= from }
+        let last = matches.firstIndex { $0 >= indices.upperBound } - 1
         guard last >= 0 else { return nil }
         let desired = isForward ? (index > last ? 0 : index) : (index == 0 ? last : index - 1)
         let found = matches[min(desired, last)]
@@ -205,7 +205,7 @@ extension Array where Element == Int {
     /// matches.
     ///
     /// All later elements must also match.
-    func firstPlace(where holds: (Int) -> Bool) -> Int {
+    func firstIndex(where holds: (Int) -> Bool) -> Int {
         var low = startIndex
         var high = endIndex
         while low < high {

@@ -47,7 +47,9 @@ extension Describer {
                 Span(" " + members.entry(of: service).safe.spaced(toWidth: 16), .accent),
             ]
             if !names.isEmpty { line += Span("aliases: \(names.joined(separator: ", "))  ", .dim) }
-            if !ports.isEmpty { line += Span(ports.map(\.words).joined(separator: ", "), .text) }
+            if !ports.isEmpty {
+                line += Span(ports.map(\.arguments).joined(separator: ", "), .text)
+            }
             text.line(line)
         }
     }
@@ -138,7 +140,7 @@ struct NetworkMembers {
         return (addresses.count { range.contains($0) }, (1 << range.hostBits) - 3)
     }
 
-    func address(of task: SwarmTask) -> String { task.addressWords(on: network.id) }
+    func address(of task: SwarmTask) -> String { task.addressText(on: network.id) }
 
     /// Returns the service's virtual IP, or a placeholder if it has none.
     func entry(of service: Service) -> String {
@@ -155,7 +157,7 @@ struct NetworkMembers {
 
 extension SwarmTask {
     /// Returns the task's addresses on one network or on all networks, without prefix lengths.
-    func addressWords(on network: NetworkID? = nil) -> String {
+    func addressText(on network: NetworkID? = nil) -> String {
         networks.filter { network == nil || $0.network == network }.flatMap(\.addresses)
             .map { String($0.prefix { $0 != "/" }) }.joined(separator: ", ")
     }

@@ -11,34 +11,37 @@ enum NetworkCommands {
             "lookup NAME [from TASK|SERVICE]",
             "resolve a DNS name from inside a task",
             docker: "docker container exec CONTAINER getent ahosts NAME",
-            arguments: [.service, .words(["from"]), .task],
+            arguments: [.service, .arguments(["from"]), .task],
             counts: 1...3
         ) { model, call throws(CommandRejection) in
             try model.requireSimulation()
-            let words = try AskingWords(call.arguments, usage: "lookup NAME [from TASK|SERVICE]")
-            guard words.own.count == 1 else { throw words.misuse }
-            let client = try model.client(words.client, of: words.own[0])
-            return model.openLookup(NameQuery(words.own[0], from: client))
+            let arguments = try NetworkArguments(
+                call.arguments,
+                usage: "lookup NAME [from TASK|SERVICE]"
+            )
+            guard arguments.own.count == 1 else { throw arguments.misuse }
+            let client = try model.client(arguments.client, of: arguments.own[0])
+            return model.openLookup(NameQuery(arguments.own[0], from: client))
         },
         Command(
             "request NODE:PORT|NAME[:PORT] [N] [from TASK]",
             "send N requests and see which task each one reaches",
             docker: "curl http://NODE:PORT/",
-            arguments: [.endpoint, .words(["from", "10"]), .task, .task],
+            arguments: [.endpoint, .arguments(["from", "10"]), .task, .task],
             counts: 1...4
         ) { model, call throws(CommandRejection) in
             let usage = "request NODE:PORT [N], or request NAME[:PORT] [N] from TASK"
-            let words = try AskingWords(call.arguments, usage: usage)
-            guard (1...2).contains(words.own.count) else { throw words.misuse }
-            let count = try model.requestCount(words.own.count > 1 ? words.own[1] : "1")
-            let target = try model.requestTarget(words.own[0], from: words.client)
+            let arguments = try NetworkArguments(call.arguments, usage: usage)
+            guard (1...2).contains(arguments.own.count) else { throw arguments.misuse }
+            let count = try model.requestCount(arguments.own.count > 1 ? arguments.own[1] : "1")
+            let target = try model.requestTarget(arguments.own[0], from: arguments.client)
             return try model.sendRequests(to: target, count: count, call: call)
         },
     ]
 }
 
 /// The arguments of a command that accepts a trailing `from TASK`.
-private struct AskingWords {
+private struct NetworkArguments {
     let own: [String]
     /// The task or service after `from`.
     let client: String?

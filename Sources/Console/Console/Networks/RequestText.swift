@@ -49,7 +49,7 @@ struct RequestText {
         if let service = report.service {
             text.field("Service", cluster.name(of: .service(service)).string)
         }
-        text.field("Route", way(report))
+        text.field("Route", route(report))
         guard report.failure == nil else { return }
         text.field("Request", "GET \(report.path) on port \(report.port) of the container")
         text.section("Distribution")
@@ -64,7 +64,7 @@ struct RequestText {
         }
     }
 
-    private func way(_ report: RequestReport) -> LocalizedText {
+    private func route(_ report: RequestReport) -> LocalizedText {
         let network = report.network.map { cluster.name(of: .network($0)).string } ?? ""
         switch report.way {
         case .ingress:

@@ -19,12 +19,12 @@ extension RowReader {
     }
 
     static func options(of network: Network) -> String {
-        var words: [String] = []
-        if network.spec.ingress { words.append("ingress") }
-        if network.spec.attachable { words.append("attachable") }
-        if network.spec.isInternal { words.append("internal") }
-        if network.spec.ipv6 { words.append("ipv6") }
-        return words.joined(separator: " ")
+        var texts: [String] = []
+        if network.spec.ingress { texts.append("ingress") }
+        if network.spec.attachable { texts.append("attachable") }
+        if network.spec.isInternal { texts.append("internal") }
+        if network.spec.ipv6 { texts.append("ipv6") }
+        return texts.joined(separator: " ")
     }
 }
 

@@ -21,7 +21,7 @@ enum AccessCommands {
             arguments: [.text],
             counts: 0...1
         ) { model, call throws(CommandRejection) in
-            guard let word = call.arguments.first else { return model.openText(.reach(.shells)) }
+            guard let word = call.arguments.first else { return model.openText(.access(.shells)) }
             guard let number = Int(word) else { throw CommandRejection("usage: \("shells [N]")") }
             return try model.comeBack(toShell: number)
         },

@@ -19,7 +19,8 @@ struct AccessFeature: ConsoleFeature {
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
-        case .received(.nodes(_, .reach(let node, let result))): model.handle(reached: node, result)
+        case .received(.nodes(_, .access(let node, let result))):
+            model.handle(reached: node, result)
         case .sync: return model.syncAccess()
         default: break
         }
@@ -36,8 +37,8 @@ extension ConsoleModel {
         let call = takeNodeCallID()
         access.call = call
         var effects = last.map { [ConsoleEffect.stopAsking($0)] } ?? []
-        effects += openText(.reach(topic))
-        return effects + [.askNodes(.reach(nodes), call)]
+        effects += openText(.access(topic))
+        return effects + [.askNodes(.access(nodes), call)]
     }
 
     private func nodes(of topic: AccessTopic) -> [NodeID] {
@@ -57,7 +58,9 @@ extension ConsoleModel {
     fileprivate mutating func syncAccess() -> [ConsoleEffect] {
         guard let call = access.call else { return [] }
         let isSeen = pages.path.contains { page in
-            guard case .text(let text) = page.body, case .reach = text.content else { return false }
+            guard case .text(let text) = page.body, case .access = text.content else {
+                return false
+            }
             return true
         }
         guard !isSeen else { return [] }

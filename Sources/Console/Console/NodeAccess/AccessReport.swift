@@ -10,11 +10,11 @@ package struct AccessReport: Sendable {
     /// A node and its test result, which is `nil` while the test is running.
     package struct Entry: Sendable {
         package let name: String
-        package let answer: Response?
+        package let response: Response?
 
         package init(name: String, result: Response?) {
             self.name = name
-            self.answer = result
+            self.response = result
         }
     }
 
@@ -39,13 +39,13 @@ package struct AccessReport: Sendable {
 
     private func describe(_ entry: Entry, into text: inout Description) {
         let name = entry.name
-        switch entry.answer {
+        switch entry.response {
         case nil: text.line(Line("connecting to \(name) …", .dim))
         case .success(let node):
             text.respond("connected to \(name) in \(Age.milliseconds(node.took))", .ok)
             text.field("Connection", node.address)
             text.field("Engine", node.version)
-            text.field("Response time", Age.milliseconds(node.answeredIn))
+            text.field("Response time", Age.milliseconds(node.responseTime))
             if let lead = node.clockLead {
                 text.field("Clock", Self.text(forClock: lead), Self.role(ofClock: lead))
             }
@@ -69,9 +69,9 @@ package struct AccessReport: Sendable {
     // MARK: - Several nodes
 
     private func list(into text: inout Description, width: Int) {
-        let failed = entries.filter { if case .failure = $0.answer { true } else { false } }
+        let failed = entries.filter { if case .failure = $0.response { true } else { false } }
         let reached = entries.compactMap { entry -> (Entry, ReachedNode)? in
-            guard case .success(let node) = entry.answer else { return nil }
+            guard case .success(let node) = entry.response else { return nil }
             return (entry, node)
         }
         let waiting = entries.count - failed.count - reached.count
@@ -84,7 +84,7 @@ package struct AccessReport: Sendable {
             text.respond("\(counts) nodes are reachable", .warn)
         }
         for entry in failed {
-            guard case .failure(let failure) = entry.answer else { continue }
+            guard case .failure(let failure) = entry.response else { continue }
             text.line(Line())
             text.line([
                 Span("✗ ".safe, .bad), Span(entry.name + "  ", .heading),
@@ -99,11 +99,11 @@ package struct AccessReport: Sendable {
         let names = reached.map { $0.0.name.safe.width }.max() ?? 0
         let versions = reached.map { $0.1.version.safe.width }.max() ?? 0
         let longest = reached.map { $0.1.address.safe.width }.max() ?? 0
-        let ways = min(longest, max(20, width - names - versions - 16))
+        let transportWidth = min(longest, max(20, width - names - versions - 16))
         for (entry, node) in reached {
             var line: Line = [
                 Span("✓ ".safe, .ok), Span(entry.name.safe.padded(toWidth: names + 2), .text),
-                Span(node.address.safe.padded(toWidth: ways + 2), .dim),
+                Span(node.address.safe.padded(toWidth: transportWidth + 2), .dim),
                 Span(node.version.safe.padded(toWidth: versions + 2), .text),
                 Span(Age.milliseconds(node.took).safe, .dim),
             ]

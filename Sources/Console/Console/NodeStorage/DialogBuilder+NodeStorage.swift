@@ -90,8 +90,8 @@ extension DialogBuilder {
     ) {
         let shortages = cluster.held.shortages(for: image, sizedLike: old)
         guard !shortages.isEmpty else { return }
-        let places = Set(nodes)
-        for shortage in shortages where places.contains(shortage.node) {
+        let nodeNames = Set(nodes)
+        for shortage in shortages where nodeNames.contains(shortage.node) {
             let name = cluster.nodeName(shortage.node)
             let (free, size) = (Amount.bytes(shortage.free), Amount.bytes(shortage.size))
             contents.warn("\(name) has \(free) free, but the image needs about \(size)")

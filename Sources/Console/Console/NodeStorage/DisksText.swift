@@ -135,12 +135,12 @@ struct DisksText {
         for name in rows.keys.sorted(by: NaturalOrder.isLess) {
             guard let row = rows[name] else { continue }
             let isEverywhere = row.nodes.count == nodes.count && nodes.count > 1
-            let places =
+            let nodeNames =
                 isEverywhere
                 ? localized("all") : Amount.list(row.nodes.map { cluster.nodeName($0).string })
             table.add([
                 Span(name), Span(Amount.bytes(row.size)),
-                Span("\(row.users)".safe, row.users == 0 ? .dim : .text), Span(places, .accent),
+                Span("\(row.users)".safe, row.users == 0 ? .dim : .text), Span(nodeNames, .accent),
             ])
         }
         return table

@@ -101,5 +101,5 @@ extension PrunePlan.Kind {
 
 extension PrunePlan {
     /// Formats a size as the console does, such as `1.5G`.
-    package static func words(forSize size: Int64) -> String { Amount.bytes(size) }
+    package static func text(forSize size: Int64) -> String { Amount.bytes(size) }
 }

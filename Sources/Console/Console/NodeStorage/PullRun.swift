@@ -75,9 +75,9 @@ extension PullOrder {
             throw CommandRejection("invalid reference format: \(image)")
         }
         let services = service.map { [$0] } ?? Self.services(for: reference, in: store)
-        let places = services.map { Self.nodes(for: $0.spec.task.placement, in: store) }
+        let nodeNames = services.map { Self.nodes(for: $0.spec.task.placement, in: store) }
         let all = Self.nodes(for: nil, in: store)
-        let desired = Set(places.joined())
+        let desired = Set(nodeNames.joined())
         self.init(
             image: reference.familiar,
             nodes: services.isEmpty ? all : all.filter { desired.contains($0) },

@@ -28,14 +28,14 @@ struct PullText {
         text.section("Nodes")
         var table = TextColumns(["NODE", "IMAGE"])
         for node in run.order.nodes {
-            let (message, slot) = words(for: run.steps[node])
+            let (message, slot) = summary(for: run.steps[node])
             table.add([Span(cluster.nodeName(node), .accent), Span(message, slot)])
         }
         for line in table.lines { text.line(line) }
         return text.lines
     }
 
-    private func words(for step: PullStep?) -> (LocalizedText, StyleRole) {
+    private func summary(for step: PullStep?) -> (LocalizedText, StyleRole) {
         switch step {
         case nil: (run.isOver ? "not pulled" : "queued", .dim)
         case .pulling(_, 0)?: ("starting", .progress)

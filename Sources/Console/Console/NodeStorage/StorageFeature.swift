@@ -72,7 +72,7 @@ extension ConsoleModel {
     fileprivate mutating func handle(_ id: NodeCallID, _ reply: StorageReply) -> [ConsoleEffect] {
         defer { refreshText() }
         switch reply {
-        case .holdings(let node, let result): note(result, of: node)
+        case .diskUsage(let node, let result): note(result, of: node)
         case .pull(let node, let step):
             if storage.memory.pull?.call == id { storage.memory.pull?.run.note(step, of: node) }
         case .pruned(let node, let outcome):

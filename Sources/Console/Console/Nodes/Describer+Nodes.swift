@@ -48,7 +48,7 @@ extension Describer {
         text.field("Reachability", manager.reachability.rawValue)
         text.field("Address", manager.address)
         let managers = cluster.snapshot.managers
-        text.field("If demoted", managers.words + " → " + managers.demoting(node).words)
+        text.field("If demoted", managers.text + " → " + managers.demoting(node).text)
         text.field("", managers.rejection(ofDemoting: node)?.localized ?? "", .bad)
     }
 

@@ -36,7 +36,7 @@ enum NodeCommands {
             "join worker|manager [NAME [ZONE]]",
             "add a simulated node to the swarm",
             docker: "docker swarm join --token TOKEN ADDRESS",
-            arguments: [.words(["manager", "worker"]), .text, .zone],
+            arguments: [.arguments(["manager", "worker"]), .text, .zone],
             counts: 1...3
         ) { model, call throws(CommandRejection) in
             guard let role = NodeRole(rawValue: call.word(0)) else {

@@ -69,7 +69,7 @@ struct DeathReport {
     // MARK: - Slot history
 
     private var slotTasks: [SwarmTask] {
-        cluster.store.tasks(of: task.serviceID, shownIn: cluster.store.shownPlace(of: task))
+        cluster.store.tasks(of: task.serviceID, shownIn: cluster.store.shownSlot(of: task))
     }
 
     /// The earlier failures in the slot's task history, grouped by reason, newest first.
@@ -108,7 +108,7 @@ struct DeathReport {
         if let window = policy.window, window > .zero {
             limit = "\(limit) within \(Age.tenths(window))s"
         }
-        if policy.neverAddsUp { return "\(limit), \(RestartPolicy.neverAddsUpWords)" }
+        if policy.neverAddsUp { return "\(limit), \(RestartPolicy.neverAddsUpText)" }
         return task.jobIteration == nil
             ? limit
             : "\(limit); after that, the job refills the slot when another of its tasks ends"
@@ -118,8 +118,8 @@ struct DeathReport {
     var restartEnd: LocalizedText? {
         guard replacement == nil, let end = RestartEnd(task) else { return nil }
         if end == .complete, cause == .unhealthy { return Self.falseCompletion }
-        return end != .complete && JobEnds.fillsAnew(task, in: cluster.store)
-            ? JobEnds.fillsAnewWords : end.text
+        return end != .complete && JobEnds.refills(task, in: cluster.store)
+            ? JobEnds.refillsText : end.text
     }
 
     static let falseCompletion: LocalizedText =

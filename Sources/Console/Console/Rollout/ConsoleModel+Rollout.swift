@@ -37,7 +37,7 @@ extension RolloutPage {
     /// It follows the active slot unless the user scrolled.
     func firstRow(_ reading: RolloutProgress, height: Int) -> Int {
         let last = max(0, reading.total - height)
-        guard follows, let active = reading.firstActivePlace else { return min(top, last) }
+        guard follows, let active = reading.firstActiveIndex else { return min(top, last) }
         return min(max(0, active - height / 3), last)
     }
 }

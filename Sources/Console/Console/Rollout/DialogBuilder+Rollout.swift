@@ -70,7 +70,9 @@ extension DialogBuilder {
             )
             return contents
         }
-        contents.addLine("The update continues: \((service.userSpec.update ?? .standard).words)")
+        contents.addLine(
+            "The update continues: \((service.userSpec.update ?? .standard).arguments)"
+        )
         if case .command(.updateService(_, _, let spec))? = contents.action,
             spec.marker?.kind == .supervise
         {
@@ -177,8 +179,8 @@ extension DialogBuilder {
     ) {
         contents.lines += cluster.differences(from: old, to: new).map { change in
             [
-                Span("  \(change.field) ", .dim), Span(change.oldWords, .removed),
-                Span(" → ", .dim), Span(change.newWords, .added),
+                Span("  \(change.field) ", .dim), Span(change.oldText, .removed),
+                Span(" → ", .dim), Span(change.newText, .added),
             ]
         }
     }

@@ -67,7 +67,7 @@ extension Painter {
         rowsBuilt += rows.count
         let columns = RolloutColumns(
             width: layout.rows.columns,
-            places: rows.map { slotName($0.slot.slot, tracker) }
+            slots: rows.map { slotName($0.slot.slot, tracker) }
         )
         drawHeading(columns, in: layout.heading)
         for (index, row) in rows.enumerated() {
@@ -120,7 +120,7 @@ extension Painter {
             model.cluster?.nodeName($0)
         }
         write(node ?? "", columns.node, .text)
-        let (word, wordSlot) = words(for: row, reading)
+        let (word, wordSlot) = summary(for: row, reading)
         let end = drawBar(row, reading, columns.bar, in: rect)
         // An error message also uses the empty part of the progress bar.
         write(word.safe, (end ?? columns.state.lowerBound)..<columns.state.upperBound, wordSlot)
@@ -142,14 +142,14 @@ extension Painter {
         return (id + " " + symbol, task.isDead ? .off : .text)
     }
 
-    private func words(
+    private func summary(
         for row: RolloutRow,
         _ reading: RolloutProgress
     ) -> (LocalizedText, StyleRole) {
         let tries: LocalizedText = row.slot.attempts > 1 ? " (\(row.slot.attempts) attempts)" : ""
         let service = reading.tracker.service.id
         switch row.state {
-        case .untouched where !reading.isActive: return restingWords(for: row.slot, reading)
+        case .untouched where !reading.isActive: return idleText(for: row.slot, reading)
         case .done
         where model.cluster?.restarts.contains(row.slot.slot, of: service, at: reading.now) == true:
             return ("restarting repeatedly", .bad)
@@ -187,7 +187,7 @@ extension Painter {
     }
 
     /// Returns the status of a slot while no update is in progress.
-    private func restingWords(
+    private func idleText(
         for slot: SlotProgress,
         _ reading: RolloutProgress
     ) -> (LocalizedText, StyleRole) {
@@ -294,8 +294,8 @@ struct RolloutColumns {
     /// The width of a phase column, which fits the longest title and a gap.
     static let timeWidth = 8
 
-    init(width: Int, places: [SafeText]) {
-        let name = min(max(4, places.map(\.width).max() ?? 4), max(4, width / 4))
+    init(width: Int, slots: [SafeText]) {
+        let name = min(max(4, slots.map(\.width).max() ?? 4), max(4, width / 4))
         position = 0..<min(name, width)
         var start = name + 1
         func take(_ desired: Int, if isDesired: Bool) -> Range<Int> {

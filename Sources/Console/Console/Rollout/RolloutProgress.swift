@@ -22,7 +22,7 @@ struct RolloutProgress: Sendable {
 
     /// Derives the progress from the current cluster state, or returns `nil` if no rollout is in
     /// progress.
-    init?(underWay service: Service, in cluster: ClusterState) {
+    init?(inProgress service: Service, in cluster: ClusterState) {
         guard service.updateStatus?.state.isActive == true else { return nil }
         let isSampled = !cluster.snapshot.source.isEmbedded
         self.init(
@@ -71,25 +71,25 @@ struct RolloutProgress: Sendable {
         guard let obstacle else { return nil }
         let startsFirst = config.order == .startFirst
         // Adding a node does not help a global service, whose tasks are bound to their nodes.
-        var ways: [LocalizedText] = tracker.service.isGlobal ? [] : ["add a node"]
+        var settings: [LocalizedText] = tracker.service.isGlobal ? [] : ["add a node"]
         // Swarm waits for an abandoned task until its node returns or is removed, which then counts
         // as an update failure.
-        if !tracker.stranded.isEmpty { ways = ["force an update"] }
+        if !tracker.stranded.isEmpty { settings = ["force an update"] }
         if tracker.kind == .update, tracker.service.previousSpec != nil {
-            ways.insert("roll back", at: 0)
+            settings.insert("roll back", at: 0)
         }
         if obstacle.contains("max replicas per node") {
-            ways.append(
+            settings.append(
                 startsFirst ? "raise max replicas and use stop-first" : "raise max replicas"
             )
         } else if obstacle.contains("insufficient resources") {
-            ways.append(
+            settings.append(
                 startsFirst ? "lower reservations and use stop-first" : "lower reservations"
             )
         } else if obstacle.contains("port already in use"), startsFirst {
-            ways.append("use stop-first")
+            settings.append("use stop-first")
         }
-        return "possible fixes: \(ways.map { localized($0) }.joined(separator: ", "))"
+        return "possible fixes: \(settings.map { localized($0) }.joined(separator: ", "))"
     }
 
     /// The reason and the fixes for a stall on one line, or `nil` if the rollout is not stalled.
@@ -167,7 +167,7 @@ struct RolloutProgress: Sendable {
     }
 
     /// The index of the first slot that is in progress, blocked or failed.
-    var firstActivePlace: Int? {
+    var firstActiveIndex: Int? {
         tracker.slotKeys.firstIndex {
             guard let stage = tracker.slot(at: $0)?.stage else { return false }
             return stage == .working || stage == .blocked || stage == .failed

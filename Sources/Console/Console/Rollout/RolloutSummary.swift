@@ -25,7 +25,7 @@ struct RolloutSummary {
         // The bar shrinks so that the counts after it stay visible.
         let free = width - verdict.width - progress(width: 0).width
         let bar = progress(width: max(8, min(40, width / 4, free)))
-        return [verdict + bar, aftermath, watch, ways, images, said, configuration]
+        return [verdict + bar, aftermath, watch, fixes, images, summary, configuration]
             .filter { !$0.isEmpty }
     }
 
@@ -97,7 +97,7 @@ struct RolloutSummary {
         )
     }
 
-    private var ways: Line { reading.fixes.map { Line($0, .accent) } ?? Line() }
+    private var fixes: Line { reading.fixes.map { Line($0, .accent) } ?? Line() }
 
     /// The remaining time and the number of tolerated failures.
     private var watch: Line {
@@ -147,18 +147,18 @@ struct RolloutSummary {
 
     private var images: Line {
         let image = tracker.service.spec.task.container.image
-        let words = ImageMessages.pair(tracker.failed?.image ?? tracker.oldImage ?? image, image)
+        let names = ImageMessages.pair(tracker.failed?.image ?? tracker.oldImage ?? image, image)
         var line = Line()
         if tracker.failed != nil {
-            line += Span("\(words.old) failed, rollback to ", .bad)
-        } else if words.old != words.new {
-            line += Span("\(words.old) → ", .dim)
+            line += Span("\(names.old) failed, rollback to ", .bad)
+        } else if names.old != names.new {
+            line += Span("\(names.old) → ", .dim)
         }
-        line += Span(words.new, .accent)
+        line += Span(names.new, .accent)
         return line
     }
 
-    private var said: Line {
+    private var summary: Line {
         // Swarm reports an update that an operator has paused as in progress.
         if reading.isHeld, tracker.state == .updating { return Line() }
         return Line(message, tracker.state?.isPaused == true ? .bad : .dim)
@@ -166,7 +166,8 @@ struct RolloutSummary {
 
     private var configuration: Line {
         Line(
-            (reading.isHeld ? tracker.service.userSpec.update ?? .standard : reading.config).words,
+            (reading.isHeld ? tracker.service.userSpec.update ?? .standard : reading.config)
+                .arguments,
             .dim
         )
     }

@@ -53,7 +53,7 @@ struct RolloutTrackers: Sendable {
         for change in differences.tasks {
             if let after = change.after {
                 trackers[after.serviceID]?.record(after)
-                if after.desiredState > .running { review(placeOf: after, in: cluster.store) }
+                if after.desiredState > .running { review(slotOf: after, in: cluster.store) }
             } else if let before = change.before {
                 trackers[before.serviceID]?.forget(before)
                 // Swarm prunes old tasks, but never the last task of a slot that still exists.
@@ -68,7 +68,7 @@ struct RolloutTrackers: Sendable {
     /// Rechecks the slot of a stopping task.
     ///
     /// An older task can take over the slot (UPD-21), or the slot can be removed.
-    private mutating func review(placeOf task: SwarmTask, in store: Store) {
+    private mutating func review(slotOf task: SwarmTask, in store: Store) {
         guard let service = trackers[task.serviceID]?.service else { return }
         let staying = store.tasks(of: service.id, in: task.slotKey)
             .filter { $0.isLive && $0.desiredState <= .running }

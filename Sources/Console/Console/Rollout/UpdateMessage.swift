@@ -33,9 +33,9 @@ extension ClusterState {
     /// Returns the update status message, with the cause in place of the failed task's ID.
     func updateText(of service: Service) -> String {
         let message = service.updateStatus?.message ?? ""
-        let words = message.split(separator: " ")
-        guard let due = words.firstIndex(of: "due"), let cause = store.updateCause(of: service)
+        let fields = message.split(separator: " ")
+        guard let due = fields.firstIndex(of: "due"), let cause = store.updateCause(of: service)
         else { return message }
-        return "\(words[..<due].joined(separator: " ")): \(cause)"
+        return "\(fields[..<due].joined(separator: " ")): \(cause)"
     }
 }

@@ -47,8 +47,8 @@ struct SafeDrainDryRun: ForecastScript {
 
     var obstacles: [String] {
         guard let drain else { return [] }
-        var words = drain.obstacles
-        if case .failed(let reason) = drain.phase { words.append(reason.text.english) }
-        return words
+        var message = drain.obstacles
+        if case .failed(let reason) = drain.phase { message.append(reason.text.english) }
+        return message
     }
 }

@@ -11,7 +11,7 @@ import SwarmStore
 package struct ClusterEventFeed: Sendable {
     package struct Event: Sendable {
         /// The event as text with a UTC time, such as `12:03:07 node node3 is down`.
-        package let words: SafeText
+        package let message: SafeText
         package let isBad: Bool
         /// The event in the format of `docker events --format '{{json .}}'`, with its text in
         /// `Message`.
@@ -37,7 +37,7 @@ package struct ClusterEventFeed: Sendable {
             var json = reader.event(event)
             json["Message"] = .string(event.message.string)
             return Event(
-                words: EventLines.time(event.moment, in: next) + " " + event.message,
+                message: EventLines.time(event.moment, in: next) + " " + event.message,
                 isBad: event.slot == .bad,
                 json: json
             )
@@ -62,7 +62,7 @@ package struct ClusterEventFeed: Sendable {
     ) -> Event {
         let time = snapshot.wallTime(of: snapshot.now).nanoseconds
         return Event(
-            words: message,
+            message: message,
             isBad: isBad,
             json: [
                 "Type": "swarm", "Action": .string(action),

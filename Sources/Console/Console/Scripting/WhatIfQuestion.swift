@@ -33,7 +33,7 @@ package struct WhatIfQuestion: Sendable {
         var model = ConsoleModel(settings: ConsoleSettings())
         _ = model.update(.time(now))
         _ = model.update(.snapshot(snapshot))
-        let message = Self.command(from: CommandWords.split(line))
+        let message = Self.command(from: CommandArguments.split(line))
             .map { $0.contains(" ") ? "\"\($0)\"" : $0 }.joined(separator: " ")
         guard !["deploy", "stack"].contains(message.prefix { $0 != " " }) else {
             throw CommandRejection("what-if does not support deployments; use skep plan instead")

@@ -24,7 +24,7 @@ extension Describer {
         }
         text.field("Replicas", "\(counts.replicas) running", counts.isMissing ? .warn : .ok)
         text.field("Image", service.spec.task.container.image, .accent)
-        text.field("Mode", service.spec.mode.words)
+        text.field("Mode", service.spec.mode.arguments)
         text.field("Stack", service.stack ?? "")
         text.labels("Labels", service.spec.labels.filter { !$0.key.hasPrefix("com.docker.stack.") })
         describeUpdate(service, into: &text)
@@ -46,8 +46,8 @@ extension Describer {
             text.field("Started", status.startedAt.map { date($0) } ?? "")
             text.field("Completed", status.completedAt.map { date($0) } ?? "")
         }
-        text.field("Update config", (service.spec.update ?? .standard).words)
-        text.field("Rollback config", (service.spec.rollback ?? .standard).words)
+        text.field("Update config", (service.spec.update ?? .standard).arguments)
+        text.field("Rollback config", (service.spec.rollback ?? .standard).arguments)
         let rollback = try? Rollback(of: service, in: store, now: now)
         let history = rollback?.history ?? ReleaseHistory(of: service, in: store, now: now)
         let releases = history.releases.reversed().map { release in
@@ -61,7 +61,7 @@ extension Describer {
         }
         let changes = cluster.differences(from: service.userSpec, to: rollback.spec)
         for (index, change) in changes.enumerated() {
-            text.field(index == 0 ? "Rollback changes" : "", change.words)
+            text.field(index == 0 ? "Rollback changes" : "", change.summary)
         }
     }
 
@@ -70,7 +70,7 @@ extension Describer {
     /// The fields come from `taskEntries`, so none is omitted.
     private func describeTasks(of spec: ServiceSpec, into text: inout Description) {
         text.section("Tasks")
-        text.field("Restart", spec.task.restart.words)
+        text.field("Restart", spec.task.restart.arguments)
         for entry in spec.taskEntries(network: { cluster.name(of: .network($0)).string }) {
             text.list(named: entry.field, entry.values)
         }
@@ -80,7 +80,7 @@ extension Describer {
         text.section("Network")
         text.field("Endpoint mode", service.spec.endpoint.modeWord)
         let ports = service.endpoint?.ports ?? service.spec.endpoint?.ports ?? []
-        text.list("Ports", ports.map { $0.words + ($0.publishMode == .host ? "" : " ingress") })
+        text.list("Ports", ports.map { $0.arguments + ($0.publishMode == .host ? "" : " ingress") })
         text.list(
             "Virtual IPs",
             (service.endpoint?.virtualIPs ?? []).map {
@@ -109,7 +109,7 @@ extension Describer {
             text.field("Exit code", task.isDead ? "\(container.exitCode)" : "")
             text.field("PID", container.pid > 0 ? "\(container.pid)" : "")
         }
-        text.list("Host ports", task.status.hostPorts.map(\.words))
+        text.list("Host ports", task.status.hostPorts.map(\.arguments))
         describeMilestones(task.milestones, into: &text)
         describeContainer(of: task, into: &text)
         describeVersion(of: task, into: &text)
@@ -132,7 +132,7 @@ extension Describer {
         text.section("Container, templates expanded")
         text.field("Hostname", own.hostname)
         text.list("Environment", own.environment)
-        text.list("Mounts", own.mounts.map(\.words))
+        text.list("Mounts", own.mounts.map(\.arguments))
     }
 
     private func describeMilestones(_ stones: TaskMilestones, into text: inout Description) {

@@ -110,7 +110,7 @@ extension DialogBuilder {
             contents.addLine("The environment is unchanged.", .dim)
             return contents
         }
-        for change in changes { contents.addLine(change.words) }
+        for change in changes { contents.addLine(change.summary) }
         contents.action = .command(
             .updateService(service.id, version: service.meta.version, spec: spec)
         )
@@ -172,8 +172,8 @@ extension DialogBuilder {
         _ contents: inout DialogContent
     ) {
         if service.spec.mode.isJob { return reportNextRun(of: service, &contents) }
-        let count = ReplicaCounts(of: service, in: store).places
-        contents.addLine("\(Amount.count(count, "task")): \(config.words)")
+        let count = ReplicaCounts(of: service, in: store).slots
+        contents.addLine("\(Amount.count(count, "task")): \(config.arguments)")
         reportUpdate(service, isRollback: isRollback, &contents)
     }
 

@@ -66,7 +66,7 @@ extension RowReader {
 
     private func ports(of service: Service) -> String {
         let ports = service.endpoint?.ports ?? service.spec.endpoint?.ports ?? []
-        return ports.map(\.words).joined(separator: ", ")
+        return ports.map(\.arguments).joined(separator: ", ")
     }
 
     /// Returns the image reference without the digest that the Docker CLI pins.

@@ -152,11 +152,11 @@ extension ServiceDiagnosis.Reason {
             "port \(port.publishedPort)/\(port.transport.rawValue) is in use by \(other)"
         case .noAddress(let networks): "waiting for an IP address on \(Amount.list(networks))"
         case .passedOver: WaitReason.passedOverText
-        case .jobTaskOnDownNode: JobEnds.cutOffWords
+        case .jobTaskOnDownNode: JobEnds.cutOffText
         case .lostWithNode(let node):
             "\(node) is down, and the restart policy does not replace its task"
         case .jobFailing: "the job's tasks keep failing and being replaced"
-        case .jobNotRetried: JobEnds.neverBegunWords
+        case .jobNotRetried: JobEnds.neverStartedText
         case .notRestarted(let end): end.text
         case .restartLoop(let policy?, _) where policy.neverAddsUp:
             "tasks exit soon after they start, and the restart limit is never reached because the restart window is no longer than the delay"

@@ -45,7 +45,7 @@ package struct Plugin: Hashable, Sendable {
 
     static let idPrefix = "plugin."
 
-    static let places: [KeyGroup] = [
+    static let scopes: [KeyGroup] = [
         .nodes, .services, .tasks, .stacks, .networks, .configs, .secrets, .volumes, .images,
     ]
 
@@ -56,7 +56,7 @@ package struct Plugin: Hashable, Sendable {
             LocalizedText(named: title),
             hint: LocalizedText(named: name),
             keys: keys,
-            in: Self.places.filter { locations.contains($0.rawValue) },
+            in: Self.scopes.filter { locations.contains($0.rawValue) },
             risk: changesCluster ? .change : .none,
             docker: command
         ) { $0.run(self) }

@@ -26,7 +26,7 @@ enum SettingsCommands {
         Command(
             "language en|ko",
             "set the language of the console",
-            arguments: [.words(Language.allCases.map(\.rawValue))],
+            arguments: [.arguments(Language.allCases.map(\.rawValue))],
             counts: 1...1
         ) { model, call throws(CommandRejection) in
             guard let language = Language(rawValue: call.word(0)) else {

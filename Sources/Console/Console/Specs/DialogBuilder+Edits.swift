@@ -19,7 +19,7 @@ extension DialogBuilder {
         do throws(JSONError) {
             let before = try JSONValue(bytes: Array(edit.before.utf8))
             let after = try JSONValue(bytes: Array(edit.after.utf8))
-            if before.saysTheSame(as: after) {
+            if before.isEquivalent(as: after) {
                 contents.addLine("No changes were made.", .dim)
                 return contents
             }

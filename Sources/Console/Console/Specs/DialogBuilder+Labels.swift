@@ -19,7 +19,7 @@ extension DialogContent {
         changes: ([String: String]) -> [SpecDifference]
     ) -> [String: String]? {
         fieldLabel = "labels (key=value …)"
-        guard !CommandWords.hasUnclosedQuote(input) else {
+        guard !CommandArguments.hasUnclosedQuote(input) else {
             fieldError = "unclosed quote: put the whole label in quotes"
             return nil
         }
@@ -32,7 +32,7 @@ extension DialogContent {
             return nil
         }
         for change in changes(labels) {
-            addLine(change.words, change.new.isEmpty ? .removed : .added)
+            addLine(change.summary, change.new.isEmpty ? .removed : .added)
         }
         return labels
     }

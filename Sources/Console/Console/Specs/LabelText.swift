@@ -3,7 +3,7 @@ import Localization
 /// Labels as one line of text: `zone=a "note=two words"`.
 enum LabelText {
     static func write(_ labels: [String: String]) -> String {
-        labels.sorted { $0.key < $1.key }.map { CommandWords.quoted(entry($0.key, $0.value)) }
+        labels.sorted { $0.key < $1.key }.map { CommandArguments.quoted(entry($0.key, $0.value)) }
             .joined(separator: " ")
     }
 
@@ -21,7 +21,7 @@ enum LabelText {
         from original: String,
         to labels: [String: String]
     ) -> [String: String]? {
-        let (before, after) = (CommandWords.split(original), CommandWords.split(edited))
+        let (before, after) = (CommandArguments.split(original), CommandArguments.split(edited))
         var result = labels
         // A key can contain "=", so known keys take precedence over splitting at the first one.
         let removed = before.filter { !after.contains($0) }.map { word in

@@ -4,7 +4,7 @@ import SwarmModel
 
 extension ServiceMode {
     /// The mode as text, such as `replicated 3` or `global`.
-    var words: String {
+    var arguments: String {
         switch self {
         case .replicated(let replicas): "replicated \(replicas)"
         case .global: "global"
@@ -17,7 +17,7 @@ extension ServiceMode {
 
 extension UpdateConfig {
     /// A summary such as `1 at a time · delay 0s · stop-first · monitor 5s · on failure pause`.
-    var words: String {
+    var arguments: String {
         let pace =
             parallelism == 0 ? localized("all at once") : localized("\(parallelism) at a time")
         var parts = [
@@ -33,7 +33,7 @@ extension UpdateConfig {
 }
 
 extension UpdateConfig? {
-    var words: String { self?.words ?? "" }
+    var arguments: String { self?.arguments ?? "" }
 }
 
 extension EndpointSpec? {
@@ -44,7 +44,7 @@ extension PortConfig {
     /// The port as tables show it, such as `*:8080->80/tcp`.
     ///
     /// Host mode adds the suffix `host`.
-    var words: String {
+    var arguments: String {
         let published = publishedPort == 0 ? "?" : "\(publishedPort)"
         let mode = publishMode == .host ? " host" : ""
         return "*:\(published)->\(targetPort)/\(transport.rawValue)\(mode)"
@@ -52,7 +52,7 @@ extension PortConfig {
 }
 
 extension RestartPolicy? {
-    var words: String {
+    var arguments: String {
         let policy = self ?? RestartPolicy()
         var parts = [
             policy.condition.rawValue,
@@ -64,7 +64,7 @@ extension RestartPolicy? {
         if let window = policy.window, window > .zero {
             parts.append(localized("within \(GoDuration.format(window))"))
             // A replacement is created when a task exits, and starts after the delay (RST-15).
-            if policy.neverAddsUp { parts.append(localized(RestartPolicy.neverAddsUpWords)) }
+            if policy.neverAddsUp { parts.append(localized(RestartPolicy.neverAddsUpText)) }
         }
         return parts.joined(separator: ", ")
     }
@@ -72,7 +72,7 @@ extension RestartPolicy? {
 
 extension Mount {
     /// A summary such as `volume data → /var/lib (read-only)`.
-    var words: String {
+    var arguments: String {
         let from = source.isEmpty ? kind.rawValue : "\(kind.rawValue) \(source)"
         return "\(from) → \(target)" + (readOnly ? " (read-only)" : "")
     }

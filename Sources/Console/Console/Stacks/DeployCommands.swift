@@ -20,7 +20,7 @@ enum DeployCommands {
             "stack rm NAME",
             "remove a stack",
             docker: "docker stack rm NAME",
-            arguments: [.words(["rm"]), .stack],
+            arguments: [.arguments(["rm"]), .stack],
             counts: 2...2
         ) { model, call throws(CommandRejection) in
             guard call.word(0) == "rm" else { throw CommandRejection("usage: stack rm NAME") }

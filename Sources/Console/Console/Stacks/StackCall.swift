@@ -24,9 +24,9 @@ package struct StackCall: Hashable, Sendable {
     /// Parses `[FLAGS] FILE[,FILE…] NAME`, or Docker's form `[FLAGS] -c FILE… NAME`.
     ///
     /// - Throws: A usage error, with Docker's message if Docker has an equivalent.
-    init(_ words: [String]) throws(CommandRejection) {
+    init(_ arguments: [String]) throws(CommandRejection) {
         self.init(files: [], name: "")
-        var rest = words[...]
+        var rest = arguments[...]
         var plain: [String] = []
         while let word = rest.popFirst() {
             guard word.hasPrefix("-"), word != "-" else {
@@ -92,17 +92,17 @@ package struct StackCall: Hashable, Sendable {
     /// The equivalent Docker command.
     package var docker: QuotedCommand {
         let names: [QuotedCommand] = files.map { "-c \($0)" }
-        var words: [QuotedCommand] = ["docker stack deploy"] + names
+        var arguments: [QuotedCommand] = ["docker stack deploy"] + names
         if isForCompose {
             // `docker stack deploy` does not accept the output of `docker compose config`.
-            words = ["skep stack config"] + names + ["| docker stack deploy -c -"]
+            arguments = ["skep stack config"] + names + ["| docker stack deploy -c -"]
         }
-        if options.prune { words.append("--prune") }
-        if options.sendsRegistryAuth { words.append("--with-registry-auth") }
+        if options.prune { arguments.append("--prune") }
+        if options.sendsRegistryAuth { arguments.append("--with-registry-auth") }
         if options.resolveImage != .always {
-            words.append("--resolve-image \(options.resolveImage.rawValue)")
+            arguments.append("--resolve-image \(options.resolveImage.rawValue)")
         }
-        let command = QuotedCommand.joining(words + ["\(name)"])
+        let command = QuotedCommand.joining(arguments + ["\(name)"])
         // Docker cannot update a config or secret, but it creates a new one if the name differs.
         return options.renewsData
             ? command.commented(

@@ -4,7 +4,7 @@ import SwarmModel
 
 extension ManagersSummary {
     /// A summary such as `3 managers · tolerates 1 failure`.
-    var words: String {
+    var text: String {
         let count = Amount.count(total, "manager")
         return hasQuorum
             ? localized("\(count) · tolerates \(failures)") : localized("\(count) · NO QUORUM")

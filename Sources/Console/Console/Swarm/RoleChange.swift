@@ -52,7 +52,7 @@ package struct RoleChange: ForecastScript {
 
     /// A summary such as `3 managers · tolerates 1 failure → 2 managers · tolerates no failures`.
     package static func summary(of forecast: Forecast) -> String {
-        "\(forecast.managersBefore.words) → \(forecast.managersAfter.words)"
+        "\(forecast.managersBefore.text) → \(forecast.managersAfter.text)"
     }
 }
 

@@ -18,7 +18,7 @@ enum SwarmCommands {
             "join-token worker|manager",
             "show the command and token for joining the swarm",
             docker: "docker swarm join-token worker",
-            arguments: [.words(["manager", "worker"])],
+            arguments: [.arguments(["manager", "worker"])],
             counts: 1...1
         ) { model, call throws(CommandRejection) in
             model.openText(.joinToken(try role(call.word(0), "join-token worker|manager")))
@@ -28,7 +28,7 @@ enum SwarmCommands {
             "rotate a join token or the unlock key, or replace a config or secret in all services",
             docker: "docker swarm join-token --rotate worker",
             arguments: [
-                .words(["config", "manager", "secret", "unlock-key", "worker"]), .config, .text,
+                .arguments(["config", "manager", "secret", "unlock-key", "worker"]), .config, .text,
                 .text,
             ],
             counts: 1...4
@@ -47,7 +47,7 @@ enum SwarmCommands {
             "lock on|off",
             "enable or disable autolock (restarted managers need the unlock key)",
             docker: "docker swarm update --autolock=true",
-            arguments: [.words(["off", "on"])],
+            arguments: [.arguments(["off", "on"])],
             counts: 1...1
         ) { model, call throws(CommandRejection) in
             guard ["on", "off"].contains(call.word(0)) else {

@@ -101,9 +101,9 @@ extension ConsoleModel {
     /// Sets the columns of the current table.
     ///
     /// An empty list restores the defaults.
-    mutating func chooseColumns(_ words: [String]) throws(CommandRejection) {
+    mutating func chooseColumns(_ arguments: [String]) throws(CommandRejection) {
         guard let table else { throw CommandRejection("this screen has no table") }
-        let choice = try ColumnChoice(words, for: table.kind, now: table.columns.map(\.id))
+        let choice = try ColumnChoice(arguments, for: table.kind, now: table.columns.map(\.id))
         columnChoices[table.kind.noun] = choice.columns
         memory.columns[table.kind.noun] = choice.columns
         changeTable { $0.columnChoice = choice.columns }
@@ -118,14 +118,14 @@ struct ColumnChoice: Hashable, Sendable {
     /// Parses a column list such as `name status age`, or changes such as `+address -image`.
     ///
     /// - Throws: An error that names the unknown column and lists the available columns.
-    init(_ words: [String], for kind: TableKind, now: [ColumnID]) throws(CommandRejection) {
-        guard !words.isEmpty else {
+    init(_ arguments: [String], for kind: TableKind, now: [ColumnID]) throws(CommandRejection) {
+        guard !arguments.isEmpty else {
             columns = nil
             return
         }
-        let isChange = words.allSatisfy { $0.hasPrefix("+") || $0.hasPrefix("-") }
+        let isChange = arguments.allSatisfy { $0.hasPrefix("+") || $0.hasPrefix("-") }
         var chosen = isChange ? now : []
-        for word in words {
+        for word in arguments {
             let name = isChange ? String(word.dropFirst()) : word
             guard let id = Self.column(name, of: kind) else {
                 let all = kind.columns.map { $0.title.string.lowercased() }

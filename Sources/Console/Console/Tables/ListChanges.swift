@@ -5,7 +5,7 @@ import SwarmStore
 enum ListChanges: Sendable {
     case nothing
     /// The tasks in some slots changed.
-    case places(SlotChanges)
+    case slots(SlotChanges)
     /// The changes are extensive or unknown, so the list must be rebuilt.
     case everything
 }

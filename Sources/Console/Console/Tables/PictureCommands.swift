@@ -18,7 +18,7 @@ enum PictureCommands {
         Command(
             "export csv|json [FILE]",
             "write the filtered and sorted rows to a file; export! overwrites an existing file",
-            arguments: [.words(TableExport.Form.allCases.map(\.rawValue)), .text],
+            arguments: [.arguments(TableExport.Form.allCases.map(\.rawValue)), .text],
             counts: 1...2,
             takesForce: true
         ) { model, call throws(CommandRejection) in
@@ -30,7 +30,7 @@ enum PictureCommands {
         Command(
             "copy [name|id|row|screen]",
             "copy to the terminal's clipboard (OSC 52)",
-            arguments: [.words(["id", "name", "row", "screen"])],
+            arguments: [.arguments(["id", "name", "row", "screen"])],
             counts: 0...1
         ) { model, call throws(CommandRejection) in
             switch call.word(0) {

@@ -88,9 +88,9 @@ struct RowFilter: Hashable, Sendable {
     }
 
     /// Whether a row with these cell texts passes the filter.
-    func keeps(_ words: [String]) -> Bool {
+    func keeps(_ texts: [String]) -> Bool {
         isEmpty
-            || terms.allSatisfy { term in words.contains { term.search.isFound(in: $0) } }
+            || terms.allSatisfy { term in texts.contains { term.search.isFound(in: $0) } }
                 != isInverse
     }
 

@@ -49,7 +49,7 @@ struct RowListBuilder {
 
     /// Returns the current list, updating the old list incrementally if possible.
     func list(from old: RowList, _ pendingWork: ListChanges) -> RowList {
-        if case .tasks(let scope) = kind, case .places(let changes) = pendingWork,
+        if case .tasks(let scope) = kind, case .slots(let changes) = pendingWork,
             let list = TaskListing(self, scope).list(after: changes, from: old)
         {
             return list
@@ -70,7 +70,7 @@ struct RowListBuilder {
         guard let subject = cluster.subject(entry.reference) else { return false }
         if showsOnlyFaulty, !reader.isFaulty(subject) { return false }
         if filter.looksAtLabels { return filter.keeps(labels: reader.labels(of: subject)) }
-        return filter.isEmpty || filter.keeps(reader.words(of: subject, columns: kind.columns))
+        return filter.isEmpty || filter.keeps(reader.texts(of: subject, columns: kind.columns))
     }
 
     /// Sorts rows by a column.

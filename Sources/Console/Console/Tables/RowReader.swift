@@ -64,7 +64,7 @@ struct RowReader {
     }
 
     /// Returns the text that a filter searches: every cell of the wide table except ages.
-    func words(of subject: RowSubject, columns: [Column]) -> [String] {
+    func texts(of subject: RowSubject, columns: [Column]) -> [String] {
         columns.filter { !$0.isAge }.map { cell($0.id, of: subject).text.string }
     }
 
@@ -104,10 +104,10 @@ struct RowReader {
 
     static func labels(_ labels: [String: String]) -> CellText {
         let shown = labels.filter { !$0.key.hasPrefix("com.docker.stack.") }
-        let words = shown.keys.sorted().map { key in
+        let texts = shown.keys.sorted().map { key in
             shown[key].map { $0.isEmpty ? key : "\(key)=\($0)" } ?? key
         }
-        return CellText(words.joined(separator: " "), .dim)
+        return CellText(texts.joined(separator: " "), .dim)
     }
 
     func isFaulty(_ subject: RowSubject) -> Bool {

@@ -27,22 +27,22 @@ extension TablePage {
         var changes = SlotChanges()
         switch pendingWork {
         case .everything: return
-        case .places(let known): changes = known
+        case .slots(let known): changes = known
         case .nothing: break
         }
         // Keep `changes` uniquely referenced while it is modified, to avoid copying the slot set.
         pendingWork = .nothing
-        if changesPlaces(differences) {
+        if changesSlots(differences) {
             pendingWork = .everything
             return
         }
         let always = !isPlain
         for change in differences.tasks { changes.record(change, in: scope, always: always) }
-        pendingWork = changes.isEmpty ? .nothing : .places(changes)
+        pendingWork = changes.isEmpty ? .nothing : .slots(changes)
     }
 
     /// Whether the differences may reorder slots, or change which rows match a label filter.
-    private func changesPlaces(_ differences: StoreDifferences) -> Bool {
+    private func changesSlots(_ differences: StoreDifferences) -> Bool {
         differences.nodes.contains { $0.before?.displayName != $0.after?.displayName }
             || differences.services.contains {
                 $0.before?.name != $0.after?.name

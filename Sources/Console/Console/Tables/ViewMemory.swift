@@ -20,16 +20,16 @@ package struct ViewMemory: Hashable, Sendable {
     /// Unknown columns are ignored.
     package init?(_ text: String) {
         for line in text.split(separator: "\n") where !line.hasPrefix("#") {
-            let words = line.split(separator: " ").map { String($0) }
-            guard words.count >= 3 else { return nil }
-            switch words[1] {
+            let fields = line.split(separator: " ").map { String($0) }
+            guard fields.count >= 3 else { return nil }
+            switch fields[1] {
             case "order":
-                guard words.count == 4, ["up", "down"].contains(words[3]) else { return nil }
-                guard let column = ColumnID(rawValue: words[2]) else { continue }
-                orders[words[0]] = SortOrder(column: column, isAscending: words[3] == "up")
+                guard fields.count == 4, ["up", "down"].contains(fields[3]) else { return nil }
+                guard let column = ColumnID(rawValue: fields[2]) else { continue }
+                orders[fields[0]] = SortOrder(column: column, isAscending: fields[3] == "up")
             case "columns":
-                let known = words.dropFirst(2).compactMap { ColumnID(rawValue: $0) }
-                if !known.isEmpty { columns[words[0]] = known }
+                let known = fields.dropFirst(2).compactMap { ColumnID(rawValue: $0) }
+                if !known.isEmpty { columns[fields[0]] = known }
             // Ignore settings written by a newer version.
             default: continue
             }

@@ -14,7 +14,7 @@ enum TabCommands {
         Command(
             "tab [N|NAME|next|previous|close]",
             "switch to a tab by number or name (default: the next tab)",
-            arguments: [.words(["next", "previous", "close"])],
+            arguments: [.arguments(["next", "previous", "close"])],
             counts: 0...1
         ) { _, call throws(CommandRejection) in
             switch call.word(0) {

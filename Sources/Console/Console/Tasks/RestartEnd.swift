@@ -23,15 +23,15 @@ extension RestartPolicy {
         return window <= effectiveDelay
     }
 
-    static let neverAddsUpWords: LocalizedText =
+    static let neverAddsUpText: LocalizedText =
         "a limit that is never reached because the window is no longer than the delay"
 }
 
 extension JobEnds {
-    static let fillsAnewWords: LocalizedText =
+    static let refillsText: LocalizedText =
         "no restarts left; the job replaces this task when another of its tasks ends"
-    static let cutOffWords: LocalizedText =
+    static let cutOffText: LocalizedText =
         "Swarm does not replace job tasks on a node that is down; restore the node or update the job"
-    static let neverBegunWords: LocalizedText =
+    static let neverStartedText: LocalizedText =
         "Swarm does not retry scheduling this job; force an update (r) to run it"
 }

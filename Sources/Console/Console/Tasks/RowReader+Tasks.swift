@@ -16,8 +16,8 @@ extension RowReader {
         case .desired: CellText(task.desiredState.word, .dim)
         case .node: node(of: task)
         case .image: CellText(Self.shortImage(task.image), image(of: task))
-        case .ports: CellText(task.status.hostPorts.map(\.words).joined(separator: ", "), .dim)
-        case .address: CellText(task.addressWords(on: network), .accent)
+        case .ports: CellText(task.status.hostPorts.map(\.arguments).joined(separator: ", "), .dim)
+        case .address: CellText(task.addressText(on: network), .accent)
         case .error:
             CellText(
                 WaitReason.reason(task, in: cluster.store) ?? task.status.error,

@@ -20,7 +20,7 @@ struct TaskListing {
     private var hidden = 0
     /// Whether ``SlotOrder`` has a position for every listed slot, which incremental updates
     /// require.
-    private var knowsPlaces = true
+    private var knowsSlots = true
 
     private var cluster: ClusterState { reader.cluster }
 
@@ -51,7 +51,7 @@ struct TaskListing {
         let rows = order.map { listing.rows.sorted(by: $0) } ?? listing.rows
         var list = RowList(entries: rows.entries, total: listing.total, hidden: listing.hidden)
         if case .node(let id) = scope { listing.addSingleContainers(of: id, to: &list) }
-        if listing.knowsPlaces { list.locations = ListedSlots(order: slots, rows: rows) }
+        if listing.knowsSlots { list.locations = ListedSlots(order: slots, rows: rows) }
         list.looked = listing.total + listing.hidden
         return list
     }
@@ -72,7 +72,7 @@ struct TaskListing {
         var listing = self
         for (rank, slot) in changed {
             let tasks = cluster.store.tasks(of: slot.service, in: slot.slot)
-            listing.addPlace(tasks.filter(scope.contains)[...], rank: rank)
+            listing.addSlot(tasks.filter(scope.contains)[...], rank: rank)
         }
         let fresh = order.map { listing.rows.sorted(by: $0) } ?? listing.rows
         let rows = listed.rows.replacing(changed.map(\.rank), by: fresh, order)
@@ -124,17 +124,17 @@ struct TaskListing {
             while end < tasks.count, ServiceSlot(tasks[end]) == slot { end += 1 }
             // Slots without a known position keep their insertion order.
             let rank = order.rank(of: slot)
-            knowsPlaces = knowsPlaces && rank != nil
-            addPlace(tasks[start..<end], rank: rank ?? UInt64(start))
+            knowsSlots = knowsSlots && rank != nil
+            addSlot(tasks[start..<end], rank: rank ?? UInt64(start))
             start = end
         }
     }
 
-    private mutating func addPlace(_ tasks: ArraySlice<SwarmTask>, rank: UInt64) {
+    private mutating func addSlot(_ tasks: ArraySlice<SwarmTask>, rank: UInt64) {
         // The tasks of a global job share a slot, but they do not replace each other.
         let standAlone =
             order != nil
-            || tasks.first.map { cluster.store.shownPlace(of: $0) != $0.slotKey } == true
+            || tasks.first.map { cluster.store.shownSlot(of: $0) != $0.slotKey } == true
         var isFirst = true
         for task in tasks.reversed() {
             if task.isHistory, !showsFinished {
@@ -168,11 +168,11 @@ struct TaskListing {
                 continue
             }
             list.total += 1
-            let words = reader.words(
+            let texts = reader.texts(
                 of: .container(container),
                 columns: TableKind.tasks(scope).columns
             )
-            guard !showsOnlyFaulty || look.isFaulty, filter.isEmpty || filter.keeps(words) else {
+            guard !showsOnlyFaulty || look.isFaulty, filter.isEmpty || filter.keeps(texts) else {
                 continue
             }
             list.entries.append(RowEntry(reference: .container(container.id, node: node)))

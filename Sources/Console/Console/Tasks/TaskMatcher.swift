@@ -64,8 +64,8 @@ private struct TermMatcher {
             || search.isFound(in: TaskAppearance(task).word)
             || search.isFound(in: cluster.slotName(of: task).string)
             || mayBeID && search.isFound(in: task.id.short)
-            || task.status.hostPorts.contains { search.isFound(in: $0.words) }
-            || mayBeAddress && search.isFound(in: task.addressWords(on: nil))
+            || task.status.hostPorts.contains { search.isFound(in: $0.arguments) }
+            || mayBeAddress && search.isFound(in: task.addressText(on: nil))
     }
 
     private mutating func serviceMatches(_ task: SwarmTask) -> Bool {

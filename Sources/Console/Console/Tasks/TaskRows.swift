@@ -90,8 +90,8 @@ extension TaskRows {
     /// Returns the indices of the rows in the given slots, whose ranks must be ascending.
     private func rows(in indices: [UInt64], _ order: SortOrder?) -> [Int] {
         guard order == nil else {
-            let places = Set(indices)
-            return ranks.indices.filter { places.contains(ranks[$0].index) }
+            let slots = Set(indices)
+            return ranks.indices.filter { slots.contains(ranks[$0].index) }
         }
         var rows: [Int] = []
         var row = 0

@@ -94,8 +94,8 @@ struct Pattern: Hashable, Sendable {
         from start: Int,
         isAnchored: Bool
     ) -> Int? {
-        var now = Ways(count: steps.count)
-        var next = Ways(count: steps.count)
+        var now = Threads(count: steps.count)
+        var next = Threads(count: steps.count)
         var last: Int?
         for offset in start...bytes.count {
             if !isAnchored || offset == start { follow(0, at: offset, in: bytes, into: &now) }
@@ -121,20 +121,20 @@ struct Pattern: Hashable, Sendable {
         _ step: Int,
         at offset: Int,
         in bytes: UnsafeBufferPointer<UInt8>,
-        into ways: inout Ways
+        into threads: inout Threads
     ) {
-        guard ways.enter(step) else { return }
+        guard threads.enter(step) else { return }
         switch steps[step] {
-        case .byte: ways.list.append(step)
-        case .match: ways.isMatch = true
-        case .jump(let target): follow(target, at: offset, in: bytes, into: &ways)
+        case .byte: threads.list.append(step)
+        case .match: threads.isMatch = true
+        case .jump(let target): follow(target, at: offset, in: bytes, into: &threads)
         case .split(let one, let other):
-            follow(one, at: offset, in: bytes, into: &ways)
-            follow(other, at: offset, in: bytes, into: &ways)
+            follow(one, at: offset, in: bytes, into: &threads)
+            follow(other, at: offset, in: bytes, into: &threads)
         case .start where offset == 0, .end where offset == bytes.count:
-            follow(step + 1, at: offset, in: bytes, into: &ways)
+            follow(step + 1, at: offset, in: bytes, into: &threads)
         case .boundary where Self.isBoundary(offset, in: bytes):
-            follow(step + 1, at: offset, in: bytes, into: &ways)
+            follow(step + 1, at: offset, in: bytes, into: &threads)
         case .start, .end, .boundary: break
         }
     }
@@ -164,7 +164,7 @@ struct Pattern: Hashable, Sendable {
 }
 
 /// The set of active instructions during a match.
-private struct Ways {
+private struct Threads {
     var list: [Int] = []
     var isMatch = false
     private var marks: [UInt32]

@@ -37,7 +37,7 @@ extension ConsoleModel {
         case .raw(.event), .raw(.events): return goBack()
         case .help, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey, .events, .messages,
             .lessons, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .forwards,
-            .docker, .reach, .storage:
+            .docker, .access, .storage:
             break
         }
         return loadJSONIfNeeded()
@@ -206,7 +206,7 @@ extension ConsoleModel {
                 checks: checks.look(at: cluster, now: now),
                 width: layout.logArea.columns
             ).lines()
-        case .reach(let topic): page.lines = lines(about: topic)
+        case .access(let topic): page.lines = lines(about: topic)
         case .forwards:
             page.lines = forwards.list.lines()
             page.moveCursor(to: page.cursor ?? 0, height: layout.textHeight)
@@ -272,8 +272,8 @@ extension ConsoleModel {
     /// The default file name for the current screen.
     var savedName: String {
         if case .logs = pages.top.body { return "skep-logs.txt" }
-        let words = surface.title.lowercased().split { !$0.isLetter && !$0.isNumber }
-        return "skep-\(words.joined(separator: "-")).txt"
+        let fields = surface.title.lowercased().split { !$0.isLetter && !$0.isNumber }
+        return "skep-\(fields.joined(separator: "-")).txt"
     }
 
     private var savedText: SavedText {

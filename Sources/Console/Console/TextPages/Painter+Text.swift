@@ -100,9 +100,9 @@ extension Painter {
         case .safeDrain(let id): localized("safe drain of \(name(of: .node(id)))").safe
         case .rebalance: localized("rebalance").safe
         case .checks: localized("swarm checks").safe
-        case .reach(.shells): localized("detached shells").safe
-        case .reach(.everyNode): localized("node connections").safe
-        case .reach(.node(let id)): localized("connections to \(name(of: .node(id)))").safe
+        case .access(.shells): localized("detached shells").safe
+        case .access(.everyNode): localized("node connections").safe
+        case .access(.node(let id)): localized("connections to \(name(of: .node(id)))").safe
         case .forwards: localized("forwarded ports").safe
         case .storage(.disks(let node)):
             node.map { localized("disk usage of \(name(of: .node($0)))").safe }

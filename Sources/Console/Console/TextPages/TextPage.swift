@@ -21,7 +21,7 @@ struct TextPage: Sendable {
         case rebalance
         /// The problems that the swarm checks found.
         case checks
-        case reach(AccessTopic)
+        case access(AccessTopic)
         /// The container ports that are forwarded to this machine.
         case forwards
         /// The nodes' images, volumes and disk usage.

@@ -71,17 +71,17 @@ struct Timeline {
             )
         }
         var cells = Array(repeating: StyleRole.dim, count: width)
-        var signs = Array(repeating: SafeText("─"), count: width)
+        var symbols = Array(repeating: SafeText("─"), count: width)
         for event in events {
             guard let index = position(event.moment), cells[index] != .bad else { continue }
             let isBad = event.slot == .bad
-            signs[index] = isBad ? "▲" : "·"
+            symbols[index] = isBad ? "▲" : "·"
             cells[index] = isBad ? .bad : .accent
         }
         if let index = position(shown) {
-            signs[index] = "┃"
+            symbols[index] = "┃"
             cells[index] = .cursor
         }
-        line = Line(zip(signs, cells).map { Span($0, $1) })
+        line = Line(zip(symbols, cells).map { Span($0, $1) })
     }
 }

@@ -56,16 +56,16 @@ struct ReplayLine {
             min(width - 1, max(0, Int(Double(time.nanoseconds) / Double(length) * Double(width))))
         }
         let shown = position(replay.position)
-        var signs = (0..<width).map { $0 < shown ? SafeText("━") : SafeText("─") }
+        var symbols = (0..<width).map { $0 < shown ? SafeText("━") : SafeText("─") }
         var slots = (0..<width).map { $0 < shown ? StyleRole.accent : StyleRole.dim }
         for event in replay.events {
             let index = position(event.time)
             guard slots[index] != .bad else { continue }
-            signs[index] = event.isBad ? "▲" : "·"
+            symbols[index] = event.isBad ? "▲" : "·"
             slots[index] = event.isBad ? .bad : .accent
         }
-        signs[shown] = "┃"
+        symbols[shown] = "┃"
         slots[shown] = .cursor
-        line = Line(zip(signs, slots).map { Span($0, $1) })
+        line = Line(zip(symbols, slots).map { Span($0, $1) })
     }
 }

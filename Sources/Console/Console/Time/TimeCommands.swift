@@ -7,13 +7,13 @@ enum TimeCommands {
         Command(
             "seek TIME|+TIME|-TIME|N%|start|end",
             "jump to a position in a recording",
-            arguments: [.words(["start", "end", "+30s", "-30s"])],
+            arguments: [.arguments(["start", "end", "+30s", "-30s"])],
             counts: 1...1
         ) { model, call throws(CommandRejection) in [.seek(try model.readSeek(call.word(0)))] },
         Command(
             "speed N|pause|run",
             "set the simulation speed",
-            arguments: [.words(["1", "2", "4", "8", "pause", "run"])],
+            arguments: [.arguments(["1", "2", "4", "8", "pause", "run"])],
             counts: 1...1
         ) { model, call throws(CommandRejection) in
             if model.replay == nil { try model.requireSimulation() }

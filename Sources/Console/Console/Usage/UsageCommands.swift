@@ -8,7 +8,9 @@ enum UsageCommands {
             "top [tasks|services|stacks|nodes] [cpu|mem|net|io]",
             "show live resource usage, highest first",
             docker: "docker stats",
-            arguments: [.words(kinds.map(\.noun) + columns.map(\.0)), .words(columns.map(\.0))],
+            arguments: [
+                .arguments(kinds.map(\.noun) + columns.map(\.0)), .arguments(columns.map(\.0)),
+            ],
             counts: 0...2
         ) { model, call throws(CommandRejection) in
             var kind = TableKind.tasks(.all)

@@ -220,11 +220,11 @@ extension TablePage {
         var changes = SlotChanges()
         switch pendingWork {
         case .everything: return
-        case .places(let known): changes = known
+        case .slots(let known): changes = known
         case .nothing: break
         }
         pendingWork = .nothing
         for task in tasks where scope.contains(task) { changes.record(task) }
-        pendingWork = changes.isEmpty ? .nothing : .places(changes)
+        pendingWork = changes.isEmpty ? .nothing : .slots(changes)
     }
 }

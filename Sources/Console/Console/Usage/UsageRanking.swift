@@ -114,11 +114,11 @@ extension UsageCall {
     /// Creates a request for the named objects, or for the whole swarm if there are no names.
     ///
     /// - Throws: An error if a name matches no object.
-    package init(named words: [String], in snapshot: ClusterSnapshot) throws(CommandRejection) {
+    package init(named arguments: [String], in snapshot: ClusterSnapshot) throws(CommandRejection) {
         let wall = snapshot.wallTime(of: snapshot.now)
         let resolver = NameResolver(cluster: ClusterState(snapshot, receivedAt: wall))
         var subjects: [ObjectReference] = []
-        for word in words {
+        for word in arguments {
             if let service = try? resolver.service(word) {
                 subjects.append(.service(service.id))
             } else if let node = try resolver.nodeIfAny(word) {

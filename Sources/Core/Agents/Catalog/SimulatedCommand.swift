@@ -9,8 +9,8 @@ struct SimulatedCommand: Equatable {
 
     let exit: ExitRule
 
-    init?(_ words: [String]) {
-        let parts = words.flatMap { $0.split { Self.separators.contains($0) } }.map(String.init)
+    init?(_ arguments: [String]) {
+        let parts = arguments.flatMap { $0.split { Self.separators.contains($0) } }.map(String.init)
         guard let first = parts.first else { return nil }
         let isShell = Self.shells.contains(first)
         guard isShell || ["sleep", "true", "false"].contains(first) else { return nil }

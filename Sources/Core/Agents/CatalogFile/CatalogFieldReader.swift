@@ -127,7 +127,7 @@ struct CatalogField {
 struct CatalogFieldReader {
     /// The fields in file order.
     let all: [CatalogField]
-    private let place: ImageCatalogError
+    private let location: ImageCatalogError
 
     // Creates a reader that allows the given `keys`, or any key if `keys` is `nil`.
     init(
@@ -136,7 +136,7 @@ struct CatalogFieldReader {
         file: String,
         keys: [String]?
     ) throws(ImageCatalogError) {
-        place = ImageCatalogError(
+        location = ImageCatalogError(
             file: file,
             line: node.location.line,
             path: path,
@@ -147,7 +147,7 @@ struct CatalogFieldReader {
                 all = []
                 return
             }
-            throw place
+            throw location
         }
         var fields: [CatalogField] = []
         for member in members {
@@ -174,7 +174,7 @@ struct CatalogFieldReader {
     }
 
     func missing(_ keys: String) -> ImageCatalogError {
-        var error = place
+        var error = location
         error.problem = .missingKey(keys)
         return error
     }

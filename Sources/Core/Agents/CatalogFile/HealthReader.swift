@@ -36,11 +36,11 @@ enum HealthReader {
     private static func failure(_ field: CatalogField) throws(ImageCatalogError)
         -> HealthBehavior.Failure
     {
-        let words = try field.text().split(separator: " ")
-        guard words.count == 2, ["request", "requests"].contains(words[1]) else {
+        let fields = try field.text().split(separator: " ")
+        guard fields.count == 2, ["request", "requests"].contains(fields[1]) else {
             return .afterTime(try field.duration())
         }
-        guard let count = Int64(words[0]), (0...1_000_000).contains(count) else {
+        guard let count = Int64(fields[0]), (0...1_000_000).contains(count) else {
             throw field.expected("a number of requests up to 1000000, or a duration")
         }
         return .afterRequests(count)

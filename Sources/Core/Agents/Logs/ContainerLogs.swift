@@ -149,10 +149,10 @@ extension ContainerLogs {
             start: start,
             endAge: end.map { ($0 - start).nanoseconds } ?? ProbeSchedule.never
         )
-        let saysGoodbye = !isCut && task.isDead && task.endedInPeace
-        life.streams = streams(life, task.id.seed, saysGoodbye: saysGoodbye)
-        let words = task.spec.value.container.command + task.spec.value.container.args
-        if let name = words.first, !Agents.isCommandKnown(task.spec.value.container) {
+        let logsShutdown = !isCut && task.isDead && task.endedInPeace
+        life.streams = streams(life, task.id.seed, logsShutdown: logsShutdown)
+        let arguments = task.spec.value.container.command + task.spec.value.container.args
+        if let name = arguments.first, !Agents.isCommandKnown(task.spec.value.container) {
             let line = "(simulated) \(name) behaves as the image catalog describes \(task.image)"
             let rule = LogRule(
                 trigger: .start(after: .zero),
@@ -170,7 +170,7 @@ extension ContainerLogs {
     private func streams(
         _ life: ContainerLife,
         _ id: UInt64,
-        saysGoodbye: Bool
+        logsShutdown: Bool
     ) -> [LogStream] {
         var streams: [LogStream] = []
         for (index, rule) in life.profile.logs.enumerated() {
@@ -186,7 +186,7 @@ extension ContainerLogs {
                 add(.periodic(after: after.nanoseconds, mean: mean, spread: spread, seed: seed))
             case .stop:
                 let length = rule.duration.nanoseconds
-                if saysGoodbye { add(.once(at: max(0, life.endAge - length))) }
+                if logsShutdown { add(.once(at: max(0, life.endAge - length))) }
             case .request(let paths):
                 for (ticks, path) in life.requests where paths.isEmpty || paths.contains(path) {
                     add(ticks, path: path)

@@ -86,10 +86,10 @@ extension LogTemplate {
         ]
 
         init?(_ text: String) {
-            let words = text.split(separator: " ", maxSplits: 1).map(String.init)
-            guard let name = words.first else { return nil }
-            if words.count == 2 {
-                guard let field = Self.named(name, argument: words[1]) else { return nil }
+            let fields = text.split(separator: " ", maxSplits: 1).map(String.init)
+            guard let name = fields.first else { return nil }
+            if fields.count == 2 {
+                guard let field = Self.named(name, argument: fields[1]) else { return nil }
                 self = field
             } else if name.hasPrefix(".Env.") {
                 self.init(variable: name.dropFirst(5))

@@ -84,7 +84,7 @@ struct LogTemplateValues {
         switch field {
         case .counter: return String(number + 1)
         case .time(let format): return format.text(of: epoch + (moment - .zero))
-        case .choice(let words): return words[Int(random.next() % UInt64(words.count))]
+        case .choice(let choices): return choices[Int(random.next() % UInt64(choices.count))]
         case .number(let range):
             let span = UInt64(range.upperBound - range.lowerBound) + 1
             return String(range.lowerBound + Int64(random.next() % span))

@@ -60,24 +60,24 @@ extension FileTree {
         let root = FileNode(Entry(.directory, modified: made))
         var tree = FileTree(root: root, base: image)
         for path in directories + (image == .busybox ? [] : moreDirectories) {
-            tree.place(Entry(.directory, modified: made), path)
+            tree.insert(Entry(.directory, modified: made), path)
         }
         for path in ["/tmp", "/var/tmp"] where tree.entry(at: path) != nil {
-            tree.place(Entry(.directory, mode: 0o1777, modified: made), path)
+            tree.insert(Entry(.directory, mode: 0o1777, modified: made), path)
         }
-        tree.place(Entry(.directory, mode: 0o700, modified: made), "/root")
+        tree.insert(Entry(.directory, mode: 0o700, modified: made), "/root")
         let note = "The small programs of simulated containers: no machine code is in here.\n"
-        tree.place(file(note, mode: 0o755), "/bin/busybox")
+        tree.insert(file(note, mode: 0o755), "/bin/busybox")
         for name in ShellProgram.files {
-            tree.place(Entry(.link("/bin/busybox"), modified: made), "/bin/" + name)
+            tree.insert(Entry(.link("/bin/busybox"), modified: made), "/bin/" + name)
         }
-        for (path, text) in files(image) { tree.place(file(text), path) }
-        tree.place(file("root:*::0:::::\n", mode: 0o640), "/etc/shadow")
+        for (path, text) in files(image) { tree.insert(file(text), path) }
+        tree.insert(file("root:*::0:::::\n", mode: 0o640), "/etc/shadow")
         for (name, minor) in [("null", UInt8(3)), ("zero", 5), ("full", 7), ("urandom", 9)] {
-            tree.place(Entry(.device(major: 1, minor: minor), modified: made), "/dev/" + name)
+            tree.insert(Entry(.device(major: 1, minor: minor), modified: made), "/dev/" + name)
         }
         for (name, number) in [("stdin", 0), ("stdout", 1), ("stderr", 2)] {
-            tree.place(Entry(.link("/proc/self/fd/\(number)"), modified: made), "/dev/" + name)
+            tree.insert(Entry(.link("/proc/self/fd/\(number)"), modified: made), "/dev/" + name)
         }
         return tree
     }
@@ -89,7 +89,7 @@ extension FileTree {
     /// Adds an entry while a tree is built.
     ///
     /// This cannot fail because each directory is added before its contents.
-    private mutating func place(_ entry: Entry, _ path: String) { try? put(entry, at: path) }
+    private mutating func insert(_ entry: Entry, _ path: String) { try? put(entry, at: path) }
 
     private static func files(_ image: BaseImage) -> [(String, String)] {
         var files = [

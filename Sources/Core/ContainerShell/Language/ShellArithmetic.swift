@@ -92,16 +92,16 @@ struct ShellArithmetic {
         let start = index
         if let name = name() {
             if take("=", not: "=") { return assign(name, try assignment()) }
-            for sign in ["+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>"] {
+            for symbol in ["+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>"] {
                 let mark = index
                 skip()
-                let end = index + sign.utf8.count
-                if end < characters.count, characters[index..<end].elementsEqual(sign.utf8),
+                let end = index + symbol.utf8.count
+                if end < characters.count, characters[index..<end].elementsEqual(symbol.utf8),
                     characters[end] == UInt8(ascii: "=")
                 {
                     index = end + 1
                     let right = try assignment()
-                    return assign(name, try apply(sign, read(name), right))
+                    return assign(name, try apply(symbol, read(name), right))
                 }
                 index = mark
             }
@@ -131,7 +131,7 @@ struct ShellArithmetic {
         ["+", "-"], ["*", "/", "%"],
     ]
 
-    private mutating func sign(of level: Int) -> String? {
+    private mutating func marker(of level: Int) -> String? {
         skip()
         for symbol in Self.levels[level] {
             let end = index + symbol.utf8.count
@@ -152,7 +152,7 @@ struct ShellArithmetic {
     private mutating func binary(_ level: Int) throws(ShellFailure) -> Int64 {
         guard level < Self.levels.count else { return try unary() }
         var left = try binary(level + 1)
-        while let symbol = sign(of: level) {
+        while let symbol = marker(of: level) {
             // A short-circuited operand is parsed without side effects.
             let isSettled = (symbol == "&&" && left == 0) || (symbol == "||" && left != 0)
             if isSettled { idle += 1 }

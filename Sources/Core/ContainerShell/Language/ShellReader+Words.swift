@@ -197,13 +197,13 @@ extension ShellReader {
         }
         let countsEmpty = take(":")
         if let byte = current,
-            let way = ScriptWord.Parameter.Otherwise(
+            let method = ScriptWord.Parameter.Otherwise(
                 rawValue: String(decoding: [byte], as: UTF8.self)
             ),
             !(countsEmpty && byte == UInt8(ascii: "-") && next() == 0x20)
         {
             index += 1
-            return .otherwise(way, countsEmpty: countsEmpty, try inner("}"))
+            return .otherwise(method, countsEmpty: countsEmpty, try inner("}"))
         }
         guard countsEmpty else { throw .unexpected("bad substitution") }
         let start = try inner(":}")

@@ -58,9 +58,9 @@ struct PingRun: Codable, Sendable {
 
     init(host: String) { self.host = host }
 
-    mutating func note(_ hasAnswered: Bool) {
+    mutating func note(_ hasResponded: Bool) {
         sent += 1
-        if hasAnswered { received += 1 }
+        if hasResponded { received += 1 }
     }
 
     var statistics: ShellOutput {

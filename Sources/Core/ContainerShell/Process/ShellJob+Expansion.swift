@@ -185,9 +185,9 @@ extension ShellJob {
     ) throws(ShellFailure) -> String {
         let name = parameter.name
         let value = parameterValue(name, &context.random)
-        if case .otherwise(let way, let countsEmpty, let word) = parameter.change {
+        if case .otherwise(let method, let countsEmpty, let word) = parameter.change {
             let has = value.map { !countsEmpty || !$0.isEmpty } ?? false
-            return try otherwise(name, has ? value : nil, way, word, &context)
+            return try otherwise(name, has ? value : nil, method, word, &context)
         }
         if value == nil, options.needsValues, !["@", "*"].contains(name) {
             throw ShellFailure(message: "\(name): parameter not set", code: 2, endsScript: true)
@@ -228,11 +228,11 @@ extension ShellJob {
     private mutating func otherwise(
         _ name: String,
         _ value: String?,
-        _ way: ScriptWord.Parameter.Otherwise,
+        _ method: ScriptWord.Parameter.Otherwise,
         _ word: ScriptWord,
         _ context: inout Context
     ) throws(ShellFailure) -> String {
-        switch way {
+        switch method {
         case .use:
             if let value { return value }
             return try text(of: word, &context)
@@ -276,10 +276,10 @@ extension ShellJob {
         case .replace(let word, let new, _): return substitutions(in: [word, new])
         case .part(let start, let length):
             return substitutions(in: [start] + (length.map { [$0] } ?? []))
-        case .otherwise(let way, let countsEmpty, let word):
+        case .otherwise(let method, let countsEmpty, let word):
             // Substitutions in an unused alternative do not run.
             let has = has(parameter.name, countsEmpty: countsEmpty)
-            return has == (way == .instead) ? substitutions(in: [word]) : []
+            return has == (method == .instead) ? substitutions(in: [word]) : []
         }
     }
 }

@@ -228,10 +228,10 @@ extension ShellProcess {
         ping.address = address
         push(.program(.ping(ping)), index)
         write(.out("PING \(ping.host) (\(address)): 56 data bytes\n"), index)
-        reach(address, index)
+        connect(address, index)
     }
 
-    private mutating func reach(_ address: String, _ index: Int) {
+    private mutating func connect(_ address: String, _ index: Int) {
         let isOwn =
             address.hasPrefix("127.") || setting.addresses.contains { $0.hasPrefix(address + "/") }
         if isOwn { jobs[index].answer = ShellOutput() } else { ask(.echo(from: address), index) }
@@ -242,7 +242,7 @@ extension ShellProcess {
         guard let response = jobs[index].answer else {
             // The pause between pings has elapsed, so send the next ping.
             push(.program(.ping(ping)), index)
-            return reach(ping.address, index)
+            return connect(ping.address, index)
         }
         jobs[index].answer = nil
         if ping.isLookUp { return show(response, of: ping.host, index) }
@@ -297,7 +297,7 @@ extension ShellProcess {
             arguments,
             flags: isWget ? "qcSZNsf" : "sSfIiLkvgZNq#O",
             valued: isWget ? "OTtUPYoHm" : "oHXdmuwATR",
-            words: words
+            longNames: words
         )
         guard let address = options.rest.first,
             let fetch = ShellFetch(

@@ -61,10 +61,12 @@ package struct ShellFetch: Codable, Hashable, Sendable {
         if rest.hasPrefix("http://") { rest = rest.dropFirst(7) }
         guard !rest.contains("://") else { return nil }
         let slash = rest.firstIndex(of: "/") ?? rest.endIndex
-        let place = rest[..<slash].split(separator: ":", omittingEmptySubsequences: false)
-        guard let host = place.first, !host.isEmpty, place.count <= 2 else { return nil }
-        if place.count == 2 {
-            guard let number = UInt32(place[1]), (1...65_535).contains(number) else { return nil }
+        let location = rest[..<slash].split(separator: ":", omittingEmptySubsequences: false)
+        guard let host = location.first, !host.isEmpty, location.count <= 2 else { return nil }
+        if location.count == 2 {
+            guard let number = UInt32(location[1]), (1...65_535).contains(number) else {
+                return nil
+            }
             port = number
         } else {
             port = nil

@@ -11,7 +11,7 @@ struct ProgramOptions {
     ///   - arguments: the arguments to parse.
     ///   - flags: the option letters that take no value.
     ///   - valued: the option letters that take a value.
-    ///   - words: long option names, mapped to their letters.
+    ///   - longNames: long option names, mapped to their letters.
     ///   - stopsEarly: whether option parsing stops at the first positional argument.
     /// - Throws: if an option is unknown or its value is missing.
     init(
@@ -19,7 +19,7 @@ struct ProgramOptions {
         _ arguments: [String],
         flags: String = "",
         valued: String = "",
-        words: [String: Character] = [:],
+        longNames: [String: Character] = [:],
         stopsEarly: Bool = false
     ) throws(ShellFailure) {
         var left = arguments[...]
@@ -38,7 +38,7 @@ struct ProgramOptions {
             }
             if argument.hasPrefix("--") {
                 let parts = argument.dropFirst(2).split(separator: "=", maxSplits: 1)
-                guard let letter = words[String(parts.first ?? "")] else {
+                guard let letter = longNames[String(parts.first ?? "")] else {
                     throw ShellFailure(
                         message: "\(name): unrecognized option: \(argument.dropFirst(2))"
                     )

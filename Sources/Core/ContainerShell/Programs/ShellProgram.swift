@@ -42,8 +42,8 @@ enum ShellProgram: String, CaseIterable, Sendable {
         guard word.contains("/") else {
             if shells.contains(word) { return .shell }
             if let program = ShellProgram(rawValue: word) { return .program(program) }
-            for folder in path.split(separator: ":") {
-                let found = file(folder + "/" + word, files)
+            for entry in path.split(separator: ":") {
+                let found = file(entry + "/" + word, files)
                 if found != .missing, found != .denied { return found }
             }
             return .missing
@@ -68,8 +68,8 @@ enum ShellProgram: String, CaseIterable, Sendable {
             return bytes.prefix(512).contains(0) ? .missing : .script(path)
         }
         let line = String(decoding: bytes.prefix { $0 != 0x0A }.dropFirst(2), as: UTF8.self)
-        let words = line.split(separator: " ").map { ContainerPath.name(of: String($0)) }
-        let interpreter = words.first == "env" ? words.dropFirst().first : words.first
+        let fields = line.split(separator: " ").map { ContainerPath.name(of: String($0)) }
+        let interpreter = fields.first == "env" ? fields.dropFirst().first : fields.first
         return shells.contains(interpreter ?? "") ? .script(path) : .missing
     }
 

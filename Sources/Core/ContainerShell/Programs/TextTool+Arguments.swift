@@ -79,7 +79,7 @@ extension TextTool {
             let work = Arguments(
                 command: options.rest.isEmpty ? ["echo"] : options.rest,
                 most: options.values["n"].flatMap { Int($0) }.map { max(1, $0) },
-                place: options.values["I"],
+                location: options.values["I"],
                 isNullSeparated: options.has("0")
             )
             return Call(tool: .init(name, .arguments(work)))
@@ -106,7 +106,7 @@ extension TextTool {
                 rest.append(word)
             }
         }
-        let words: [String: Character] = [
+        let longNames: [String: Character] = [
             "quiet": "q", "silent": "q", "ignore-case": "i", "invert-match": "v", "count": "c",
             "line-number": "n", "recursive": "r", "extended-regexp": "E", "fixed-strings": "F",
             "only-matching": "o", "color": "s", "no-filename": "h",
@@ -116,7 +116,7 @@ extension TextTool {
             rest,
             flags: "qivcnlrREFowxshHaL",
             valued: "ABCme",
-            words: words
+            longNames: longNames
         )
         var sources = options.rest
         if texts.isEmpty {

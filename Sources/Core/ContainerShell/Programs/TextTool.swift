@@ -27,7 +27,7 @@ struct TextTool: Codable, Sendable {
     struct Arguments: Codable, Sendable {
         var command: [String]
         var most: Int?
-        var place: String?
+        var location: String?
         var isNullSeparated = false
         var kept: [UInt8] = []
     }

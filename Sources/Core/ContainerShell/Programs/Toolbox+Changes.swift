@@ -69,7 +69,7 @@ extension Toolbox {
             arguments,
             flags: "pv",
             valued: "m",
-            words: ["parents": "p", "mode": "m"]
+            longNames: ["parents": "p", "mode": "m"]
         )
         let now = now
         for path in options.rest {
@@ -91,8 +91,8 @@ extension Toolbox {
     }
 
     private mutating func rm(_ arguments: [String]) throws(ShellFailure) {
-        let words: [String: Character] = ["recursive": "r", "force": "f"]
-        let options = try ProgramOptions("rm", arguments, flags: "rRfiv", words: words)
+        let longNames: [String: Character] = ["recursive": "r", "force": "f"]
+        let options = try ProgramOptions("rm", arguments, flags: "rRfiv", longNames: longNames)
         let isRecursive = options.has("r") || options.has("R")
         let now = now
         for path in options.rest {
@@ -139,13 +139,13 @@ extension Toolbox {
     }
 
     private mutating func copy(_ arguments: [String]) throws(ShellFailure) {
-        let words: [String: Character] = ["recursive": "r", "force": "f", "archive": "a"]
+        let longNames: [String: Character] = ["recursive": "r", "force": "f", "archive": "a"]
         let options = try ProgramOptions(
             "cp",
             arguments,
             flags: "rRaflLPdpuvi",
             valued: "t",
-            words: words
+            longNames: longNames
         )
         let isRecursive = ["r", "R", "a"].contains { options.has($0) }
         let (last, sources) = try lastAndOthers("cp", options)
@@ -308,7 +308,7 @@ extension Toolbox {
                 try files.write([], to: whole, mode: 0o600, at: now)
             }
         }
-        if output.code == 0 { say(path + "\n") }
+        if output.code == 0 { write(path + "\n") }
     }
 
     private mutating func dd(_ arguments: [String]) throws(ShellFailure) {

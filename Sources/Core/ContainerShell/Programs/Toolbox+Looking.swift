@@ -9,9 +9,9 @@ extension Toolbox {
         case .find: try find(arguments)
         case .du: try du(arguments)
         case .df:
-            say("Filesystem           1K-blocks      Used Available Use% Mounted on\n")
+            write("Filesystem           1K-blocks      Used Available Use% Mounted on\n")
             let (size, used) = (FileTree.capacity / 1_024, files.size / 1_024)
-            say(
+            write(
                 "overlay              \(Self.padded(size, 9)) \(Self.padded(used, 9)) "
                     + "\(Self.padded(size - used, 9)) \(Self.padded(used * 100 / size, 3))% /\n"
             )
@@ -20,11 +20,11 @@ extension Toolbox {
             for path in options.rest {
                 let whole = absolute(path)
                 if options.has("f") {
-                    say((files.realPath(whole) ?? ContainerPath.plain(whole)) + "\n")
+                    write((files.realPath(whole) ?? ContainerPath.plain(whole)) + "\n")
                 } else if case .link(let target) =
                     files.entry(at: whole, followingLinks: false)?.kind
                 {
-                    say(target + "\n")
+                    write(target + "\n")
                 } else {
                     output.code = 1
                 }
@@ -32,7 +32,7 @@ extension Toolbox {
         default:
             for path in arguments where !path.hasPrefix("-") {
                 if let real = files.realPath(absolute(path)) {
-                    say(real + "\n")
+                    write(real + "\n")
                 } else {
                     complain("realpath", path, .notFound)
                 }
@@ -63,7 +63,7 @@ extension Toolbox {
             "ls",
             arguments,
             flags: flags,
-            words: ["all": "a", "color": "1"]
+            longNames: ["all": "a", "color": "1"]
         )
         var single: [Item] = []
         var directories: [Item] = []
@@ -93,11 +93,11 @@ extension Toolbox {
         let hasTitles = options.rest.count > 1 || options.has("R")
         while !directories.isEmpty {
             let directory = directories.removeFirst()
-            if hasTitles { say((output.out.isEmpty ? "" : "\n") + directory.name + ":\n") }
+            if hasTitles { write((output.out.isEmpty ? "" : "\n") + directory.name + ":\n") }
             let items = items(of: directory, options)
             if options.has("l") {
                 let blocks = items.reduce(0) { $0 + ($1.entry.size + 4_095) / 4_096 * 4 }
-                say("total \(blocks)\n")
+                write("total \(blocks)\n")
             }
             show(items, options)
             guard options.has("R") else { continue }
@@ -138,9 +138,9 @@ extension Toolbox {
                 name += "*"
             }
             if options.has("i") { name = "\(Self.number(of: item.path)) " + name }
-            say((options.has("l") ? description(of: item.entry, options) : "") + name)
-            if options.has("l"), case .link(let target) = item.entry.kind { say(" -> " + target) }
-            say("\n")
+            write((options.has("l") ? description(of: item.entry, options) : "") + name)
+            if options.has("l"), case .link(let target) = item.entry.kind { write(" -> " + target) }
+            write("\n")
         }
     }
 
@@ -176,7 +176,7 @@ extension Toolbox {
             arguments,
             flags: "Ltf",
             valued: "c",
-            words: ["format": "c"]
+            longNames: ["format": "c"]
         )
         for name in options.rest {
             let path = absolute(name)
@@ -194,7 +194,7 @@ extension Toolbox {
                     Modify: %y
                     Change: %z
                     """
-            say(Self.expand(format) { field(of: entry, name, path, $0) } + "\n")
+            write(Self.expand(format) { field(of: entry, name, path, $0) } + "\n")
         }
     }
 
@@ -267,7 +267,7 @@ extension Toolbox {
             var lines: [(Int, String)] = []
             _ = measure(path, name, &lines, isTop: true, options)
             for (size, name) in lines {
-                say("\(options.has("h") ? Self.human(size * 1_024) : "\(size)")\t\(name)\n")
+                write("\(options.has("h") ? Self.human(size * 1_024) : "\(size)")\t\(name)\n")
             }
         }
     }
@@ -309,8 +309,8 @@ extension Toolbox {
     }
 
     private mutating func find(_ arguments: [String]) throws(ShellFailure) {
-        let places = arguments.prefix { !$0.hasPrefix("-") && $0 != "!" && $0 != "(" }
-        var rest = arguments.dropFirst(places.count)
+        let locations = arguments.prefix { !$0.hasPrefix("-") && $0 != "!" && $0 != "(" }
+        var rest = arguments.dropFirst(locations.count)
         var search = Search()
         while let word = rest.popFirst() {
             switch word {
@@ -336,7 +336,7 @@ extension Toolbox {
                 }
             }
         }
-        for name in places.isEmpty ? ["."] : Array(places) {
+        for name in locations.isEmpty ? ["."] : Array(locations) {
             guard files.entry(at: absolute(name)) != nil else {
                 complain("find", name, .notFound)
                 continue
@@ -383,7 +383,7 @@ extension Toolbox {
             let (path, now) = (absolute(name), now)
             attempt("find", name) { (files) throws(FileError) in try files.remove(path, at: now) }
         } else {
-            say(name + search.end)
+            write(name + search.end)
         }
     }
 }

@@ -7,7 +7,7 @@ extension Toolbox {
         var values = arguments.dropFirst()
         repeat {
             let before = values.count
-            if !say(format, &values) { return }
+            if !write(format, &values) { return }
             // The format is reused as long as it consumes arguments.
             if values.count == before { return }
         } while !values.isEmpty
@@ -16,7 +16,7 @@ extension Toolbox {
     /// Prints the format once.
     ///
     /// Returns `false` if `\c` ended the output.
-    private mutating func say(_ format: String, _ values: inout ArraySlice<String>) -> Bool {
+    private mutating func write(_ format: String, _ values: inout ArraySlice<String>) -> Bool {
         var rest = Array(format.utf8)[...]
         while let byte = rest.popFirst() {
             if byte == UInt8(ascii: "\\") {
@@ -76,11 +76,11 @@ extension Toolbox {
         let missing = min(max(0, (width ?? 0) - text.count), 4_096)
         let fill = String(repeating: isNumber && flags.contains("0") ? "0" : " ", count: missing)
         if flags.contains("-") {
-            say(text + String(repeating: " ", count: missing))
+            write(text + String(repeating: " ", count: missing))
         } else if fill.hasPrefix("0"), let symbol = text.first, "+-".contains(symbol) {
-            say("\(symbol)\(fill)\(text.dropFirst())")
+            write("\(symbol)\(fill)\(text.dropFirst())")
         } else {
-            say(fill + text)
+            write(fill + text)
         }
         return true
     }

@@ -4,39 +4,43 @@ import Basics
 extension Toolbox {
     mutating func announce(_ program: ShellProgram, _ arguments: [String]) throws(ShellFailure) {
         switch program {
-        case .arch: say("x86_64\n")
+        case .arch: write("x86_64\n")
         case .date: try date(arguments)
         case .free:
-            say("              total        used        free      shared  buff/cache   available\n")
-            say("Mem:        1048576       65536      983040           0           0      983040\n")
+            write(
+                "              total        used        free      shared  buff/cache   available\n"
+            )
+            write(
+                "Mem:        1048576       65536      983040           0           0      983040\n"
+            )
         case .groups:
-            say((files.name(ofGroup: person.actor.group) ?? "\(person.actor.group)") + "\n")
+            write((files.name(ofGroup: person.actor.group) ?? "\(person.actor.group)") + "\n")
         case .hostname:
             if arguments.contains("-i") {
-                say(addresses.joined(separator: " ") + "\n")
+                write(addresses.joined(separator: " ") + "\n")
             } else if arguments.contains(where: { !$0.hasPrefix("-") }) {
                 throw ShellFailure(message: "hostname: sethostname: Operation not permitted")
             } else {
-                say(setting.hostname + "\n")
+                write(setting.hostname + "\n")
             }
         case .id: id(arguments)
-        case .ifconfig: say(interfaces)
+        case .ifconfig: write(interfaces)
         case .ip: try ip(arguments)
-        case .nproc: say("1\n")
+        case .nproc: write("1\n")
         case .printenv: printenv(arguments)
         case .ps:
-            say("PID   USER     TIME  COMMAND\n")
+            write("PID   USER     TIME  COMMAND\n")
             for process in processes {
                 let user = Self.filled(String(process.user.prefix(8)), 8)
-                say("\(Self.padded(process.number, 5)) \(user)  0:00 \(process.title)\n")
+                write("\(Self.padded(process.number, 5)) \(user)  0:00 \(process.title)\n")
             }
-        case .pwd: say(directory + "\n")
+        case .pwd: write(directory + "\n")
         case .tty:
-            say(setting.isTerminal ? "/dev/pts/0\n" : "not a tty\n")
+            write(setting.isTerminal ? "/dev/pts/0\n" : "not a tty\n")
             output.code = setting.isTerminal ? 0 : 1
         case .uname: try uname(arguments)
         case .uptime:
-            say(
+            write(
                 " \(CivilTime(now).formatted("%H:%M:%S")) up 1 min,  load average: 0.00, 0.00, 0.00\n"
             )
         case .which:
@@ -44,15 +48,15 @@ extension Toolbox {
             for name in arguments where !name.hasPrefix("-") {
                 switch ShellProgram.find(name, files, directory: directory, path: path) {
                 case .missing, .denied: output.code = 1
-                case .script(let path): say(path + "\n")
-                case .program, .shell: say((name.contains("/") ? name : "/bin/" + name) + "\n")
+                case .script(let path): write(path + "\n")
+                case .program, .shell: write((name.contains("/") ? name : "/bin/" + name) + "\n")
                 }
             }
         case .whoami:
             if files.name(ofUser: person.actor.user) == nil, UInt32(person.name) != nil {
                 throw ShellFailure(message: "whoami: unknown uid \(person.actor.user)")
             }
-            say(person.name + "\n")
+            write(person.name + "\n")
         default:
             throw ShellFailure(
                 message: "\(program.rawValue): not available in the simulated shell",
@@ -71,7 +75,7 @@ extension Toolbox {
             arguments,
             flags: "uRI",
             valued: "d",
-            words: ["utc": "u", "date": "d"]
+            longNames: ["utc": "u", "date": "d"]
         )
         var time = now
         if let text = options.values["d"] {
@@ -95,7 +99,7 @@ extension Toolbox {
             }
             format = String(desired.dropFirst())
         }
-        say(CivilTime(time).formatted(format) + "\n")
+        write(CivilTime(time).formatted(format) + "\n")
     }
 
     private mutating func id(_ arguments: [String]) {
@@ -106,20 +110,20 @@ extension Toolbox {
         let flags = arguments.filter { $0.hasPrefix("-") }.joined()
         let group = files.name(ofGroup: who.actor.group)
         if flags.contains("u") {
-            return say((flags.contains("n") ? who.name : "\(who.actor.user)") + "\n")
+            return write((flags.contains("n") ? who.name : "\(who.actor.user)") + "\n")
         }
         if flags.contains("g") || flags.contains("G") {
             let more = flags.contains("G") && user == nil ? setting.groups : []
             let numbers = [who.actor.group] + more.compactMap { files.group($0) }
-            let words = numbers.map { number in
+            let fields = numbers.map { number in
                 (flags.contains("n") ? files.name(ofGroup: number) : nil) ?? "\(number)"
             }
-            return say(words.joined(separator: " ") + "\n")
+            return write(fields.joined(separator: " ") + "\n")
         }
         let name = files.name(ofUser: who.actor.user).map { "(\($0))" } ?? ""
         let groupName = group.map { "(\($0))" } ?? ""
-        say("uid=\(who.actor.user)\(name) gid=\(who.actor.group)\(groupName)")
-        say(who.actor.user == 0 ? " groups=\(who.actor.group)\(groupName)\n" : "\n")
+        write("uid=\(who.actor.user)\(name) gid=\(who.actor.group)\(groupName)")
+        write(who.actor.user == 0 ? " groups=\(who.actor.group)\(groupName)\n" : "\n")
     }
 
     private mutating func uname(_ arguments: [String]) throws(ShellFailure) {
@@ -131,16 +135,16 @@ extension Toolbox {
         let desired = fields.filter {
             options.has("a") || options.has($0.0) || (options.letters.isEmpty && $0.0 == "s")
         }
-        say(desired.map(\.1).joined(separator: " ") + "\n")
+        write(desired.map(\.1).joined(separator: " ") + "\n")
     }
 
     private mutating func printenv(_ arguments: [String]) {
         guard let name = arguments.first else {
-            for (name, value) in environment { say("\(name)=\(value)\n") }
+            for (name, value) in environment { write("\(name)=\(value)\n") }
             return
         }
         if let value = environment.first(where: { $0.name == name })?.value {
-            say(value + "\n")
+            write(value + "\n")
         } else {
             output.code = 1
         }
@@ -162,19 +166,21 @@ extension Toolbox {
         let subject = arguments.first { !$0.hasPrefix("-") } ?? "address"
         guard !subject.hasPrefix("r") else {
             for (index, address) in setting.addresses.enumerated() {
-                say("\(address) dev eth\(index) scope link\n")
+                write("\(address) dev eth\(index) scope link\n")
             }
             return
         }
         guard subject.hasPrefix("a") || subject.hasPrefix("l") else {
             throw ShellFailure(message: "ip: '\(subject)': only addr, link and route are simulated")
         }
-        say(
+        write(
             "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN\n    inet 127.0.0.1/8 scope host lo\n"
         )
         for (index, address) in setting.addresses.enumerated() {
-            say("\(index + 2): eth\(index): <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450 state UP\n")
-            say("    inet \(address) scope global eth\(index)\n")
+            write(
+                "\(index + 2): eth\(index): <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1450 state UP\n"
+            )
+            write("    inet \(address) scope global eth\(index)\n")
         }
     }
 }

@@ -193,11 +193,11 @@ extension Toolbox {
         guard argv.isEmpty, !arguments.isEmpty else {
             throw ShellFailure(message: "expr: syntax error", code: 2)
         }
-        say(result + "\n")
+        write(result + "\n")
         output.code = result.isEmpty || result == "0" ? 1 : 0
     }
 
-    private static let signs: [Set<String>] = [
+    private static let symbols: [Set<String>] = [
         ["|"], ["&"], ["=", "==", "!=", "<", "<=", ">", ">="], ["+", "-"], ["*", "/", "%"], [":"],
     ]
 
@@ -207,7 +207,7 @@ extension Toolbox {
         depth: Int
     ) throws(ShellFailure) -> String {
         guard depth < 200 else { throw ShellFailure(message: "expr: nested too deep", code: 2) }
-        guard level < signs.count else {
+        guard level < symbols.count else {
             guard let word = arguments.popFirst() else {
                 throw ShellFailure(message: "expr: syntax error", code: 2)
             }
@@ -220,7 +220,7 @@ extension Toolbox {
             return inner
         }
         var left = try expression(&arguments, level: level + 1, depth: depth + 1)
-        while let symbol = arguments.first, signs[level].contains(symbol) {
+        while let symbol = arguments.first, symbols[level].contains(symbol) {
             arguments.removeFirst()
             let right = try expression(&arguments, level: level + 1, depth: depth + 1)
             left = try apply(symbol, left, right)

@@ -17,7 +17,7 @@ struct Toolbox {
     let processes: [Process]
     var output = ShellOutput()
 
-    mutating func say(_ text: String) { output.out += Array(text.utf8) }
+    mutating func write(_ text: String) { output.out += Array(text.utf8) }
 
     /// Prints an error and sets the exit code to 1 without stopping the program.
     mutating func complain(_ text: String) {
@@ -61,9 +61,9 @@ struct Toolbox {
             let name = ContainerPath.name(of: path)
             let end = arguments.dropFirst().first ?? ""
             let isCut = !end.isEmpty && name.hasSuffix(end) && name != end
-            say((isCut ? String(name.dropLast(end.count)) : name) + "\n")
-        case .dirname: say(ContainerPath.parent(of: arguments.first ?? ".") + "\n")
-        case .clear: say("\u{1B}[H\u{1B}[J")
+            write((isCut ? String(name.dropLast(end.count)) : name) + "\n")
+        case .dirname: write(ContainerPath.parent(of: arguments.first ?? ".") + "\n")
+        case .clear: write("\u{1B}[H\u{1B}[J")
         case .echo: echo(arguments)
         case .printf: try printf(arguments)
         case .expr: try expr(arguments)
@@ -89,10 +89,10 @@ struct Toolbox {
             rest.removeFirst()
         }
         let text = rest.joined(separator: " ")
-        guard readsMarks else { return say(text + (hasEnd ? "\n" : "")) }
+        guard readsMarks else { return write(text + (hasEnd ? "\n" : "")) }
         let read = TextEscapes.bytes(of: text)
         output.out += read.bytes
-        if hasEnd, !read.isStopped { say("\n") }
+        if hasEnd, !read.isStopped { write("\n") }
     }
 
     private mutating func seq(_ arguments: [String]) throws(ShellFailure) {
@@ -117,6 +117,6 @@ struct Toolbox {
         let all = stride(from: first, through: last, by: step).map { "\($0)" }
         let width = options == "-w" ? all.map(\.count).max() ?? 0 : 0
         let shown = all.map { String(repeating: "0", count: max(0, width - $0.count)) + $0 }
-        if !shown.isEmpty { say(shown.joined(separator: separator) + "\n") }
+        if !shown.isEmpty { write(shown.joined(separator: separator) + "\n") }
     }
 }

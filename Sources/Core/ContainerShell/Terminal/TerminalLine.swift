@@ -121,8 +121,8 @@ package struct TerminalLine: Sendable {
 
     private var wordStart: Int {
         let space = [UInt8(ascii: " ")]
-        let words = text[..<cursor].lastIndex { $0 != space }.map { $0 + 1 } ?? 0
-        return text[..<words].lastIndex(of: space).map { $0 + 1 } ?? 0
+        let fields = text[..<cursor].lastIndex { $0 != space }.map { $0 + 1 } ?? 0
+        return text[..<fields].lastIndex(of: space).map { $0 + 1 } ?? 0
     }
 
     private mutating func removed(_ range: Range<Int>) -> [Event] {

@@ -31,8 +31,8 @@ package struct DockerfileLine: Hashable, Sendable {
         guard text.first == "[", let value = try? JSONParser.parse(Array(text.utf8)),
             case .array(let elements) = value
         else { return nil }
-        let words = elements.compactMap(\.text)
-        return words.count == elements.count ? words : nil
+        let arguments = elements.compactMap(\.text)
+        return arguments.count == elements.count ? arguments : nil
     }
 }
 
@@ -129,7 +129,7 @@ package struct DockerfileWords {
     package func word(_ text: String) -> String { read(text, splits: false).first ?? "" }
 
     /// Expands a string and splits it at whitespace.
-    package func words(_ text: String) -> [String] { read(text, splits: true) }
+    package func arguments(_ text: String) -> [String] { read(text, splits: true) }
 
     /// Parses `NAME=VALUE …` or the legacy form `NAME VALUE`.
     package func pairs(_ text: String) -> [(name: String, value: String)] {
@@ -138,14 +138,14 @@ package struct DockerfileWords {
             let rest = text.dropFirst(first.count).drop { $0.isWhitespace }
             return [(word(String(first)), word(String(rest)))]
         }
-        return words(text).map { word in
+        return arguments(text).map { word in
             let name = word.prefix { $0 != "=" }
             return (String(name), String(word.dropFirst(name.count + 1)))
         }
     }
 
     private func read(_ text: String, splits: Bool) -> [String] {
-        var words: [String] = []
+        var arguments: [String] = []
         var word = ""
         var isOpen = false
         var quote: Character?
@@ -167,15 +167,15 @@ package struct DockerfileWords {
                 word += value(&rest)
                 isOpen = true
             } else if splits, quote == nil, symbol.isWhitespace {
-                if isOpen { words.append(word) }
+                if isOpen { arguments.append(word) }
                 (word, isOpen) = ("", false)
             } else {
                 word.append(symbol)
                 isOpen = true
             }
         }
-        if isOpen { words.append(word) }
-        return words
+        if isOpen { arguments.append(word) }
+        return arguments
     }
 
     /// Expands the variable reference after a dollar sign.

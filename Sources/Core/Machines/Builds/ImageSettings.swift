@@ -32,7 +32,7 @@ package enum ImageSettings {
     /// Returns an image's environment as a dictionary.
     package static func variables(of config: JSONValue) -> [String: String] {
         var variables: [String: String] = [:]
-        for line in config["Env"]?.words ?? [] {
+        for line in config["Env"]?.cellTexts ?? [] {
             let name = line.prefix { $0 != "=" }
             variables[String(name)] = String(line.dropFirst(name.count + 1))
         }
@@ -57,7 +57,7 @@ package enum ImageSettings {
     ) throws(EngineError) -> String? {
         switch line.name {
         case "CMD", "ENTRYPOINT":
-            let shell = config["Shell"]?.words ?? ["/bin/sh", "-c"]
+            let shell = config["Shell"]?.cellTexts ?? ["/bin/sh", "-c"]
             let command = line.list ?? shell + [line.text]
             let key = line.name == "CMD" ? "Cmd" : "Entrypoint"
             config[key] = JSONValue(command)
@@ -65,7 +65,7 @@ package enum ImageSettings {
             let list = command.map { goQuoted($0) }.joined(separator: " ")
             return "\(line.name) [\(list)]"
         case "ENV":
-            var lines = config["Env"]?.words ?? []
+            var lines = config["Env"]?.cellTexts ?? []
             let pairs = words.pairs(line.text)
             for (name, value) in pairs {
                 try check(name, line)
@@ -84,11 +84,11 @@ package enum ImageSettings {
             config["Labels"] = JSONValue(labels)
             return "LABEL " + pairs.map { "\($0.name)=\($0.value)" }.joined(separator: " ")
         case "EXPOSE":
-            let ports = words.words(line.text)
+            let ports = words.arguments(line.text)
             for port in ports { try expose(port, &config) }
             return "EXPOSE " + ports.joined(separator: " ")
         case "VOLUME":
-            let paths = line.list ?? words.words(line.text)
+            let paths = line.list ?? words.arguments(line.text)
             for path in paths { config.setMember("Volumes", path, [:]) }
             return "VOLUME [\(paths.joined(separator: " "))]"
         case "USER":
@@ -109,7 +109,7 @@ package enum ImageSettings {
             config["Shell"] = JSONValue(shell)
             return "SHELL [\(shell.joined(separator: " "))]"
         case "ONBUILD":
-            config["OnBuild"] = JSONValue((config["OnBuild"]?.words ?? []) + [line.text])
+            config["OnBuild"] = JSONValue((config["OnBuild"]?.cellTexts ?? []) + [line.text])
             return "ONBUILD " + line.text
         case "HEALTHCHECK":
             config["Healthcheck"] = try health(line)

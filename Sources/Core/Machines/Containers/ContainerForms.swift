@@ -55,9 +55,9 @@ package enum ContainerForms {
             if !all.isEmpty { config[key] = .object(all) }
         }
         if config["Labels"] == .null { config["Labels"] = [:] }
-        let environment = own["Env"]?.words ?? []
+        let environment = own["Env"]?.cellTexts ?? []
         let names = Set(environment.map { $0.prefix { $0 != "=" } })
-        let inherited = (image["Env"]?.words ?? []).filter {
+        let inherited = (image["Env"]?.cellTexts ?? []).filter {
             !names.contains($0.prefix { $0 != "=" })
         }
         config["Env"] = JSONValue(environment + inherited)
@@ -67,7 +67,7 @@ package enum ContainerForms {
             if own["Entrypoint"] ?? .null == .null {
                 config["Entrypoint"] = image["Entrypoint"] ?? .null
             }
-        } else if own["Entrypoint"]?.words == [""] {
+        } else if own["Entrypoint"]?.cellTexts == [""] {
             config["Entrypoint"] = .null
         }
         // A string is treated as a list with one element.

@@ -23,7 +23,7 @@ extension MachineEngine {
                 "Layers": [.string(layer)],
             ]
             if let index = manifest.firstIndex(where: { $0["Config"] == entry["Config"] }) {
-                let all = (manifest[index]["RepoTags"]?.words ?? []) + tags
+                let all = (manifest[index]["RepoTags"]?.cellTexts ?? []) + tags
                 manifest[index]["RepoTags"] = JSONValue(all)
                 continue
             }
@@ -112,9 +112,9 @@ extension MachineEngine {
             let name = ContainerPath.name(of: path).prefix { $0 != "." }
             let isDigest = name.count == 64 && name.allSatisfy(\.isHexDigit)
             let id = "sha256:" + (isDigest ? String(name) : ContainerID(using: &random).description)
-            let tags = (entry["RepoTags"]?.words ?? []).map { FamiliarName.tagged($0) }
+            let tags = (entry["RepoTags"]?.cellTexts ?? []).map { FamiliarName.tagged($0) }
             if images[id] == nil {
-                let layers = entry["Layers"]?.words ?? []
+                let layers = entry["Layers"]?.cellTexts ?? []
                 images.add(try Self.image(id, form, layers, files, at: now), at: now)
             }
             for tag in tags { images.tag(id, tag, at: now) }

@@ -161,11 +161,11 @@ extension MachineEngine {
     mutating func layMounts(_ id: ContainerID, at now: WallTime) {
         guard var container = containers[id] else { return }
         for mount in container.mounts {
-            let place = container.files.entry(at: mount.destination)
+            let location = container.files.entry(at: mount.destination)
             let source = disk.branch(at: mount.source)
-            if place == nil, source?.isDirectory ?? true {
+            if location == nil, source?.isDirectory ?? true {
                 try? container.files.makeDirectory(mount.destination, withParents: true, at: now)
-            } else if place == nil, let source {
+            } else if location == nil, let source {
                 let parent = ContainerPath.parent(of: mount.destination)
                 try? container.files.makeDirectory(parent, withParents: true, at: now)
                 try? container.files.graft(source, at: mount.destination)

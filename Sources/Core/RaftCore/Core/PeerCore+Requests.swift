@@ -34,7 +34,7 @@ extension PeerCore {
     /// Applies a committed membership change.
     mutating func makeChange(_ change: RaftMembershipChange) {
         if role == .leader, case .remove(let peer) = change {
-            sayGoodbye(to: peer)
+            notifyRemoval(to: peer)
         }
         guard membership.apply(change) else { return }
         matchProgress()
@@ -53,7 +53,7 @@ extension PeerCore {
     }
 
     /// Notifies a peer of its removal, or notifies all other peers if the leader is removed.
-    private mutating func sayGoodbye(to peer: RaftID) {
+    private mutating func notifyRemoval(to peer: RaftID) {
         if peer == id {
             broadcastAppend()
         } else if let position = progressIndex(of: peer) {

@@ -37,15 +37,15 @@ extension JSONValue {
     private func exact(_ key: String) -> JSONValue? { members.last { $0.key == key }?.value }
 
     /// Whether two values are equal, ignoring the order of object keys.
-    package func saysTheSame(as other: JSONValue) -> Bool {
+    package func isEquivalent(as other: JSONValue) -> Bool {
         switch (self, other) {
         case (.object(let mine), .object(let theirs)):
             mine.count == theirs.count
                 && mine.allSatisfy { member in
-                    other.exact(member.key).map { member.value.saysTheSame(as: $0) } ?? false
+                    other.exact(member.key).map { member.value.isEquivalent(as: $0) } ?? false
                 }
         case (.array(let mine), .array(let theirs)):
-            mine.count == theirs.count && zip(mine, theirs).allSatisfy { $0.saysTheSame(as: $1) }
+            mine.count == theirs.count && zip(mine, theirs).allSatisfy { $0.isEquivalent(as: $1) }
         default: self == other
         }
     }
@@ -57,7 +57,7 @@ extension JSONValue {
     /// Only the differences are applied. Keys that appear in neither copy are kept, including those
     /// of objects inside arrays. Scalars are replaced whole.
     package func applying(changeFrom before: JSONValue?, to after: JSONValue) -> JSONValue {
-        if let before, before.saysTheSame(as: after) { return self }
+        if let before, before.isEquivalent(as: after) { return self }
         if case .array(let desired) = after, case .array(let mine) = self,
             let known = before?.elements, known.count == mine.count
         {
@@ -67,7 +67,7 @@ extension JSONValue {
         var result = self
         for member in desired {
             let known = before?.exact(member.key)
-            if let known, known.saysTheSame(as: member.value) { continue }
+            if let known, known.isEquivalent(as: member.value) { continue }
             result[member.key] =
                 exact(member.key)?.applying(changeFrom: known, to: member.value) ?? member.value
         }
@@ -100,7 +100,7 @@ extension JSONValue {
             return found
         }
         // Match the unchanged elements first, so that none is mistaken for a changed element.
-        let same = desired.map { element in take { $0.saysTheSame(as: element) } }
+        let same = desired.map { element in take { $0.isEquivalent(as: element) } }
         return zip(desired, same).map { element, index in
             if let index { return mine[index] }
             guard let index = take({ $0.isSameThing(as: element) }) else { return element }

@@ -60,7 +60,7 @@ package struct Constraint: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// The valid keys, other than those of labels.
-    package static var attributeKeys: [String] { Subject.words.keys.sorted() + ["node.ip"] }
+    package static var attributeKeys: [String] { Subject.keywords.keys.sorted() + ["node.ip"] }
 }
 
 extension Sequence<Constraint> {
@@ -95,7 +95,7 @@ private enum Subject: Hashable, Sendable {
     /// An unknown key or an invalid address, which no node matches (CON-7, CON-8).
     case nothing
 
-    static let words: [String: Subject] = [
+    static let keywords: [String: Subject] = [
         "node.id": .id, "node.hostname": .hostname, "node.role": .role,
         "node.platform.os": .operatingSystem, "node.platform.arch": .architecture,
     ]
@@ -108,7 +108,7 @@ private enum Subject: Hashable, Sendable {
         } else if isSame(key, "node.ip") {
             self = Self.network(value)
         } else {
-            self = Self.words[key.lowercased()] ?? .nothing
+            self = Self.keywords[key.lowercased()] ?? .nothing
         }
     }
 

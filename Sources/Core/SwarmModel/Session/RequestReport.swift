@@ -11,7 +11,7 @@ package enum RequestTarget: Hashable, Codable, Sendable {
 }
 
 /// The route that connections take to a container.
-package enum RequestWay: String, Hashable, Codable, Sendable {
+package enum RequestRoute: String, Hashable, Codable, Sendable {
     /// The routing mesh: a published port on any node, load-balanced across the tasks.
     case ingress
     /// A port that a node publishes in host mode for one of its own tasks.
@@ -99,7 +99,7 @@ package struct RequestReport: Hashable, Codable, Sendable {
     package var count: Int
     /// The node that received the requests, or the node of the requesting task.
     package var entry: NodeID
-    package var way: RequestWay?
+    package var way: RequestRoute?
     package var service: ServiceID?
     package var network: NetworkID?
     /// The first address that the connection reached: the node's load balancer or a virtual IP.

@@ -15,7 +15,7 @@ extension Store {
             ?? tasks.last { $0.isLive && $0.isDesired } ?? tasks.last
     }
 
-    package func shownPlace(of task: SwarmTask) -> TaskSlot {
+    package func shownSlot(of task: SwarmTask) -> TaskSlot {
         guard task.slot == 0, let node = task.nodeID, isGlobalJob(task.serviceID) else {
             return task.slotKey
         }
@@ -23,7 +23,7 @@ extension Store {
     }
 
     /// Returns the slots in order: numbered slots first, then nodes.
-    package func shownPlaces(of service: ServiceID) -> [TaskSlot] {
+    package func shownSlots(of service: ServiceID) -> [TaskSlot] {
         guard isGlobalJob(service) else { return slotKeys(of: service) }
         return Set(tasks(of: service).compactMap(\.nodeID)).sorted().map { .node($0) }
     }

@@ -77,7 +77,7 @@ struct ServiceExport {
         let hosts = container.hosts.map { $0.split(separator: " ") }
         fields.put(
             "extra_hosts",
-            hosts.flatMap { words in words.dropFirst().map { "\($0):\(words[0])" } }
+            hosts.flatMap { tokens in tokens.dropFirst().map { "\($0):\(tokens[0])" } }
         )
         fields.put("dns", container.dns.nameservers)
         fields.put("dns_search", container.dns.search)

@@ -76,7 +76,7 @@ struct StackVariables {
         let start = ahead.startIndex
         ahead = ahead.drop { isNameStart($0) || ("0"..."9").contains($0) }
         let operation = ahead.first == ":" ? ahead.dropFirst() : ahead
-        if let sign = operation.first, sign == "-" || sign == "?" {
+        if let symbol = operation.first, symbol == "-" || symbol == "?" {
             ahead = operation.drop { $0 != "}" }
         }
         let end = ahead.startIndex

@@ -103,14 +103,16 @@ enum YAMLWriter {
     }
 
     /// Words that some YAML parsers read as booleans.
-    private static let words: Set<String> = ["y", "n", "yes", "no", "on", "off", "true", "false"]
+    private static let keywords: Set<String> = [
+        "y", "n", "yes", "no", "on", "off", "true", "false",
+    ]
 
     private static func needsQuotes(_ text: String) -> Bool {
         guard let first = text.unicodeScalars.first, let last = text.unicodeScalars.last else {
             return true
         }
         if ScalarResolution.content(ofPlain: text) != .text(text) { return true }
-        if words.contains(text.lowercased()) || text == "<<" || text == "=" { return true }
+        if keywords.contains(text.lowercased()) || text == "<<" || text == "=" { return true }
         if text == "-" || text.hasPrefix("- ") || text.hasPrefix("--") { return true }
         if " ?:,[]{}#&*!|>'\"%@`=".unicodeScalars.contains(first) || last == " " || last == ":" {
             return true

@@ -6,7 +6,7 @@ package struct ComposeStack: Hashable, Sendable {
     /// A service's name and location in the stack file.
     package struct Service: Hashable, Sendable {
         package let name: String
-        package let place: FileLocation
+        package let location: FileLocation
     }
 
     let file: StackFile
@@ -19,7 +19,7 @@ package struct ComposeStack: Hashable, Sendable {
     /// The services, sorted by name.
     package var services: [Service] {
         file.services.sorted { $0.key < $1.key }.map {
-            Service(name: $0.key, place: $0.value.location)
+            Service(name: $0.key, location: $0.value.location)
         }
     }
 }
@@ -146,7 +146,7 @@ extension ComposeStack {
             do throws(JSONError) {
                 specs.append(try body.decoded(ServiceSpec.self))
             } catch {
-                throw .refused("service \(service.name): \(error)", at: service.place)
+                throw .refused("service \(service.name): \(error)", at: service.location)
             }
         }
         return specs

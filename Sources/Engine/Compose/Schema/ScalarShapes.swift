@@ -21,7 +21,7 @@ enum ScalarShapes {
         case .byteCount: return .integer(try value.size())
         case .cpus: return .text(try value.cpus())
         case .mode: return .integer(try value.mode())
-        case .choice(let words): return try value.choice(among: words)
+        case .choice(let choices): return try value.choice(among: choices)
         case .anything, .list, .dictionary, .record, .short: return node.content
         }
     }
@@ -147,12 +147,12 @@ private struct Value {
         return found
     }
 
-    func choice(among words: [String]) throws(ComposeError) -> YAMLNode.Content {
-        guard let text = node.text else { throw wrong("one of \(words.joined(separator: ", "))") }
-        if words.contains(text) { return node.content }
-        let nearest = NearestWord.nearest(to: text, among: words)
+    func choice(among choices: [String]) throws(ComposeError) -> YAMLNode.Content {
+        guard let text = node.text else { throw wrong("one of \(choices.joined(separator: ", "))") }
+        if choices.contains(text) { return node.content }
+        let nearest = NearestWord.nearest(to: text, among: choices)
         throw invalid(
-            "\(Quoted.text(text)) is not one of \(words.joined(separator: ", "))"
+            "\(Quoted.text(text)) is not one of \(choices.joined(separator: ", "))"
                 + (nearest.map { "; did you mean `\($0)`?" } ?? "")
         )
     }

@@ -11,7 +11,7 @@ enum ShortForms {
         switch form {
         case .single: single(node)
         case .pairs: try pairs(node, at: path)
-        case .words: try words(node, at: path)
+        case .words: try fields(node, at: path)
         case .healthTest: healthTest(node)
         case .source: keyed(node, "source")
         case .path: keyed(node, "path")
@@ -202,14 +202,14 @@ enum ShortForms {
         return "\(name):\(isBracketed ? address.dropFirst().dropLast() : address)"
     }
 
-    private static func words(
+    private static func fields(
         _ node: YAMLNode,
         at path: TreePath
     ) throws(ComposeError) -> YAMLNode {
         guard let line = node.text else { return node }
         do throws(CommandLineSplitter.Failure) {
-            let words = try CommandLineSplitter.split(line)
-            return node.with(.list(words.map { YAMLNode(.text($0), at: node.location) }))
+            let fields = try CommandLineSplitter.split(line)
+            return node.with(.list(fields.map { YAMLNode(.text($0), at: node.location) }))
         } catch {
             throw .invalidValue(path: path.description, reason: error.reason, at: node.location)
         }

@@ -306,15 +306,15 @@ struct SchemaChecker {
     // MARK: - Messages
 
     private static func text(for kinds: [Schema.Kind]) -> String {
-        let words = kinds.map { kind in
+        let fields = kinds.map { kind in
             switch kind {
             case .object: "mapping"
             case .array: "list"
             default: kind.rawValue
             }
         }
-        guard let last = words.last, words.count > 1 else { return words.first ?? "" }
-        return words.dropLast().joined(separator: ", ") + " or " + last
+        guard let last = fields.last, fields.count > 1 else { return fields.first ?? "" }
+        return fields.dropLast().joined(separator: ", ") + " or " + last
     }
 
     private static func hint(for node: YAMLNode, desired kinds: [Schema.Kind]) -> String? {

@@ -64,12 +64,12 @@ extension StackFileReading {
             _ = (try range.bytes("required_bytes"), try range.bytes("limit_bytes"))
         }
         guard volume.isExternal else { return volume }
-        let said = [
+        let output = [
             ("driver", !volume.driver.isEmpty),
             ("driver_opts", volume.driverOptions?.isEmpty == false),
             ("labels", !volume.labels.isEmpty),
         ]
-        if let (key, _) = said.first(where: \.1) {
+        if let (key, _) = output.first(where: \.1) {
             throw .refused(
                 "conflicting parameters \"external\" and \"\(key)\" specified for volume "
                     + "\"\(entry.key)\"",

@@ -108,14 +108,14 @@ struct YAMLReader {
             let key = try key(member.key)
             let value = try node(member.value)
             if key.isMerge {
-                if let merge { throw .duplicateKey("<<", first: merge, at: key.place) }
-                merge = key.place
+                if let merge { throw .duplicateKey("<<", first: merge, at: key.location) }
+                merge = key.location
                 merged += try Self.merged(value)
             } else if let first = own.entry(key.text) {
-                throw .duplicateKey(key.text, first: first.keyPlace, at: key.place)
+                throw .duplicateKey(key.text, first: first.keyPlace, at: key.location)
             } else {
-                own.set(.init(key: key.text, keyPlace: key.place, value: value))
-                if !key.isText { own.otherKey = own.otherKey ?? key.place }
+                own.set(.init(key: key.text, keyPlace: key.location, value: value))
+                if !key.isText { own.otherKey = own.otherKey ?? key.location }
             }
         }
         for other in merged {
@@ -140,24 +140,24 @@ struct YAMLReader {
         var isMerge = false
         /// Whether the key is a string, as opposed to a number, boolean or other typed scalar.
         var isText = true
-        let place: FileLocation
+        let location: FileLocation
     }
 
     private mutating func key(_ element: YAMLElement) throws(ComposeError) -> Key {
         let location = location(of: element.location)
         if case .scalar("<<", isPlain: true) = element.content {
-            return Key(text: "<<", isMerge: true, place: location)
+            return Key(text: "<<", isMerge: true, location: location)
         }
         let made = try node(element)
         guard let text = element.text else {
             guard let text = made.text else { throw .key(found: made.found, at: location) }
-            return Key(text: text, place: location)
+            return Key(text: text, location: location)
         }
         if !["", "!", Self.tag("str")].contains(element.tag) {
-            return Key(text: text, isText: false, place: location)
+            return Key(text: text, isText: false, location: location)
         }
         if made.isNull, rules == .compose { throw .key(found: made.found, at: location) }
-        return Key(text: made.text ?? text, isText: made.text != nil, place: location)
+        return Key(text: made.text ?? text, isText: made.text != nil, location: location)
     }
 
     // MARK: - Scalars and tags

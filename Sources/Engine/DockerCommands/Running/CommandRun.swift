@@ -51,7 +51,7 @@ package struct CommandRun: Sendable {
                 current = step
                 return step
             } else {
-                say(step.reply.text(of: CommandOutcome(), in: store))
+                write(step.reply.text(of: CommandOutcome(), in: store))
             }
         }
         finish()
@@ -63,8 +63,8 @@ package struct CommandRun: Sendable {
         guard let step = current else { return }
         current = nil
         if let object = step.command?.changedObject { changed.insert(object) }
-        for warning in outcome.warnings { say("\(warning)\n", isError: true) }
-        say(step.reply.text(of: outcome, in: store))
+        for warning in outcome.warnings { write("\(warning)\n", isError: true) }
+        write(step.reply.text(of: outcome, in: store))
     }
 
     /// Records that the cluster rejected the last request.
@@ -99,22 +99,22 @@ package struct CommandRun: Sendable {
         if isFailure { status = 1 }
         switch plan.persistence {
         case .stops:
-            say("\(text)\n", isError: true)
+            write("\(text)\n", isError: true)
             rest = []
         case .goesOn where isFailure: rejections.append(text)
-        case .goesOn, .goesOnAndTells: say("\(text)\n", isError: true)
+        case .goesOn, .goesOnAndTells: write("\(text)\n", isError: true)
         }
     }
 
     private mutating func finish() {
-        if !rejections.isEmpty { say(rejections.joined(separator: "\n") + "\n", isError: true) }
+        if !rejections.isEmpty { write(rejections.joined(separator: "\n") + "\n", isError: true) }
         rejections = []
         if plan.persistence == .goesOnAndTells, status != 0 {
-            say("exit status \(status)\n", isError: true)
+            write("exit status \(status)\n", isError: true)
         }
     }
 
-    private mutating func say(_ text: String, isError: Bool = false) {
+    private mutating func write(_ text: String, isError: Bool = false) {
         if !text.isEmpty { printed.append(Printed(text: text, isError: isError)) }
     }
 

@@ -236,7 +236,7 @@ package struct DockerLineRunner: Sendable {
             do throws(EngineError) {
                 let before = await session.snapshot().store.cluster
                 let outcome = try await session.perform(command, options: step.options)
-                run.accept(outcome, in: await store(telling: step.reply, unlike: before))
+                run.accept(outcome, in: await store(reporting: step.reply, unlike: before))
             } catch {
                 next = await again(after: error, &run, plan)
                 if next == nil { run.refuse(error) }
@@ -245,7 +245,7 @@ package struct DockerLineRunner: Sendable {
     }
 
     /// Returns the cluster state once it contains the new keys that the reply prints.
-    private func store(telling reply: CommandReply, unlike before: Cluster) async -> Store {
+    private func store(reporting reply: CommandReply, unlike before: Cluster) async -> Store {
         var store = await session.snapshot().store
         guard reply.tellsNewKey else { return store }
         // skep reloads the state of a real engine only after a short delay, so poll until the keys

@@ -11,9 +11,9 @@ package struct DetachKeys: Hashable, Sendable {
     ///
     /// - Throws: 400 for an invalid key.
     package init(_ text: String) throws(EngineError) {
-        let words = (text.isEmpty ? "ctrl-p,ctrl-q" : text).split(separator: ",").map(String.init)
+        let fields = (text.isEmpty ? "ctrl-p,ctrl-q" : text).split(separator: ",").map(String.init)
         var keys: [UInt8] = []
-        for word in words {
+        for word in fields {
             if word.utf8.count == 1, let byte = word.utf8.first {
                 keys.append(byte)
             } else if word.hasPrefix("ctrl-"), let byte = word.utf8.last, word.utf8.count == 6,

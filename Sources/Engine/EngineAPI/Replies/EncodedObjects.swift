@@ -113,9 +113,11 @@ package final class EncodedObjects<ID: Hashable & Sendable>: Sendable {
         (recent, older) = ([:], [:])
         if !missing.isEmpty {
             let encoded = try APIReply.pieces(missing.map { form(objects[$0.index]) })
-            for (place, json) in zip(missing, encoded) {
-                pieces[place.index] = json
-                asked.append((id(objects[place.index]), Entry(stamp: place.stamp, json: json)))
+            for (position, json) in zip(missing, encoded) {
+                pieces[position.index] = json
+                asked.append(
+                    (id(objects[position.index]), Entry(stamp: position.stamp, json: json))
+                )
             }
         }
         record(asked, in: timeLine)

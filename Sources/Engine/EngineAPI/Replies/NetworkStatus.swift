@@ -61,8 +61,8 @@ struct NetworkStatus {
             .filter { $0.network == network.id }.map(\.address)
         texts += store.nodes.compactMap { snapshot.loadBalancers[$0.id, network.id] }
         for task in store.allTasks where task.isLive {
-            for place in task.networks where place.network == network.id {
-                texts += place.addresses
+            for attachment in task.networks where attachment.network == network.id {
+                texts += attachment.addresses
             }
         }
         return Set(texts.compactMap { InternetAddress(String($0.prefix { $0 != "/" })) })

@@ -68,13 +68,13 @@ enum SpecValues {
 
     private static func check(
         _ value: JSONValue?,
-        of words: [String],
+        of arguments: [String],
         mayBeEmpty: Bool = true,
         rejection: (String) -> String
     ) throws(EngineError) {
         guard let word = value?.text ?? (mayBeEmpty ? nil : "") else { return }
         if word.isEmpty, mayBeEmpty { return }
-        if !words.contains(word.lowercased()) {
+        if !arguments.contains(word.lowercased()) {
             throw EngineError(status: 400, message: rejection(word))
         }
     }

@@ -218,7 +218,7 @@ extension EngineEndpoint {
             APIStream(
                 contentType: APIReply.jsonType,
                 pieces: AsyncStream { continuation in
-                    let telling = Task {
+                    let reporting = Task {
                         for await line in events {
                             if order.isQuiet, case .text(let text) = line,
                                 !text.hasPrefix("Successfully")
@@ -231,7 +231,7 @@ extension EngineEndpoint {
                         }
                         continuation.finish()
                     }
-                    continuation.onTermination = { _ in telling.cancel() }
+                    continuation.onTermination = { _ in reporting.cancel() }
                 }
             )
         )

@@ -54,7 +54,7 @@ extension EngineEndpoint {
         return APIStream(
             contentType: type,
             pieces: AsyncStream { continuation in
-                let telling = Task {
+                let reporting = Task {
                     let old = await engine.reading().containers[id]?.output ?? container.output
                     let lines = await engine.output(
                         of: id,
@@ -76,7 +76,7 @@ extension EngineEndpoint {
                     }
                     continuation.finish()
                 }
-                continuation.onTermination = { _ in telling.cancel() }
+                continuation.onTermination = { _ in reporting.cancel() }
             }
         )
     }

@@ -21,15 +21,15 @@ enum PageText {
     }
 
     private static func value(of field: String, _ task: SwarmTask) -> String? {
-        let words = field.split(separator: " ").map(String.init)
-        switch words.first {
+        let fields = field.split(separator: " ").map(String.init)
+        switch fields.first {
         case "container": return task.status.container?.id.short
         case "image": return task.image
         case "tag": return ImageReference(task.image)?.tag ?? "latest"
         case ".Task.Slot": return "\(task.slot)"
         case ".Service.Name": return task.serviceName
         case "number":
-            let ends = words.last?.split(separator: "-").compactMap { Int($0) } ?? []
+            let ends = fields.last?.split(separator: "-").compactMap { Int($0) } ?? []
             guard ends.count == 2, ends[0] <= ends[1] else { return nil }
             return "\(Int.random(in: ends[0]...ends[1]))"
         default: return nil

@@ -17,7 +17,7 @@ extension NodeEngines {
         switch call {
         case .list(let query):
             await query.nodes.forEachAtOnce(atMost: Self.parallelism) { node in
-                await self.list(query, of: node) { report(.holdings(node, $0)) }
+                await self.list(query, of: node) { report(.diskUsage(node, $0)) }
             }
         case .pull(let order): await pull(order) { report(.pull($0, $1)) }
         case .prune(let plan):

@@ -32,7 +32,7 @@ package struct JobEnds {
             .filter({ $0.jobIteration == service.jobStatus?.iteration })
             .sorted(by: { $0.meta.createdAt < $1.meta.createdAt })
         {
-            last[store.shownPlace(of: task)] = task
+            last[store.shownSlot(of: task)] = task
             if task.state == .complete { failuresInARow = 0 }
             if task.hasError { failuresInARow += 1 }
             guard task.isLive, task.isDesired else { continue }
@@ -53,7 +53,7 @@ package struct JobEnds {
     }
 
     /// Whether the job will refill the slot of a task that has no restarts left.
-    package static func fillsAnew(_ task: SwarmTask, in store: Store) -> Bool {
+    package static func refills(_ task: SwarmTask, in store: Store) -> Bool {
         guard task.jobIteration != nil else { return false }
         return store.tasks(of: task.serviceID).contains {
             $0.jobIteration == task.jobIteration && $0.isLive && $0.desiredState <= .complete

@@ -39,7 +39,7 @@ package struct ReplicaCounts: Sendable {
 
     /// The number of tasks that an update creates, including for slots whose task the restart
     /// policy did not replace.
-    package var places: Int { mode == .global ? desired + ended.failed + ended.complete : desired }
+    package var slots: Int { mode == .global ? desired + ended.failed + ended.complete : desired }
 
     /// The number of running tasks as the engine counts them, including tasks on nodes that are
     /// down.

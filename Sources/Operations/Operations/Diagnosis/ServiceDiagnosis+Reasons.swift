@@ -63,7 +63,7 @@ extension ServiceDiagnosis {
     package var taskReasons: [Reason] {
         var counts: [Reason: Int] = [:]
         var order: [Reason] = []
-        for slot in store.shownPlaces(of: service.id) {
+        for slot in store.shownSlots(of: service.id) {
             guard let task = store.currentTask(of: service.id, in: slot),
                 task.jobIteration == service.jobStatus?.iteration,
                 task.isDesired || !store.isGivenUp(slot, by: service),
@@ -139,7 +139,7 @@ extension ServiceDiagnosis {
         if !task.status.error.isEmpty { return .taskError(task.status.error) }
         guard task.isLive, task.isDesired else { return nil }
         let check = task.spec.value.container.healthCheck
-        let previous = store.tasks(of: service.id, shownIn: store.shownPlace(of: task))
+        let previous = store.tasks(of: service.id, shownIn: store.shownSlot(of: task))
             .last { $0.isDead && $0.spec == task.spec }
         if let previous, previous.hasFailed {
             return previous.status.error.isEmpty

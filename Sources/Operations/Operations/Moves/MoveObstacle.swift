@@ -16,7 +16,7 @@ package enum MoveObstacle: Hashable, Sendable {
     case otherOperation
     case changedMeanwhile
     /// A stop-first move is not started if the replacement would not fit on any node.
-    case noRoom(Refusal, port: UInt32? = nil)
+    case noRoom(FilterRejection, port: UInt32? = nil)
 
     // Obstacles that are found during the move.
     case replacementFailed(String)

@@ -187,11 +187,11 @@ package struct RebalancePlan: Hashable, Sendable {
                 alone[position, default: []].insert(index)
             }
         }
-        while let way = Self.departure(shares, alone, spread) {
-            guard add(shares[way.share], way.from, way.to, spread) else { return }
-            spread.move(&shares[way.share], from: way.from, to: way.to)
-            alone[way.from]?.remove(way.share)
-            alone[way.to, default: []].insert(way.share)
+        while let move = Self.departure(shares, alone, spread) {
+            guard add(shares[move.share], move.from, move.to, spread) else { return }
+            spread.move(&shares[move.share], from: move.from, to: move.to)
+            alone[move.from]?.remove(move.share)
+            alone[move.to, default: []].insert(move.share)
         }
     }
 
@@ -218,14 +218,14 @@ package struct RebalancePlan: Hashable, Sendable {
             guard tasks - emptiest > 1,
                 fullest.first.map({ spread.tasks(at: $0.from) == tasks }) ?? true
             else { break }
-            let ways = (alone[from] ?? []).compactMap { index in
+            let moves = (alone[from] ?? []).compactMap { index in
                 departure(of: shares[index], from: from, to: nodes, spread)
                     .map { Departure(share: index, from: from, to: $0) }
             }
-            if !ways.isEmpty,
-                fullest.isEmpty || (ways.count, from) < (fullest.count, fullest[0].from)
+            if !moves.isEmpty,
+                fullest.isEmpty || (moves.count, from) < (fullest.count, fullest[0].from)
             {
-                fullest = ways
+                fullest = moves
             }
         }
         return fullest.min { one, other in
@@ -238,16 +238,16 @@ package struct RebalancePlan: Hashable, Sendable {
     /// Prefers an emptier destination, then a service that fewer other busy nodes could move there,
     /// then a service that has not moved yet.
     private static func rank(
-        of way: Departure,
+        of move: Departure,
         _ shares: [TaskSpread.Share],
         _ spread: TaskSpread
     ) -> [Int] {
-        let share = shares[way.share]
-        let tasks = spread.tasks(at: way.to)
+        let share = shares[move.share]
+        let tasks = spread.tasks(at: move.to)
         let rivals = share.slots.count { position, slots in
-            position != way.from && slots.count == 1 && spread.tasks(at: position) - tasks > 1
+            position != move.from && slots.count == 1 && spread.tasks(at: position) - tasks > 1
         }
-        return [tasks, rivals, share.hasMoved ? 1 : 0, way.share]
+        return [tasks, rivals, share.hasMoved ? 1 : 0, move.share]
     }
 
     /// Predicts where the scheduler would place a service's only task on a node.

@@ -33,7 +33,7 @@ struct ReleaseHealth {
                 || task.nodeID.flatMap { store.node($0) }.map(constraints.allMatch) == true
         }
         let monitor = (release.spec.update ?? .standard).effectiveMonitor
-        for slot in store.shownPlaces(of: service.id) {
+        for slot in store.shownSlots(of: service.id) {
             var tasks: [SwarmTask] = []
             for task in store.tasks(of: service.id, shownIn: slot) {
                 if !belongs(task) {

@@ -85,12 +85,12 @@ package struct RolloutTracker: Sendable {
         downNodes = store?.downNodes ?? []
         for task in tasks {
             noteUnstarted(task)
-            if slotKeys.contains(task.slotKey) { place(task) }
+            if slotKeys.contains(task.slotKey) { assignSlot(task) }
         }
         keptCount = slots.values.count { slot in
             slot.stage == .up && (beganAt == nil || slot.new.map(isKept) == true)
         }
-        sortPlaces()
+        sortSlots()
         if isOver { keepWhatIsLeft() }
     }
 
@@ -229,8 +229,8 @@ package struct RolloutTracker: Sendable {
         // A task of a removed slot may still be stopping.
         guard slots[task.slotKey] != nil || task.desiredState <= .complete else { return }
         let count = slots.count
-        place(task)
-        if slots.count != count { sortPlaces() }
+        assignSlot(task)
+        if slots.count != count { sortSlots() }
     }
 
     /// Updates the set of down nodes.
@@ -268,7 +268,7 @@ package struct RolloutTracker: Sendable {
     package mutating func leave(_ slotKey: TaskSlot) {
         guard let slot = slots.removeValue(forKey: slotKey) else { return }
         stages[slot.stage.rawValue] -= 1
-        sortPlaces()
+        sortSlots()
     }
 
     /// Whether a task matches the service's current spec (UPD-1, UPD-4).
@@ -277,7 +277,7 @@ package struct RolloutTracker: Sendable {
         return task.spec == service.taskSpec && !service.wantsOtherEndpoint(than: task)
     }
 
-    private mutating func place(_ task: SwarmTask) {
+    private mutating func assignSlot(_ task: SwarmTask) {
         let slotKey = task.slotKey
         var slot = slots[slotKey] ?? SlotProgress(slot: slotKey)
         if isNew(task, in: slot) {
@@ -351,7 +351,7 @@ package struct RolloutTracker: Sendable {
         failures.insert(task.id)
     }
 
-    private mutating func sortPlaces() {
+    private mutating func sortSlots() {
         slotKeys = slots.keys.sorted { one, other in
             guard case .node(let left) = one, case .node(let right) = other,
                 let name = nodeNames[left]?.string, let otherName = nodeNames[right]?.string,

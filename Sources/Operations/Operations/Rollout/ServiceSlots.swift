@@ -21,8 +21,8 @@ struct ServiceSlots: Sendable {
 
     init(of service: Service, in store: Store) {
         var dirtiness = TaskDirtiness(service: service, rules: store.rules)
-        var places = 0
-        for slot in store.shownPlaces(of: service.id) {
+        var slots = 0
+        for slot in store.shownSlots(of: service.id) {
             let tasks = store.tasks(of: service.id, shownIn: slot)
                 .filter { $0.jobIteration == service.jobStatus?.iteration }
             let living = tasks.filter { $0.desiredState <= .complete }
@@ -36,12 +36,12 @@ struct ServiceSlots: Sendable {
             } else {
                 note(living: current, in: store)
             }
-            places += 1
+            slots += 1
         }
         switch service.spec.mode {
         case .replicated(let replicas): desired = Int(clamping: replicas)
         case .replicatedJob(_, let total): desired = Int(clamping: total)
-        case .global, .globalJob: desired = places
+        case .global, .globalJob: desired = slots
         }
     }
 

@@ -101,9 +101,11 @@ struct EngineContext: Sendable {
         )
     }
 
-    func giveUp(_ places: [TaskID], of machine: String) async {
-        guard !places.isEmpty, let host, let node = await node(of: machine) else { return }
-        for place in places { _ = try? await host.perform(.detachNetwork(place, node: node)) }
+    func giveUp(_ attachments: [TaskID], of machine: String) async {
+        guard !attachments.isEmpty, let host, let node = await node(of: machine) else { return }
+        for attachment in attachments {
+            _ = try? await host.perform(.detachNetwork(attachment, node: node))
+        }
     }
 
     /// The ports that the swarm publishes on a machine.

@@ -75,7 +75,7 @@ struct ImageBuild {
         usesCache = order.usesCache
     }
 
-    private func say(_ text: String) { output.yield(.text(text)) }
+    private func write(_ text: String) { output.yield(.text(text)) }
     private func short(_ id: String) -> String { String(id.dropFirst(7).prefix(12)) }
 
     mutating func run() async throws(BuildFailure) {
@@ -96,8 +96,8 @@ struct ImageBuild {
                 isDesired = false
                 continue
             }
-            say("Step \(index + 1)/\(lines.count) : \(line.original)")
-            say("\n")
+            write("Step \(index + 1)/\(lines.count) : \(line.original)")
+            write("\n")
             try await carryOut(line)
         }
         if !order.target.isEmpty, !isTarget(stageCount) {
@@ -107,18 +107,18 @@ struct ImageBuild {
         let unknown = order.arguments.keys.filter { !used.contains($0) && !Self.isProxy($0) }
             .sorted()
         if !unknown.isEmpty {
-            say(
+            write(
                 "[Warning] One or more build-args [\(unknown.joined(separator: " "))] were not consumed\n"
             )
         }
         let (id, names) = (image, order.names)
         output.yield(.image(id))
-        say("Successfully built \(short(id))\n")
+        write("Successfully built \(short(id))\n")
         for name in names {
             try await change { engine, now throws(EngineError) in
                 try engine.tag(id, as: name, at: now)
             }
-            say("Successfully tagged \(name)\n")
+            write("Successfully tagged \(name)\n")
         }
     }
 
@@ -151,7 +151,7 @@ struct ImageBuild {
     private mutating func declare(_ text: String) {
         let isGlobal = stageCount == 0
         let scope = DockerfileWords(isGlobal ? global : words.variables, escape: order.escape)
-        for word in scope.words(text) {
+        for word in scope.arguments(text) {
             let name = String(word.prefix { $0 != "=" })
             let usual = word.contains("=") ? String(word.dropFirst(name.count + 1)) : global[name]
             used.insert(name)
@@ -184,7 +184,7 @@ struct ImageBuild {
 
     private mutating func from(_ line: DockerfileLine) async throws(BuildFailure) {
         let scope = DockerfileWords(global, escape: order.escape)
-        let parts = scope.words(line.text)
+        let parts = scope.arguments(line.text)
         let name = parts.first ?? ""
         guard parts.count == 1 || (parts.count == 3 && parts[1].lowercased() == "as") else {
             throw BuildFailure("FROM requires either one or three arguments")
@@ -201,16 +201,18 @@ struct ImageBuild {
         if name == "scratch" {
             image = ""
             config = ContainerForms.config
-            say(" ---> \n")
+            write(" ---> \n")
         } else {
             let found = try await find(base)
             image = found.id
             config = found.config.value
-            say(" ---> \(short(image))\n")
+            write(" ---> \(short(image))\n")
             let triggers = config["OnBuild"]?.elements.compactMap(\.text) ?? []
             config["OnBuild"] = .null
             if !triggers.isEmpty {
-                say("# Executing \(triggers.count) build trigger\(triggers.count > 1 ? "s" : "")\n")
+                write(
+                    "# Executing \(triggers.count) build trigger\(triggers.count > 1 ? "s" : "")\n"
+                )
                 let reader: DockerfileReader
                 do throws(EngineError) {
                     reader = try DockerfileReader(triggers.joined(separator: "\n"))
@@ -252,7 +254,7 @@ struct ImageBuild {
     private mutating func settle(_ text: String) async throws(BuildFailure) {
         if image.isEmpty { return try await make("#(nop) " + text, .empty) }
         if try await useCache("#(nop) " + text) { return }
-        say(" ---> Running in \(String(StableDigits.text(of: image + text).prefix(12)))\n")
+        write(" ---> Running in \(String(StableDigits.text(of: image + text).prefix(12)))\n")
         let directory = text.hasPrefix("WORKDIR ") ? config["WorkingDir"]?.text : nil
         let parent = image
         let files = try await change { engine, now throws(EngineError) in
@@ -262,7 +264,7 @@ struct ImageBuild {
             }
             return files
         }
-        say(
+        write(
             "Removing intermediate container \(String(StableDigits.text(of: image + text).prefix(12)))\n"
         )
         try await make("#(nop) " + text, files)
@@ -282,8 +284,8 @@ struct ImageBuild {
         image = found
         config = old.config.value
         noteStage()
-        say(" ---> Using cache\n")
-        say(" ---> \(short(found))\n")
+        write(" ---> Using cache\n")
+        write(" ---> \(short(found))\n")
         return true
     }
 
@@ -305,13 +307,13 @@ struct ImageBuild {
             engine.addImage(parent: parent, config: config, files: files, made, at: now)
         }
         noteStage()
-        say(" ---> \(short(image))\n")
+        write(" ---> \(short(image))\n")
     }
 
     // MARK: - Files
 
     private mutating func copy(_ line: DockerfileLine) async throws(BuildFailure) {
-        let parts = line.list?.map { words.word($0) } ?? words.words(line.text)
+        let parts = line.list?.map { words.word($0) } ?? words.arguments(line.text)
         guard parts.count > 1, let target = parts.last else {
             throw BuildFailure(
                 "\(line.name) requires at least two arguments, but only one was provided."
@@ -404,7 +406,7 @@ struct ImageBuild {
         let id = try await change { engine, now throws(EngineError) in
             try engine.create("", body, at: now).id
         }
-        say(" ---> Running in \(id.short)\n")
+        write(" ---> Running in \(id.short)\n")
         let code = try await finish(id)
         guard code == 0 else {
             if order.removesContainers {
@@ -418,7 +420,7 @@ struct ImageBuild {
         let files = await engine.reading().containers[id].map { $0.imageFiles } ?? .empty
         if order.removesContainers {
             try? await engine.remove(id, isForced: true, withVolumes: true)
-            say("Removing intermediate container \(id.short)\n")
+            write("Removing intermediate container \(id.short)\n")
         }
         try await make(shown, files)
     }
@@ -439,7 +441,7 @@ struct ImageBuild {
         }
         for await line in lines {
             let text = String(decoding: line.bytes, as: UTF8.self)
-            say(line.isError ? "\u{1B}[91m\(text)\u{1B}[0m" : text)
+            write(line.isError ? "\u{1B}[91m\(text)\u{1B}[0m" : text)
         }
         if Task.isCancelled { try? await engine.remove(id, isForced: true, withVolumes: true) }
         return await engine.lastExitCode(of: id) ?? 137

@@ -57,8 +57,8 @@ extension EngineHost {
             return NameAnswer(.unknown)
         }
         var last = NameAnswer(.unknown, note: "no such name in the simulated networks")
-        for place in owner.endpoints.compactMap(\.attachment) {
-            let query = NameQuery(name, from: place)
+        for attachment in owner.endpoints.compactMap(\.attachment) {
+            let query = NameQuery(name, from: attachment)
             guard let answer = try? await HostSession(host).resolve(query) else { continue }
             if !answer.records.isEmpty { return answer }
             last = answer
@@ -157,10 +157,10 @@ extension EngineHost {
         _ host: ClusterHost
     ) async -> ShellOutput {
         let node = await host.snapshot().store.nodes.first { $0.status.address == address }
-        let place = owner.endpoints.compactMap(\.attachment).first
+        let attachment = owner.endpoints.compactMap(\.attachment).first
         let target: RequestTarget? =
             node.map { .published(node: $0.id, port: port) }
-            ?? place.map { .name(fetch.host, port: fetch.port, from: $0) }
+            ?? attachment.map { .name(fetch.host, port: fetch.port, from: $0) }
         if let target, let report = (try? await host.perform(.request(target, count: 1)))?.requests
         {
             let store = await host.snapshot().store

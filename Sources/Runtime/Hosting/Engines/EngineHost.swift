@@ -217,13 +217,13 @@ package actor EngineHost: EngineAtWork {
         // Every other process in the container exits with the main process.
         for other in processes.keys(in: id) { processes.kill(other) }
         let now = await context.now
-        let places = engine.attachments(of: id)
+        let attachments = engine.attachments(of: id)
         let delay = engine.ended(id, code, at: now)
         note(code, of: id)
         for (_, writer) in writers.removeValue(forKey: id) ?? [:] { writer.finish() }
         changed(id)
         keepStock()
-        Task { await context.giveUp(places, of: engine.machine) }
+        Task { await context.giveUp(attachments, of: engine.machine) }
         if let delay {
             Task {
                 await context.sleep(delay)
@@ -390,7 +390,9 @@ package actor EngineHost: EngineAtWork {
     private func repairSlots(in store: Store) async {
         for container in engine.containers.values where container.isRunning {
             for endpoint in container.endpoints {
-                guard let place = endpoint.attachment, store.task(place) == nil else { continue }
+                guard let attachment = endpoint.attachment, store.task(attachment) == nil else {
+                    continue
+                }
                 try? await disconnect(container.id, from: endpoint.network)
                 try? await connect(container.id, to: endpoint.network, endpoint.wishes.value)
             }

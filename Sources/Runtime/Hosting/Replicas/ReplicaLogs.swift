@@ -8,7 +8,7 @@ import SwarmStore
 struct ReplicaLogs: Sendable {
     private static let batchMaximum = 1_000
     /// How long to wait for a replica's remaining lines after it exits.
-    private static let lastWords = Duration.milliseconds(300)
+    private static let finalOutputDelay = Duration.milliseconds(300)
 
     private let request: LogRequest
     private let host: ClusterHost
@@ -83,7 +83,7 @@ struct ReplicaLogs: Sendable {
                 }
                 guard isOver(snapshot) else { continue }
                 // Wait for the last lines to arrive.
-                await host.clock.sleep(until: host.clock.now + Self.lastWords)
+                await host.clock.sleep(until: host.clock.now + Self.finalOutputDelay)
                 break
             }
             group.cancelAll()

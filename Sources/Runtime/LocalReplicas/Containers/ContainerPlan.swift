@@ -23,13 +23,13 @@ struct ContainerPlan {
 
     /// Joins parts into a name that every engine accepts.
     static func name(_ parts: String...) -> String {
-        let signs = parts.joined(separator: "_").utf8.map { byte in
+        let symbols = parts.joined(separator: "_").utf8.map { byte in
             let symbol = Character(Unicode.Scalar(byte))
             let isTaken =
                 symbol.isASCII && (symbol.isLetter || symbol.isNumber || "_.-".contains(symbol))
             return isTaken ? String(symbol) : "-" + String(byte, radix: 16)
         }
-        return signs.joined()
+        return symbols.joined()
     }
 
     // MARK: - Networks
@@ -44,9 +44,11 @@ struct ContainerPlan {
             let name = Self.name(mark, network.spec.name, String(network.id.description.prefix(6)))
             return Bridge(name: name, isInternal: network.spec.isInternal, aliases: network.names)
         }
-        let needsWayIn = own.allSatisfy(\.isInternal) && (own.isEmpty || !replica.ports.isEmpty)
+        let needsEntryNetwork =
+            own.allSatisfy(\.isInternal) && (own.isEmpty || !replica.ports.isEmpty)
         let outer =
-            needsWayIn ? [Bridge(name: Self.name(mark, "ingress"))] : own.filter { !$0.isInternal }
+            needsEntryNetwork
+            ? [Bridge(name: Self.name(mark, "ingress"))] : own.filter { !$0.isInternal }
         return outer + own.filter(\.isInternal)
     }
 

@@ -32,7 +32,7 @@ extension ContainerRuntime {
                 // An unreachable engine is reported once, not per container.
                 if !error.isSilence { rejections += 1 }
                 if !error.isSilence, rejections == Self.rejectionsUntold {
-                    say(
+                    emit(
                         """
                         the engine keeps rejecting requests for \(resident.name) (still \
                         retrying): \(error.message)

@@ -55,7 +55,7 @@ extension ContainerRuntime {
             let event =
                 isSilent
                 ? "is unreachable, so the nodes are down until it responds" : "is reachable again"
-            say("the engine at \(engine.connection.target.address) \(event)")
+            emit("the engine at \(engine.connection.target.address) \(event)")
         }
     }
 

@@ -53,7 +53,7 @@ package actor ContainerRuntime: ReplicaEngine {
     let logins: RegistryLogins
     /// The directory for secrets and configs, or `nil` if this host has no in-memory directory.
     let memory: String?
-    let say: @Sendable (String) -> Void
+    let emit: @Sendable (String) -> Void
     /// Limits concurrent starts, because more would slow the engine and delay its responses.
     let starts = Turns(atOnce: 6)
     /// Serializes the creation of networks and volumes, because older engines create two networks
@@ -74,18 +74,18 @@ package actor ContainerRuntime: ReplicaEngine {
     ///   - target: the engine.
     ///   - directory: the cluster's state directory, which distinguishes its objects from those of
     ///     other clusters.
-    ///   - say: receives messages about the engine for the user.
+    ///   - report: receives messages about the engine for the user.
     /// - Throws: an error if the engine is unavailable.
     package init(
         _ target: EngineTarget,
         directory: String,
-        say: @escaping @Sendable (String) -> Void = { _ in }
+        report: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws {
         let mark = RuntimePaths.name(of: directory)
         engine = try await ContainerEngine(.open(target), mark: mark)
         memory = try RuntimePaths.memory.map { try RuntimePaths.shared(at: $0, name: mark) }
         logins = RegistryLogins(environment: target.environment)
-        self.say = say
+        self.emit = report
         for container in try await engine.containers() {
             guard let name = container["Names"]?.elements.first?.text?.dropFirst() else { continue }
             guard let text = container["Labels"]?[ContainerEngine.Label.task]?.text,
@@ -150,7 +150,7 @@ package actor ContainerRuntime: ReplicaEngine {
             }
             try await engine.call(.delete, "/volumes/\(volume)")
         } catch {
-            say(
+            emit(
                 """
                 cannot remove volume \(name), so its data remains on the engine as \(volume): \
                 \(error.message)

@@ -71,18 +71,18 @@ final class LogBell: Sendable {
     private func ring(_ bytes: [UInt8]) {
         var rest = bytes[...]
         while rest.count >= 16 {
-            let words = rest.withUnsafeBytes { bytes in
+            let fields = rest.withUnsafeBytes { bytes in
                 (0..<4).map { bytes.loadUnaligned(fromByteOffset: $0 * 4, as: UInt32.self) }
             }
-            let directory = Int32(bitPattern: words[0])
-            let isGone = words[1] & UInt32(IN_IGNORED) != 0
+            let directory = Int32(bitPattern: fields[0])
+            let isGone = fields[1] & UInt32(IN_IGNORED) != 0
             let listeners = directories.withLock { directories in
                 isGone ? directories.removeValue(forKey: directory) : directories[directory]
             }
             for sink in (listeners ?? [:]).values {
                 if isGone { sink.finish() } else { sink.yield() }
             }
-            rest = rest.dropFirst(16 + Int(words[3]))
+            rest = rest.dropFirst(16 + Int(fields[3]))
         }
     }
 }

@@ -78,14 +78,15 @@ private final class PipeLoop: Sendable {
     private func run() -> Never {
         while true {
             let pipes = state.withLock { $0.pipes.map { (number: $0.key, file: $0.value.file) } }
-            var places = [pollfd(fd: bell.reading, events: Int16(POLLIN), revents: 0)]
-            places += pipes.map { pollfd(fd: $0.file, events: Int16(POLLIN), revents: 0) }
-            guard poll(&places, nfds_t(places.count), -1) > 0 else { continue }
-            if places[0].revents != 0 {
+            var descriptors = [pollfd(fd: bell.reading, events: Int16(POLLIN), revents: 0)]
+            descriptors += pipes.map { pollfd(fd: $0.file, events: Int16(POLLIN), revents: 0) }
+            guard poll(&descriptors, nfds_t(descriptors.count), -1) > 0 else { continue }
+            if descriptors[0].revents != 0 {
                 var strokes = [UInt8](repeating: 0, count: 256)
                 _ = read(bell.reading, &strokes, strokes.count)
             }
-            for (pipe, place) in zip(pipes, places.dropFirst()) where place.revents != 0 {
+            for (pipe, descriptor) in zip(pipes, descriptors.dropFirst())
+            where descriptor.revents != 0 {
                 serve(pipe.number)
             }
         }

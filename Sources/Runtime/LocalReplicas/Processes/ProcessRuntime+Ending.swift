@@ -31,7 +31,7 @@ extension ProcessRuntime {
             } else {
                 // A shim (the replica's supervisor process) from a previous run claimed the replica
                 // first.
-                resident.adopt(task, signs)
+                resident.adopt(task, events)
                 resident.stop = order
             }
         }
@@ -39,8 +39,8 @@ extension ProcessRuntime {
     }
 
     /// Updates a replica's state from the files that its supervisor process (shim) wrote.
-    func take(_ sign: LifeSign) async {
-        let task = sign.task
+    func take(_ event: ProcessEvent) async {
+        let task = event.task
         guard var resident = residents[task], !resident.isAtRest else { return }
         if resident.stage == .starting, let start = resident.directory.start {
             resident.stage = .running(start)
@@ -51,7 +51,7 @@ extension ProcessRuntime {
             resident.stop = nil
         }
         residents[task] = resident
-        if sign.isLast {
+        if event.isLast {
             await end(task)
         } else if let replica = resident.desired {
             watchHealth(of: replica)

@@ -43,7 +43,7 @@ extension ProcessRuntime {
         guard var resident = residents[task], resident.stage == .ready else { return }
         do throws(ReplicaRejection) {
             let order = try order(for: replica, in: resident)
-            let pipe = try resident.listen(signs, as: task)
+            let pipe = try resident.listen(events, as: task)
             defer { close(pipe) }
             resident.shim = try order.start(settings.shim, output: pipe)
             resident.stage = .starting
@@ -92,12 +92,12 @@ extension ProcessRuntime {
             try directory.fill(replica.files, for: account)
             files = directory
         }
-        let places = Mounts(
+        let locations = Mounts(
             volumes: volumes(of: replica.node),
             own: directory(of: replica.task).path + "/volumes",
             memory: files
         )
-        let directories = try places.prepare(mounts, for: account)
+        let directories = try locations.prepare(mounts, for: account)
         return Furniture(account: account, files: files, directories: directories)
     }
 

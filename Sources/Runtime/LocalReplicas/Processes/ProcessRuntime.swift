@@ -20,7 +20,7 @@ package actor ProcessRuntime: ReplicaRuntime {
     let groups: ControlGroups?
     /// The directory for in-memory files, or `nil` if there is none.
     let memory: String?
-    let signs: AsyncStream<LifeSign>.Continuation
+    let events: AsyncStream<ProcessEvent>.Continuation
     let bell = LogBell()
 
     var residents: [TaskID: Resident] = [:]
@@ -45,8 +45,8 @@ package actor ProcessRuntime: ReplicaRuntime {
         }
         let base = settings.cgroup ?? ControlGroups.base ?? ""
         groups = base.isEmpty ? nil : ControlGroups(under: base, name: name)
-        let (stream, signs) = AsyncStream.makeStream(of: LifeSign.self)
-        self.signs = signs
+        let (stream, events) = AsyncStream.makeStream(of: ProcessEvent.self)
+        self.events = events
         for name in Files.names(in: settings.directory + "/replicas") {
             let directory = ReplicaDirectory(path: "\(settings.directory)/replicas/\(name)")
             guard let task = TaskID(name), let home = directory.home else {
@@ -55,12 +55,12 @@ package actor ProcessRuntime: ReplicaRuntime {
                 continue
             }
             var resident = Resident(directory: directory, home: home)
-            resident.adopt(task, signs)
+            resident.adopt(task, events)
             residents[task] = resident
             book.note(home)
         }
         Task { [weak self] in
-            for await sign in stream { await self?.take(sign) }
+            for await event in stream { await self?.take(event) }
         }
     }
 
@@ -111,7 +111,7 @@ package actor ProcessRuntime: ReplicaRuntime {
             resident.watch?.end()
             resident.health?.cancel()
         }
-        signs.finish()
+        events.finish()
         listener?.finish()
     }
 

@@ -55,20 +55,20 @@ struct ReplicaDirectory: Sendable {
 
     var start: Start? {
         guard let text = Files.read(path + "/started") else { return nil }
-        let words = text.split(whereSeparator: \.isWhitespace)
-        guard words.count == 4, let pid = Int32(words[0]), let ticks = UInt64(words[1]),
-            let time = Int64(words[2])
+        let fields = text.split(whereSeparator: \.isWhitespace)
+        guard fields.count == 4, let pid = Int32(fields[0]), let ticks = UInt64(fields[1]),
+            let time = Int64(fields[2])
         else { return nil }
         let moment = WallTime(nanoseconds: time)
-        return Start(pid: pid, ticks: ticks, time: moment, boot: String(words[3]))
+        return Start(pid: pid, ticks: ticks, time: moment, boot: String(fields[3]))
     }
 
     var end: End? {
         guard let text = Files.read(path + "/ended") else { return nil }
-        let words = text.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
-        guard words.count == 3, let code = Int32(words[0]), let time = Int64(words[1])
+        let fields = text.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
+        guard fields.count == 3, let code = Int32(fields[0]), let time = Int64(fields[1])
         else { return nil }
-        let error = words[2].hasSuffix("\n") ? words[2].dropLast() : words[2]
+        let error = fields[2].hasSuffix("\n") ? fields[2].dropLast() : fields[2]
         return End(code: code, time: WallTime(nanoseconds: time), text: String(error))
     }
 
@@ -101,8 +101,8 @@ struct ReplicaDirectory: Sendable {
         let pipe = open(path + "/orders", O_RDWR | O_NONBLOCK | O_CLOEXEC)
         guard pipe >= 0 else { return }
         defer { close(pipe) }
-        let words = Array("stop \(signal) \(max(0, grace.nanoseconds / 1_000_000))\n".utf8)
-        write(pipe, words, words.count)
+        let fields = Array("stop \(signal) \(max(0, grace.nanoseconds / 1_000_000))\n".utf8)
+        write(pipe, fields, fields.count)
     }
 }
 
@@ -133,12 +133,14 @@ struct ReplicaHome: Equatable, Sendable {
     init?(text: String) {
         self.init(node: "", address: "", ports: [])
         for line in text.split(separator: "\n") {
-            let words = line.split(separator: " ", maxSplits: 2).map(String.init)
-            switch words.first {
-            case "node": node = words.dropFirst().joined(separator: " ")
-            case "address" where words.count == 2: address = words[1]
-            case "port" where words.count == 3:
-                guard let port = UInt32(words[1]), let local = UInt32(words[2]) else { return nil }
+            let fields = line.split(separator: " ", maxSplits: 2).map(String.init)
+            switch fields.first {
+            case "node": node = fields.dropFirst().joined(separator: " ")
+            case "address" where fields.count == 2: address = fields[1]
+            case "port" where fields.count == 3:
+                guard let port = UInt32(fields[1]), let local = UInt32(fields[2]) else {
+                    return nil
+                }
                 ports.append(Port(port: port, localPort: local))
             default: return nil
             }

@@ -34,22 +34,22 @@ struct ReplicaEnvironment {
             }
             values[String(entry[..<equals])] = String(entry[entry.index(after: equals)...])
         }
-        for (name, value) in places(for: replica) { values[name] = value }
+        for (name, value) in locations(for: replica) { values[name] = value }
         return values.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
     }
 
-    private func places(for replica: Replica) -> [(String, String)] {
-        var places = [("HOST", home.address)]
-        if let first = home.ports.first { places.append(("PORT", "\(first.localPort)")) }
-        places += home.ports.map { ("PORT_\($0.port)", "\($0.localPort)") }
-        places += [
+    private func locations(for replica: Replica) -> [(String, String)] {
+        var locations = [("HOST", home.address)]
+        if let first = home.ports.first { locations.append(("PORT", "\(first.localPort)")) }
+        locations += home.ports.map { ("PORT_\($0.port)", "\($0.localPort)") }
+        locations += [
             ("SKEP_TASK", "\(replica.task)"), ("SKEP_TASK_NAME", replica.name),
             ("SKEP_NODE", replica.node), ("SKEP_SERVICE", Self.service(of: replica.name)),
         ]
         if let files {
-            places += [("SKEP_FILES", files), ("SKEP_SECRETS", files + "/run/secrets")]
+            locations += [("SKEP_FILES", files), ("SKEP_SECRETS", files + "/run/secrets")]
         }
-        return places + directories.map { ("SKEP_MOUNT_" + Self.variable($0.target), $0.path) }
+        return locations + directories.map { ("SKEP_MOUNT_" + Self.variable($0.target), $0.path) }
     }
 
     /// Extracts the service name from a task name, which also contains the slot or node and the

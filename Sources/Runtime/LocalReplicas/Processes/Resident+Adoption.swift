@@ -5,7 +5,7 @@ import SwarmModel
 extension Resident {
     /// Determines the state of a replica from a previous run, and resumes monitoring if its
     /// supervisor process (shim) is alive.
-    mutating func adopt(_ task: TaskID, _ signs: AsyncStream<LifeSign>.Continuation) {
+    mutating func adopt(_ task: TaskID, _ events: AsyncStream<ProcessEvent>.Continuation) {
         if let end = directory.end {
             stage = .ended(end)
             return
@@ -14,9 +14,9 @@ extension Resident {
         stage = directory.start.map { .running($0) } ?? .starting
         // If the shim has exited, this is the last write end, so closing it is reported like a
         // shim's exit.
-        let isHeard = (try? listen(signs, as: task)).map { close($0) } != nil
+        let isHeard = (try? listen(events, as: task)).map { close($0) } != nil
         // Changes made before listening started are read from the records.
-        signs.yield(LifeSign(task: task, isLast: !isHeard))
+        events.yield(ProcessEvent(task: task, isLast: !isHeard))
     }
 
     /// Returns the report event for a replica that has started.

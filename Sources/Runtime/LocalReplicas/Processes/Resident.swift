@@ -56,7 +56,7 @@ struct Resident {
     /// Yields a notification for each change, and another when the last shim exits.
     ///
     /// Returns the pipe's write end for a shim that is about to start. The caller must close it.
-    mutating func listen(_ signs: AsyncStream<LifeSign>.Continuation, as task: TaskID)
+    mutating func listen(_ events: AsyncStream<ProcessEvent>.Continuation, as task: TaskID)
         throws(ReplicaRejection) -> Int32
     {
         let pipe = directory.path + "/life"
@@ -67,13 +67,13 @@ struct Resident {
             if reading >= 0 { close(reading) }
             throw rejection
         }
-        watch = PipeWatch(reading) { signs.yield(LifeSign(task: task, isLast: $0.isEmpty)) }
+        watch = PipeWatch(reading) { events.yield(ProcessEvent(task: task, isLast: $0.isEmpty)) }
         return writing
     }
 }
 
 /// A notification that a replica's supervisor process (shim) has recorded a change or exited.
-struct LifeSign: Sendable {
+struct ProcessEvent: Sendable {
     var task: TaskID
     var isLast: Bool
 }

@@ -1,5 +1,5 @@
 extension KoreanTexts {
-    static let reach = #"""
+    static let access = #"""
         node access
             노드로 가는 길
         node connections

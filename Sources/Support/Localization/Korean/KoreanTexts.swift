@@ -21,7 +21,7 @@ enum KoreanTexts {
         nodeStorage,
         nodes,
         postMortem,
-        reach,
+        access,
         rebalance,
         rollout,
         safeDrain,

@@ -4,7 +4,7 @@ package indirect enum LessonCondition: Hashable, Sendable {
     /// Whether a name resolves from the containers of a service.
     case name(String, from: String, isKnown: Bool)
     /// Whether a published port on a node responds.
-    case page(node: String, port: UInt32, answers: Bool)
+    case page(node: String, port: UInt32, responds: Bool)
     /// A minimum amount of cluster time since the step began.
     case passed(Duration)
     /// The learner's last command was rejected with a matching message.

@@ -3,16 +3,16 @@
 /// Backticks mark commands, keys and names. An empty line starts a new paragraph.
 package struct LessonText: Hashable, Sendable {
     /// The translations by language code, such as `en`.
-    package var words: [String: String]
+    package var texts: [String: String]
 
-    package init(_ words: [String: String] = [:]) { self.words = words }
+    package init(_ texts: [String: String] = [:]) { self.texts = texts }
 
     /// Returns the text in a language, falling back to English and then to any available language.
     package func text(in language: String) -> String {
-        words[language] ?? words["en"] ?? words.sorted { $0.key < $1.key }.first?.value ?? ""
+        texts[language] ?? texts["en"] ?? texts.sorted { $0.key < $1.key }.first?.value ?? ""
     }
 
-    package var isEmpty: Bool { words.values.allSatisfy(\.isEmpty) }
+    package var isEmpty: Bool { texts.values.allSatisfy(\.isEmpty) }
 
     /// Returns the backtick-quoted spans in the translation for `language`.
     package func marked(in language: String) -> [String] {

@@ -49,8 +49,8 @@ package struct LessonJudge: Sendable {
         case .object(let pattern): return scene.verdict(on: pattern)
         case .name(let name, let service, let isKnown):
             verdict.add(scene.finding(of: name, from: service, isKnown: isKnown))
-        case .page(let node, let port, let answers):
-            verdict.add(scene.finding(of: port, on: node, answers: answers))
+        case .page(let node, let port, let responds):
+            verdict.add(scene.finding(of: port, on: node, responds: responds))
         case .passed(let duration):
             let left = duration - (scene.now.now - began.now)
             let desired = GoDuration.format(duration)
@@ -135,9 +135,9 @@ struct LessonScene {
     }
 
     /// Connects to a published port as a client outside the swarm would.
-    func finding(of port: UInt32, on name: String, answers: Bool) -> LessonFinding {
+    func finding(of port: UInt32, on name: String, responds: Bool) -> LessonFinding {
         let address = "\(name):\(port)"
-        let state = answers ? "%@ responds to requests" : "%@ does not respond to requests"
+        let state = responds ? "%@ responds to requests" : "%@ does not respond to requests"
         let claim = LessonFinding(true, state, address)
         guard let node = store.nodes.first(where: { $0.displayName == name }) else {
             return claim.unmet(absence(of: .node, named: name))
@@ -147,8 +147,8 @@ struct LessonScene {
         )
         var isAnswered = false
         if case .success? = entry?.route { isAnswered = true }
-        let demand = answers ? "%@ must respond to requests" : "%@ must not respond to requests"
-        return isAnswered == answers ? claim : claim.unmet(LessonFinding(false, demand, address))
+        let demand = responds ? "%@ must respond to requests" : "%@ must not respond to requests"
+        return isAnswered == responds ? claim : claim.unmet(LessonFinding(false, demand, address))
     }
 }
 

@@ -18,10 +18,10 @@ struct ConditionReader {
 
     private static func condition(_ field: LessonField) -> LessonCondition? {
         let members = field.members()
-        guard let words = members.first(where: { $0.key == "say" })?.field else {
+        guard let summary = members.first(where: { $0.key == "say" })?.field else {
             return condition(field, members)
         }
-        let text = words.localized(in: field.problems.languages)
+        let text = summary.localized(in: field.problems.languages)
         return condition(field, members.filter { $0.key != "say" }).map { .worded(text, $0) }
     }
 
@@ -102,7 +102,11 @@ struct ConditionReader {
                 value.complain("must be NODE:PORT, such as node1:8080")
                 return nil
             }
-            return .page(node: String(parts[0]), port: port, answers: keys["answers"]?.flag ?? true)
+            return .page(
+                node: String(parts[0]),
+                port: port,
+                responds: keys["answers"]?.flag ?? true
+            )
         }
     }
 

@@ -81,7 +81,7 @@ package struct LessonFile {
         var lesson = Lesson()
         // Every other text must be provided in the same languages as the title.
         lesson.title = keys["title"].map { $0.localized(in: nil) } ?? LessonText()
-        lesson.languages = lesson.title.words.keys.sorted()
+        lesson.languages = lesson.title.texts.keys.sorted()
         problems.languages = lesson.languages
         let reader = StepReader()
         lesson.about = reader.text(keys["about"])

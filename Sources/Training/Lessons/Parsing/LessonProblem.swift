@@ -144,7 +144,7 @@ extension LessonField {
             }
             return LessonText(["en": text])
         }
-        var words: [String: String] = [:]
+        var texts: [String: String] = [:]
         for (code, field) in members() {
             let isCode =
                 (2...3).contains(code.utf8.count)
@@ -152,11 +152,11 @@ extension LessonField {
             if !isCode {
                 field.complain("invalid language code \"\(code)\": use a code such as en, ko or de")
             }
-            words[code] = field.text
+            texts[code] = field.text
         }
-        for code in languages ?? [] where words[code, default: ""].isEmpty {
+        for code in languages ?? [] where texts[code, default: ""].isEmpty {
             complain("the \(code) text is missing")
         }
-        return LessonText(words)
+        return LessonText(texts)
     }
 }

@@ -43,21 +43,21 @@ package struct TaughtCommands: Sendable {
     package func missing(in line: String) -> String? {
         guard let script = try? ShellScript.read(line) else { return nil }
         for stage in script.pipelines.flatMap(\.stages) {
-            for words in ShellCheck.commands(in: stage) {
-                if let word = missing(in: words) { return word }
+            for arguments in ShellCheck.commands(in: stage) {
+                if let word = missing(in: arguments) { return word }
             }
         }
         return nil
     }
 
-    private func missing(in words: [String]) -> String? {
-        guard words.first == "docker" else { return nil }
-        let isGrouped = ShellCheck.groups.contains(words.dropFirst().first ?? "")
-        let path = words.prefix(isGrouped ? 3 : 2)
+    private func missing(in arguments: [String]) -> String? {
+        guard arguments.first == "docker" else { return nil }
+        let isGrouped = ShellCheck.groups.contains(arguments.dropFirst().first ?? "")
+        let path = arguments.prefix(isGrouped ? 3 : 2)
         guard spans.contains(where: { $0.starts(with: path.map { Substring($0) }) }) else {
             return path.joined(separator: " ")
         }
-        for word in words.dropFirst(path.count) where word.hasPrefix("-") && word.count > 1 {
+        for word in arguments.dropFirst(path.count) where word.hasPrefix("-") && word.count > 1 {
             let flag = word.prefix { $0 != "=" }
             // These flags do not change the effect of a command.
             if ["--detach", "-d", "--quiet", "-q"].contains(flag) { continue }
@@ -80,25 +80,25 @@ enum ShellCheck {
         let script = try ShellScript.read(line)
         for stage in script.pipelines.flatMap(\.stages) {
             // Skip commands that use command substitution, whose output is not known yet.
-            guard let words = plain(stage), DockerGrammar.knows(words[0]) else { continue }
-            _ = try DockerGrammar.read(words)
+            guard let arguments = plain(stage), DockerGrammar.knows(arguments[0]) else { continue }
+            _ = try DockerGrammar.read(arguments)
         }
     }
 
     /// Returns the arguments, or `nil` if any of them uses command substitution.
-    private static func plain(_ words: [ShellWord]) -> [String]? {
-        let texts = words.compactMap(\.text)
-        return texts.count == words.count && !texts.isEmpty ? texts : nil
+    private static func plain(_ arguments: [ShellWord]) -> [String]? {
+        let texts = arguments.compactMap(\.text)
+        return texts.count == arguments.count && !texts.isEmpty ? texts : nil
     }
 
     /// Returns the command of a pipeline stage and all commands substituted into it.
-    static func commands(in words: [ShellWord]) -> [[String]] {
+    static func commands(in arguments: [ShellWord]) -> [[String]] {
         var inner: [[String]] = []
-        for part in words.flatMap(\.parts) {
+        for part in arguments.flatMap(\.parts) {
             guard case .output(let script, _) = part else { continue }
             inner += script.pipelines.flatMap(\.stages).flatMap { commands(in: $0) }
         }
-        return [words.map { $0.text ?? "$()" }] + inner
+        return [arguments.map { $0.text ?? "$()" }] + inner
     }
 }
 

@@ -31,11 +31,11 @@ struct StepReader {
         }
         step.explanation = text(keys["explanation"])
         if let solution = keys["solution"] {
-            let ways = solution.table(["docker", "keys"], needed: ["docker", "keys"])
-            step.solution.docker = LessonFile.lines(ways["docker"])
-            step.solution.keys = LessonFile.lines(ways["keys"], asKeys: true)
-            step.solution.dockerLineInFile = (ways["docker"] ?? solution).line
-            step.solution.keysLineInFile = (ways["keys"] ?? solution).line
+            let solutions = solution.table(["docker", "keys"], needed: ["docker", "keys"])
+            step.solution.docker = LessonFile.lines(solutions["docker"])
+            step.solution.keys = LessonFile.lines(solutions["keys"], asKeys: true)
+            step.solution.dockerLineInFile = (solutions["docker"] ?? solution).line
+            step.solution.keysLineInFile = (solutions["keys"] ?? solution).line
         }
         return step
     }

@@ -80,8 +80,8 @@ package actor ReplaySession: ClusterSession {
     }
 
     /// Continues playback from a position.
-    private func restart(at place: Duration) {
-        anchor = min(max(.zero, place), playback.index.length)
+    private func restart(at position: Duration) {
+        anchor = min(max(.zero, position), playback.index.length)
         since = clock()
     }
 
@@ -183,13 +183,13 @@ package actor ReplaySession: ClusterSession {
     package func json(of reference: ObjectReference) -> String? { describe(last, reference) }
 
     package func setClock(_ clock: ClockState) throws(EngineError) {
-        let place = position
+        let offset = position
         let wasPlaying = isPlaying
         isPlaying = !clock.isPaused
         // The displayed speed also includes the recorded clock's speed.
         if clock.speed != last.clock.speed { speed = min(max(clock.speed, 0.01), 10_000) }
         // Resuming at the end restarts playback from the beginning.
-        restart(at: isPlaying && !wasPlaying && place >= playback.index.length ? .zero : place)
+        restart(at: isPlaying && !wasPlaying && offset >= playback.index.length ? .zero : offset)
         publish()
     }
 
@@ -201,20 +201,20 @@ package actor ReplaySession: ClusterSession {
     }
 
     package func seek(_ target: ReplaySeek) async throws(EngineError) {
-        let place = position
+        let offset = position
         let length = playback.index.length
         switch target {
         case .to(let time): restart(at: time)
-        case .by(let time): restart(at: place + time)
+        case .by(let time): restart(at: offset + time)
         case .part(let part): restart(at: length * min(max(0, part), 1))
         case .wall(let time): restart(at: time - playback.index.header.startedAt)
         case .changes(let steps):
             isPlaying = false
-            restart(at: playback.time(steps: steps, from: place))
+            restart(at: playback.time(steps: steps, from: offset))
         case .event(let forward):
             isPlaying = false
-            guard let time = playback.index.event(after: place, forward: forward) else {
-                restart(at: place)
+            guard let time = playback.index.event(after: offset, forward: forward) else {
+                restart(at: offset)
                 publish()
                 throw EngineError(
                     status: 404,

@@ -57,8 +57,8 @@ package struct KeystrokeRecorder: Sendable {
     /// Redacts the arguments of `:unlock` and its abbreviations, because they contain the unlock
     /// key.
     private static func withoutKeys(_ line: String) -> String {
-        let words = line.dropFirst().split(separator: " ", maxSplits: 1)
-        guard words.count == 2, let word = words.first?.prefix(while: { $0 != "<" }),
+        let arguments = line.dropFirst().split(separator: " ", maxSplits: 1)
+        guard arguments.count == 2, let word = arguments.first?.prefix(while: { $0 != "<" }),
             "unlock".hasPrefix(word)
         else { return line }
         return ":\(word) …"

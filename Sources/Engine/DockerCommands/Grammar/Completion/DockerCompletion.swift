@@ -59,7 +59,7 @@ private struct CandidateFinder {
 
     mutating func find() {
         if half.isFile {
-            add(WordChoice(words: [.name(.file)]), after: "", typed: half.typed)
+            add(WordChoice(choices: [.name(.file)]), after: "", typed: half.typed)
             return
         }
         guard let program = half.arguments.first else {
@@ -84,8 +84,8 @@ private struct CandidateFinder {
         found.append(Candidate(text: text, summary: summary, isWhole: isWhole))
     }
 
-    private mutating func find(in command: DockerCommand, after words: ArraySlice<String>) {
-        var reader = FlagWordsReader(words, of: command)
+    private mutating func find(in command: DockerCommand, after arguments: ArraySlice<String>) {
+        var reader = FlagReader(arguments, of: command)
         let typed = half.typed
         do {
             try reader.read()
@@ -101,21 +101,21 @@ private struct CandidateFinder {
             return
         }
         if typed.hasPrefix("-"), !reader.areFlagsOver {
-            if let sign = typed.firstIndex(of: "=") {
-                let flag = command.flag(typed[..<sign].dropFirst(2))
-                let value = typed[typed.index(after: sign)...]
-                flag.map { add($0, after: String(typed[...sign]), typed: String(value)) }
+            if let separator = typed.firstIndex(of: "=") {
+                let flag = command.flag(typed[..<separator].dropFirst(2))
+                let value = typed[typed.index(after: separator)...]
+                flag.map { add($0, after: String(typed[...separator]), typed: String(value)) }
             } else {
                 addFlags(of: command, besides: reader.flags)
             }
             return
         }
-        let places = command.arguments
+        let locations = command.arguments
         let position = reader.arguments.count
-        let place =
-            position < places.count
-            ? places[position] : places.last.flatMap { $0.isRepeated ? $0 : nil }
-        for choice in place?.choices ?? [] { add(choice, after: "", typed: typed) }
+        let location =
+            position < locations.count
+            ? locations[position] : locations.last.flatMap { $0.isRepeated ? $0 : nil }
+        for choice in location?.choices ?? [] { add(choice, after: "", typed: typed) }
         found.removeAll { reader.arguments.contains($0.text) }
         if found.isEmpty, typed.isEmpty, !reader.areFlagsOver {
             addFlags(of: command, besides: reader.flags)
@@ -137,7 +137,7 @@ private struct CandidateFinder {
         if flag.kind == .toggle {
             for word in ["true", "false"] { add(head + word, "") }
         }
-        for choice in flag.words {
+        for choice in flag.choices {
             add(choice, after: head, typed: String(last), standard: flag.standard)
         }
     }
@@ -148,12 +148,12 @@ private struct CandidateFinder {
         typed: String,
         standard: String? = nil
     ) {
-        guard typed.hasPrefix(choice.key), !choice.words.isEmpty else {
+        guard typed.hasPrefix(choice.key), !choice.choices.isEmpty else {
             add(head + choice.key, "", isWhole: false)
             return
         }
         let head = head + choice.key
-        for word in choice.words {
+        for word in choice.choices {
             switch word {
             case .word(let word): add(head + word, word == standard ? "default" : "")
             case .name(let kind):

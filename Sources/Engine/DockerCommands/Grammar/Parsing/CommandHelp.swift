@@ -74,7 +74,7 @@ struct CommandHelp {
     /// Returns a flag's description with its allowed values and its default.
     private static func described(_ flag: DockerFlag) -> String {
         var text = flag.summary
-        let plain = flag.words.flatMap(\.words).compactMap { word in
+        let plain = flag.choices.flatMap(\.choices).compactMap { word in
             if case .word(let word) = word { "\"\(word)\"" } else { nil }
         }
         if flag.kind == .string, !flag.isOpen, plain.count > 1 {

@@ -23,9 +23,9 @@ package enum DockerGrammar {
         }
         let rest = arguments.dropFirst()
         if program == "docker-compose" || rest.first == "compose" {
-            return .call(try ComposeWords.read(program == "docker" ? rest.dropFirst() : rest))
+            return .call(try ComposeArguments.read(program == "docker" ? rest.dropFirst() : rest))
         }
-        var reader = CommandWordsReader(rest, table: .docker)
+        var reader = CommandArgumentReader(rest, table: .docker)
         return try reader.read(width: width)
     }
 

@@ -25,7 +25,7 @@ enum GlobalFlags {
         width: Int
     ) throws(CommandFailure) -> DockerReading? {
         guard let command else { return nil }
-        var reader = FlagWordsReader(arguments, of: command)
+        var reader = FlagReader(arguments, of: command)
         do {
             try reader.read()
         } catch {

@@ -3,9 +3,9 @@ import ContainerShell
 /// The few text utilities that tutorials combine with docker to produce or filter text.
 enum TextPrograms {
     /// Runs a utility on its input, or returns `nil` if the program is not a supported utility.
-    static func run(_ words: [String], input: String?) -> ShellRun.Outcome? {
-        guard let program = words.first else { return nil }
-        let rest = Array(words.dropFirst())
+    static func run(_ arguments: [String], input: String?) -> ShellRun.Outcome? {
+        guard let program = arguments.first else { return nil }
+        let rest = Array(arguments.dropFirst())
         switch program {
         case "echo":
             let isOpen = rest.first == "-n"
@@ -42,13 +42,14 @@ enum TextPrograms {
         lines.map { $0 + "\n" }.joined()
     }
 
-    private static func printf(_ words: [String]) -> ShellRun.Outcome {
-        guard words.count == 1 || words.count == 2 && words[0] == "%s", let last = words.last,
-            words.count == 2 || !last.contains("%")
+    private static func printf(_ arguments: [String]) -> ShellRun.Outcome {
+        guard arguments.count == 1 || arguments.count == 2 && arguments[0] == "%s",
+            let last = arguments.last,
+            arguments.count == 2 || !last.contains("%")
         else {
             return failure("printf", "only a plain string, or %s with one argument, is supported")
         }
-        if words.count == 2 { return ShellRun.Outcome(output: last) }
+        if arguments.count == 2 { return ShellRun.Outcome(output: last) }
         var text = ""
         var rest = last[...]
         while let character = rest.popFirst() {
@@ -66,12 +67,12 @@ enum TextPrograms {
     /// Implements `head` and `tail`, with `-5`, `-n 5` or `-n5`.
     private static func end(
         _ program: String,
-        _ words: [String],
+        _ arguments: [String],
         _ lines: [Substring]
     ) -> ShellRun.Outcome {
-        let typed = words.joined()
+        let typed = arguments.joined()
         let number = typed.trimmingPrefix(typed.hasPrefix("-n") ? "-n" : "-")
-        guard let count = words.isEmpty ? 10 : Int(number), count >= 0 else {
+        guard let count = arguments.isEmpty ? 10 : Int(number), count >= 0 else {
             return failure(program, "only a line count, such as -n 5, is supported")
         }
         return ShellRun.Outcome(
@@ -79,10 +80,10 @@ enum TextPrograms {
         )
     }
 
-    private static func grep(_ words: [String], _ lines: [Substring]) -> ShellRun.Outcome {
+    private static func grep(_ arguments: [String], _ lines: [Substring]) -> ShellRun.Outcome {
         var options: Set<Character> = []
         var patterns: [String] = []
-        for word in words {
+        for word in arguments {
             if patterns.isEmpty, word.hasPrefix("-"), word.count > 1 {
                 options.formUnion(word.dropFirst())
             } else {

@@ -16,8 +16,8 @@ struct CommandTable: Sendable {
             for name in command.names { indexOfPath[name] = index }
         }
         for line in CommandText.elsewhere.split(separator: "\n") {
-            let words = line.split(separator: " ").map(String.init)
-            elsewhere[words[0] == "docker" ? [] : [words[0]]] = Array(words.dropFirst(2))
+            let fields = line.split(separator: " ").map(String.init)
+            elsewhere[fields[0] == "docker" ? [] : [fields[0]]] = Array(fields.dropFirst(2))
         }
     }
 
@@ -57,11 +57,11 @@ private struct CommandTextReader {
                 head = line
                 flags = []
             } else if line.hasPrefix("  @") {
-                let words = line.split(separator: " ")
-                let more = shared[String(words[0])] ?? []
+                let fields = line.split(separator: " ")
+                let more = shared[String(fields[0])] ?? []
                 // A second word, as in `@service without defaults`, drops the flags' default
                 // values.
-                flags += words.count > 1 ? more.map(\.withoutStandard) : more
+                flags += fields.count > 1 ? more.map(\.withoutStandard) : more
             } else {
                 flags.append(Self.flag(line))
             }
@@ -76,7 +76,7 @@ private struct CommandTextReader {
         }
         let path = names[0].map { $0[0] }
         let usage = parts[1]
-        let words = usage == "COMMAND" ? [] : usage.split(separator: " ")
+        let fields = usage == "COMMAND" ? [] : usage.split(separator: " ")
         commands.append(
             DockerCommand(
                 paths: names.map { $0.map { $0[0] } },
@@ -84,7 +84,7 @@ private struct CommandTextReader {
                 usage: String(usage),
                 summary: String(parts[2]),
                 flags: flags.sorted { $0.name < $1.name },
-                arguments: words.filter { $0 != "[OPTIONS]" }
+                arguments: fields.filter { $0 != "[OPTIONS]" }
                     .map { DockerArgument($0, isNew: path.last == "create") }
             )
         )
@@ -92,21 +92,21 @@ private struct CommandTextReader {
 
     private static func flag(_ line: Substring) -> DockerFlag {
         let parts = columns(line, 2)
-        var words = parts[0].split(separator: " ")
+        var fields = parts[0].split(separator: " ")
         var letter: Character?
-        if let first = words.first, !first.hasPrefix("--") {
+        if let first = fields.first, !first.hasPrefix("--") {
             letter = first.last
-            words.removeFirst()
+            fields.removeFirst()
         }
         let choices =
-            words.dropFirst(2).first { $0.hasPrefix("{") }?.dropFirst().dropLast()
+            fields.dropFirst(2).first { $0.hasPrefix("{") }?.dropFirst().dropLast()
             .split(separator: "|") ?? []
-        let standard = words.dropFirst(2).first { $0.hasPrefix("=") }
+        let standard = fields.dropFirst(2).first { $0.hasPrefix("=") }
         return DockerFlag(
-            name: String(words[0].dropFirst(2)),
+            name: String(fields[0].dropFirst(2)),
             letter: letter,
-            kind: DockerFlag.Kind(rawValue: String(words[1])) ?? .string,
-            words: choices.filter { $0 != "..." }.map { WordChoice($0) },
+            kind: DockerFlag.Kind(rawValue: String(fields[1])) ?? .string,
+            choices: choices.filter { $0 != "..." }.map { WordChoice($0) },
             isOpen: choices.last == "...",
             standard: standard.map { String($0.dropFirst()) },
             summary: parts.count > 1 ? String(parts[1]) : ""

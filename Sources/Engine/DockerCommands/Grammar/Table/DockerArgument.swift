@@ -14,7 +14,7 @@ struct DockerArgument: Hashable, Sendable {
         isOptional = text.hasPrefix("[")
         isRepeated = text.hasSuffix("...]")
         if text.contains(":TAG") {
-            choices = [WordChoice(words: [.name(.image)])]
+            choices = [WordChoice(choices: [.name(.image)])]
         } else {
             let bare = text.drop { "[(".contains($0) }.prefix { !"]).".contains($0) }
             choices = bare.split(separator: "|").flatMap { Self.choices($0, isNew: isNew) }
@@ -23,18 +23,18 @@ struct DockerArgument: Hashable, Sendable {
 
     private static func choices(_ word: Substring, isNew: Bool) -> [WordChoice] {
         switch word {
-        case "SERVICE=REPLICAS": return [WordChoice(words: [.name(.service)], ending: "=")]
-        case "file": return [WordChoice(words: [.name(.file)])]
+        case "SERVICE=REPLICAS": return [WordChoice(choices: [.name(.service)], ending: "=")]
+        case "file": return [WordChoice(choices: [.name(.file)])]
         case "NAME":
             let kinds: [NameKind] = [
                 .container, .image, .service, .node, .network, .volume, .secret, .config,
             ]
-            return [WordChoice(words: kinds.map(WordChoice.Word.name))]
+            return [WordChoice(choices: kinds.map(WordChoice.Word.name))]
         default:
             if word.allSatisfy(\.isLowercase) { return [WordChoice(word)] }
             guard let kind = NameKind(rawValue: word.lowercased()), !isNew || kind == .image
             else { return [] }
-            return [WordChoice(words: [.name(kind)])]
+            return [WordChoice(choices: [.name(kind)])]
         }
     }
 }

@@ -44,7 +44,7 @@ struct DockerFlag: Hashable, Sendable {
     let name: String
     let letter: Character?
     let kind: Kind
-    let words: [WordChoice]
+    let choices: [WordChoice]
     /// Whether the flag also accepts values that are not listed in `words`.
     let isOpen: Bool
     /// The default value, as Docker's help shows it.
@@ -61,7 +61,7 @@ struct DockerFlag: Hashable, Sendable {
             name: name,
             letter: letter,
             kind: kind,
-            words: words,
+            choices: choices,
             isOpen: isOpen,
             standard: nil,
             summary: summary
@@ -87,25 +87,26 @@ struct WordChoice: Hashable, Sendable {
 
     /// A prefix such as `name=`; empty for a plain word.
     let key: String
-    let words: [Word]
+    let choices: [Word]
     /// The text that completion appends to a name, such as the `=` of `SERVICE=REPLICAS`.
     let ending: String
 
-    init(key: String = "", words: [Word], ending: String = "") {
+    init(key: String = "", choices: [Word], ending: String = "") {
         self.key = key
-        self.words = words
+        self.choices = choices
         self.ending = ending
     }
 
     init(_ text: some StringProtocol) {
-        guard let sign = text.lastIndex(of: "=") else {
-            self.init(words: [Word(text)])
+        guard let separator = text.lastIndex(of: "=") else {
+            self.init(choices: [Word(text)])
             return
         }
-        let rest = text[text.index(after: sign)...]
+        let rest = text[text.index(after: separator)...]
         self.init(
-            key: String(text[...sign]),
-            words: rest.hasPrefix("<") ? [Word(rest)] : rest.split(separator: "/").map { Word($0) }
+            key: String(text[...separator]),
+            choices: rest.hasPrefix("<")
+                ? [Word(rest)] : rest.split(separator: "/").map { Word($0) }
         )
     }
 }

@@ -21,7 +21,7 @@ struct PrettyService {
     var text: String {
         let parts = [
             names, mode, updateStatus, placement, updates, containerPart, kernel, mounts, files,
-            logging, resources, reach, health,
+            logging, resources, endpoint, health,
         ]
         return parts.joined() + "\n"
     }
@@ -102,8 +102,8 @@ struct PrettyService {
 
     private var containerPart: String {
         var lines = [" Image:\t\t\(container.image)"]
-        func add(_ title: String, _ words: [String]) {
-            if !words.isEmpty { lines.append(title + words.map { "\($0) " }.joined()) }
+        func add(_ title: String, _ fields: [String]) {
+            if !fields.isEmpty { lines.append(title + fields.map { "\($0) " }.joined()) }
         }
         add(" Args:\t\t", container.args)
         add(" Env:\t\t", container.environment)
@@ -167,7 +167,7 @@ struct PrettyService {
         Int64(exactly: value).map { "\($0)" } ?? "\(value)"
     }
 
-    private var reach: String {
+    private var endpoint: String {
         var text = ""
         let networks = spec.task.networks.map { attachment in
             engine.store.network(attachment.target)?.name ?? attachment.target.description

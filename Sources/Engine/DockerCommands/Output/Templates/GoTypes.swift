@@ -42,9 +42,9 @@ enum GoTypes {
         var all: [String: [Field]] = [:]
         var name = ""
         for line in table.split(separator: "\n") {
-            var words = line.split(separator: " ")
-            if !line.hasPrefix(" ") { name = String(words.removeFirst()) }
-            all[name, default: []] += words.map { Field($0) }
+            var fields = line.split(separator: " ")
+            if !line.hasPrefix(" ") { name = String(fields.removeFirst()) }
+            all[name, default: []] += fields.map { Field($0) }
         }
         return all
     }()

@@ -72,15 +72,15 @@ enum TemplateItem {
         switch target {
         case .missing: return []
         case .data(let json, .list(let type)):
-            return Self.places(json.elements, type)
+            return Self.locations(json.elements, type)
         case .data(let json, .map(let type)): return Self.members(json.members, type)
-        case .data(.array(let elements), .any): return Self.places(elements, .any)
+        case .data(.array(let elements), .any): return Self.locations(elements, .any)
         case .data(.object(let members), .any): return Self.members(members, .any)
         default: return nil
         }
     }
 
-    private static func places(
+    private static func locations(
         _ elements: [JSONValue],
         _ type: GoType
     ) -> [(key: TemplateItem, value: TemplateItem)] {
@@ -106,7 +106,8 @@ extension TemplateItem {
         case .data(let json, let type):
             if json == .null, type == .any { return "<no value>" }
             return Self.text(of: json, type)
-        case .row(let row): return "{" + row.fields.map(\.value.words).joined(separator: " ") + "}"
+        case .row(let row):
+            return "{" + row.fields.map(\.value.summary).joined(separator: " ") + "}"
         case .titles(let titles):
             let pairs = titles.sorted { $0.key < $1.key }.map { "\($0.key):\($0.value)" }
             return "map[" + pairs.joined(separator: " ") + "]"
@@ -135,7 +136,7 @@ extension TemplateItem {
             let members = json.members.sorted { $0.key < $1.key }
             let pairs = members.map { "\($0.key):\(text(of: $0.value, element))" }
             return "map[" + pairs.joined(separator: " ") + "]"
-        case .any, .text, .number, .flag: return json.words
+        case .any, .text, .number, .flag: return json.summary
         }
     }
 
@@ -171,16 +172,16 @@ extension TemplateItem {
 
 extension JSONValue {
     /// The untyped value as Go prints it.
-    fileprivate var words: String {
+    fileprivate var summary: String {
         switch self {
         case .null: "<nil>"
         case .bool(let flag): "\(flag)"
         case .number(let digits): digits
         case .string(let text): text
-        case .array(let elements): "[" + elements.map(\.words).joined(separator: " ") + "]"
+        case .array(let elements): "[" + elements.map(\.summary).joined(separator: " ") + "]"
         case .object(let members):
             "map["
-                + members.sorted { $0.key < $1.key }.map { "\($0.key):\($0.value.words)" }
+                + members.sorted { $0.key < $1.key }.map { "\($0.key):\($0.value.summary)" }
                 .joined(separator: " ") + "]"
         }
     }

@@ -56,8 +56,8 @@ enum CommaFields {
 
     /// Splits a field into key and value; the value is `nil` if there is no `=`.
     static func pair(_ field: String) -> (key: String, value: String?) {
-        guard let sign = field.firstIndex(of: "=") else { return (field, nil) }
-        return (String(field[..<sign]), String(field[field.index(after: sign)...]))
+        guard let separator = field.firstIndex(of: "=") else { return (field, nil) }
+        return (String(field[..<separator]), String(field[field.index(after: separator)...]))
     }
 
     /// Returns whether Docker treats a port or network as long form, meaning that it contains

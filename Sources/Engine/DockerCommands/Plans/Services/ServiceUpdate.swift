@@ -383,9 +383,9 @@ enum ExtraHosts {
         }
         var kept: [String] = []
         for host in hosts {
-            let words = host.split(whereSeparator: \.isWhitespace)
-            guard let address = words.first else { continue }
-            let names = words.dropFirst().filter { name in
+            let fields = host.split(whereSeparator: \.isWhitespace)
+            guard let address = fields.first else { continue }
+            let names = fields.dropFirst().filter { name in
                 !removed.contains {
                     $0.name == name && ($0.address.isEmpty || $0.address == address)
                 }

@@ -7,7 +7,7 @@ import Testing
 import Theming
 
 /// Tests files that are written in the background.
-struct FileClerkTests {
+struct BackgroundWriterTests {
     private struct NoEvents: EventDescriber {
         mutating func events(of snapshot: ClusterSnapshot) -> [RecordedEvent] {
             [RecordedEvent(message: "seen", isBad: false)]
@@ -28,11 +28,11 @@ struct FileClerkTests {
     @Test func `writes recorded items to a file that only its owner can access`() async throws {
         let path = Self.path()
         defer { try? FileManager.default.removeItem(atPath: path) }
-        let clerk = try BackgroundWriter(path: path, scribe: Self.scribe())
-        clerk.record(.snapshot(try RecordedScenario().snapshot))
-        clerk.record(.typed("j"))
-        #expect(await clerk.close() == nil)
-        clerk.record(.typed("too late"))
+        let writer = try BackgroundWriter(path: path, scribe: Self.scribe())
+        writer.record(.snapshot(try RecordedScenario().snapshot))
+        writer.record(.typed("j"))
+        #expect(await writer.close() == nil)
+        writer.record(.typed("too late"))
         let mode = try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions]
         #expect(mode as? Int == 0o600)
         let index = try RecordingIndex(try FileBytes(path: path))

@@ -1,7 +1,7 @@
 import Basics
 
 /// Suggests corrections for unknown commands and flags.
-enum MeantWords {
+enum CommandSuggestions {
     /// Returns the flag that a misspelled word probably refers to.
     static func flag(for word: String, of command: DockerCommand) -> String? {
         let name = word.drop { $0 == "-" }.prefix { $0 != "=" }
@@ -102,7 +102,7 @@ enum MeantWords {
         _ rest: [String],
         _ table: CommandTable
     ) -> String {
-        var reader = CommandWordsReader((path + rest)[...], table: table)
+        var reader = CommandArgumentReader((path + rest)[...], table: table)
         let fits = (try? reader.read(width: 80)) != nil
         let end = fits ? rest.map(ShellQuoting.quoted) : [table.command(path)?.usage ?? ""]
         return "'" + (["docker"] + path + end).joined(separator: " ") + "'"

@@ -6,7 +6,7 @@ import Localization
 ///
 /// The line is read as Unicode scalars, because a combining mark would hide the quote or space
 /// before it.
-enum CommandWords {
+enum CommandArguments {
     static func split(_ line: String) -> [String] { read(line).words }
 
     static func hasUnclosedQuote(_ line: String) -> Bool { read(line).isQuoteOpen }

@@ -9,8 +9,8 @@ import Testing
     /// - Throws: an error if the cluster's JSON is invalid.
     init() throws { cluster = try ServedCluster.shared.get() }
 
-    private func compare(_ real: RealOutput, words: Int = 2) throws {
-        let line = Invocation(typed: real.line, words: words)
+    private func compare(_ real: RealOutput, fields: Int = 2) throws {
+        let line = Invocation(typed: real.line, fields: fields)
         #expect(DockerOutput.covers(line))
         let result = try #require(try cluster.output(line))
         #expect(result.output == real.result.output)
@@ -40,7 +40,7 @@ import Testing
 
     @Test(arguments: RealOutput.engine)
     func `prints engine information as docker does`(real: RealOutput) throws {
-        try compare(real, words: real.line.hasPrefix("swarm") ? 2 : 1)
+        try compare(real, fields: real.line.hasPrefix("swarm") ? 2 : 1)
     }
 
     @Test func `reports skep's version and marks the engine as simulated`() throws {

@@ -9,8 +9,8 @@ import Testing
 ///
 /// Each test asserts that its situation actually occurred, so it fails if a change in the random
 /// sequence alters the scenario.
-@Suite struct RetoldStories {
-    private static func told(
+@Suite struct RecordedScenarioTests {
+    private static func reported(
         seed: UInt64 = 1,
         on nodes: [MachinePlan],
         _ steps: [ScenarioStep]
@@ -47,7 +47,7 @@ import Testing
             spec.task.restart = RestartPolicy(condition: .none)
             spec.update = UpdateConfig(parallelism: 0, order: .startFirst)
         }
-        let (broken, simulator) = Self.told(
+        let (broken, simulator) = Self.reported(
             seed: seed,
             on: Self.twoManagers,
             [
@@ -93,7 +93,7 @@ import Testing
                 order: .startFirst
             )
         }
-        let (broken, simulator) = Self.told(
+        let (broken, simulator) = Self.reported(
             on: nodes,
             [
                 ScenarioStep(after: 0, action: .createService(first)),
@@ -114,7 +114,7 @@ import Testing
             mode: .replicatedJob(maxConcurrent: 1, totalCompletions: 2)
         ) { _ in }
         job.networks = ["net"]
-        let (broken, simulator) = Self.told(
+        let (broken, simulator) = Self.reported(
             on: Self.twoManagers,
             [
                 ScenarioStep(after: 0, action: .createNetwork("net")),

@@ -1,7 +1,7 @@
 import Basics
 
 /// Finds the command in a line and parses its flags and arguments.
-struct CommandWordsReader {
+struct CommandArgumentReader {
     private let table: CommandTable
     private var rest: ArraySlice<String>
     private var path: [String] = []
@@ -20,11 +20,16 @@ struct CommandWordsReader {
             if word.hasPrefix("-"), let group = table.command(path) {
                 // A group such as `docker service` has no flags of its own, so the subcommand is
                 // missing.
-                var flag = FlagWordsReader([word], of: group)
+                var flag = FlagReader([word], of: group)
                 do {
                     try flag.read()
                 } catch {
-                    let hint = MeantWords.command(in: path, with: word, rest: rest, table: table)
+                    let hint = CommandSuggestions.command(
+                        in: path,
+                        with: word,
+                        rest: rest,
+                        table: table
+                    )
                     throw messages.flagFailure(error.text, hint: hint)
                 }
                 if flag.wantsHelp { return help(width: width) }
@@ -55,26 +60,30 @@ struct CommandWordsReader {
 
     private func read(_ command: DockerCommand, width: Int) throws(CommandFailure) -> DockerReading
     {
-        var words = FlagWordsReader(rest, of: command)
+        var arguments = FlagReader(rest, of: command)
         do {
-            try words.read()
+            try arguments.read()
         } catch {
-            let hint = MeantWords.flag(for: words.word, of: command)
+            let hint = CommandSuggestions.flag(for: arguments.word, of: command)
             throw messages.flagFailure(error.text, hint: hint)
         }
-        if words.wantsHelp { return help(width: width) }
+        if arguments.wantsHelp { return help(width: width) }
         try messages.checkCount(
-            words.arguments.count,
+            arguments.arguments.count,
             of: command,
-            hint: MeantWords.single(rest, words.arguments, of: command, table: table)
+            hint: CommandSuggestions.single(rest, arguments.arguments, of: command, table: table)
         )
         return .call(
-            Invocation(command: command.path, flags: words.flags, arguments: words.arguments)
+            Invocation(
+                command: command.path,
+                flags: arguments.flags,
+                arguments: arguments.arguments
+            )
         )
     }
 
     private func unknown(_ word: String) -> CommandFailure {
-        let hint = MeantWords.command(for: word, in: path, rest: rest, table: table)
+        let hint = CommandSuggestions.command(for: word, in: path, rest: rest, table: table)
         return table.elsewhere[path]?.contains(word) == true
             ? messages.elsewhere(word, hint: hint)
             : messages.unknownCommand(word, hint: hint)

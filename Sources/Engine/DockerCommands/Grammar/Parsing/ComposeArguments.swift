@@ -1,7 +1,7 @@
 /// Parses `docker-compose … config`, which learners use to merge files for a stack.
 ///
 /// The command is translated to the equivalent `docker stack config`.
-enum ComposeWords {
+enum ComposeArguments {
     private static let command = CommandTable([
         """
         config : [OPTIONS] COMMAND [ARG...] : Merge Compose files and print the result
@@ -27,11 +27,11 @@ enum ComposeWords {
     static func read(_ arguments: ArraySlice<String>) throws(CommandFailure) -> Invocation {
         let name = "docker-compose"
         guard let command else { throw CommandFailure("\(name): command not found", status: 127) }
-        var reader = FlagWordsReader(arguments, of: command)
+        var reader = FlagReader(arguments, of: command)
         do {
             try reader.read()
         } catch {
-            let hint = MeantWords.flag(for: reader.word, of: command)
+            let hint = CommandSuggestions.flag(for: reader.word, of: command)
             throw CommandFailure(error.text + (hint.map { "\n\nDid you mean \($0)?" } ?? ""))
         }
         guard reader.arguments == ["config"] else {

@@ -11,12 +11,12 @@ extension ClusterState {
         switch kind {
         case .tasks(.service(let id)):
             guard let service = store.service(id) else { return "" }
-            var words = (service.endpoint?.virtualIPs ?? []).filter { !$0.address.isEmpty }.map {
+            var texts = (service.endpoint?.virtualIPs ?? []).filter { !$0.address.isEmpty }.map {
                 "\(name(of: .network($0.network))) \($0.address.prefix { $0 != "/" })"
             }
-            if service.spec.endpoint?.mode == .dnsrr { words.append("dnsrr") }
-            words += (service.endpoint?.ports ?? []).map(\.words)
-            return words.joined(separator: " · ")
+            if service.spec.endpoint?.mode == .dnsrr { texts.append("dnsrr") }
+            texts += (service.endpoint?.ports ?? []).map(\.arguments)
+            return texts.joined(separator: " · ")
         case .tasks(.network(let id)):
             return (store.network(id)?.subnets ?? []).map { subnet in
                 subnet.subnet + (subnet.gateway.isEmpty ? "" : localized(" via \(subnet.gateway)"))

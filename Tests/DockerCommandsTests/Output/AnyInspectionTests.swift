@@ -12,7 +12,7 @@ import Testing
     init() throws { cluster = try ServedCluster.shared.get() }
 
     private func output(_ line: String) throws -> ShellRun.Outcome {
-        try #require(try cluster.output(Invocation(typed: line, words: 1)))
+        try #require(try cluster.output(Invocation(typed: line, fields: 1)))
     }
 
     @Test func `finds services, nodes and networks by name in one command`() throws {

@@ -36,7 +36,7 @@ extension Invocation {
     /// Parses a line whose command name has `words` words.
     ///
     /// Single quotes group text that contains spaces.
-    init(typed line: String, words: Int = 2) {
+    init(typed line: String, fields: Int = 2) {
         var parts = [""]
         var isQuoted = false
         for character in line {
@@ -47,7 +47,7 @@ extension Invocation {
             }
         }
         var (flags, arguments): ([String: [String]], [String]) = ([:], [])
-        var rest = parts.dropFirst(words)
+        var rest = parts.dropFirst(fields)
         while let part = rest.popFirst() {
             let long = part.hasPrefix("--") ? String(part.dropFirst(2)) : Self.letters[part]
             guard let name = part == "-f" ? "format" : long else {
@@ -57,6 +57,6 @@ extension Invocation {
             flags[name, default: []]
                 .append(Self.switches.contains(name) ? "true" : rest.popFirst() ?? "")
         }
-        self.init(command: Array(parts.prefix(words)), flags: flags, arguments: arguments)
+        self.init(command: Array(parts.prefix(fields)), flags: flags, arguments: arguments)
     }
 }

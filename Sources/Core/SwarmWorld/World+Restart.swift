@@ -5,7 +5,7 @@ extension World {
     /// An empty cluster that replaces this one after all machines have left.
     ///
     /// It has a new ID and new tokens, and starts at the same moment.
-    package var begunAnew: World {
+    package var restarted: World {
         var random = random
         var world = World(
             seed: random.next(),

@@ -1,7 +1,7 @@
 /// Splits the words after a command into flags and arguments.
 ///
 /// - Source: spf13/pflag `parseArgs`, `parseLongArg`, `parseSingleShortArg`.
-struct FlagWordsReader {
+struct FlagReader {
     private let command: DockerCommand
     private var rest: ArraySlice<String>
     /// The flag values by long name.
