@@ -65,7 +65,7 @@ let support = layer(
         .systemLibrary(name: "CYAML"),
         .target(name: "CProgram", cSettings: origin),
         library("Basics"),
-        library("POSIX"),
+        library("POSIX", ["Basics"]),
         .target(name: "EmbeddedFiles", swiftSettings: house, plugins: ["EmbedFiles"]),
         library("GoTemplate", ["Basics"]),
         library("Localization", ["Basics"]),
@@ -133,7 +133,7 @@ let runtime = layer(
             "Hosting",
             session + [
                 "CSQLite", "Ciphers", "SwarmWorld", "Forecasting", "Agents", "Machines",
-                "ContainerShell", "Replicas", "GoTemplate",
+                "ContainerShell", "Replicas", "GoTemplate", "POSIX",
             ]
         ),
     ]
@@ -179,7 +179,7 @@ let console = layer(
         library(
             "ConsoleLoop",
             session + [
-                "Console", "Cells", "DockerCommands", "Localization", "NodeCalls",
+                "Console", "Cells", "DockerCommands", "Localization", "NodeCalls", "POSIX",
                 "StackDeployment",
             ]
         ),
@@ -197,7 +197,7 @@ let training = layer(
     "Training",
     [
         library("Lessons", session + ["Overlay", "DockerCommands", "Cells", "YAMLText"]),
-        library("Recording", session + ["Cells", "Theming", "Forecasting"]),
+        library("Recording", session + ["Cells", "Theming", "Forecasting", "POSIX"]),
         library("Classroom", model + nio + ["ConsoleLoop", "EngineServer", "Ciphers", "TLS"]),
     ]
 )

@@ -2,6 +2,7 @@ import Basics
 import ConsoleLoop
 import Foundation
 import NIOCore
+import POSIX
 import ProgramKit
 import Testing
 
@@ -121,7 +122,7 @@ import Testing
         let wire = try await trainer.guest("mina", seat: "a")
         defer { wire.close() }
         let since = try #require(trainer.learner("mina")).since
-        #expect(WallTime.current - since > .seconds(59))
+        #expect(WallTime.now - since > .seconds(59))
         #expect(await eventually { trainer.learner("mina") == nil })
         await trainer.gate.stop()
     }
@@ -196,7 +197,7 @@ import Testing
                     lesson: "secrets",
                     step: 1,
                     steps: 5,
-                    since: .current,
+                    since: .now,
                     socket: socket
                 )
             )

@@ -4,6 +4,7 @@ import EngineServer
 import Foundation
 import NIOCore
 import NIOPosix
+import POSIX
 import ProgramKit
 import TLS
 
@@ -111,7 +112,7 @@ final class TestLearner: Sendable {
                 lesson: lesson,
                 step: step,
                 steps: 5,
-                since: .current,
+                since: .now,
                 socket: socket
             )
         )

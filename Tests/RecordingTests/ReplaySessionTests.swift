@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import POSIX
 @testable import Recording
 import SwarmModel
 import SwarmStore
@@ -159,7 +160,7 @@ struct ReplaySessionTests {
         let session = try session(scenario.bytes)
         try await session.seek(.to(.seconds(10)))
         let contact = try #require(await session.snapshot().lostContact)
-        let age = SystemWall.now - contact.since
+        let age = WallTime.now - contact.since
         #expect(age >= .seconds(2) && age < .seconds(62))
     }
 

@@ -3,6 +3,7 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import Glibc
+import POSIX
 
 /// A `--plain` run, which prints events to stdout line by line.
 struct PlainRun {
@@ -32,10 +33,10 @@ struct PlainRun {
         // A closed pipe is a normal way to end.
         signal(SIGPIPE, SIG_IGN)
         var lines = EventLines()
-        var error = Self.write(lines.read(await session.snapshot(), at: .current))
+        var error = Self.write(lines.read(await session.snapshot(), at: .now))
         guard error == 0 else { return Failure(writing: error) }
         for await snapshot in await session.snapshots() {
-            error = Self.write(lines.read(snapshot, at: .current))
+            error = Self.write(lines.read(snapshot, at: .now))
             guard error == 0 else { return Failure(writing: error) }
         }
         return nil

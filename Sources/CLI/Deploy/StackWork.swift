@@ -5,6 +5,7 @@ import Console
 import ConsoleLoop
 import FoundationEssentials
 import Operations
+import POSIX
 import StackDeployment
 import SwarmModel
 import SwarmStore
@@ -139,7 +140,7 @@ extension StackRecord {
         let names = ["GITHUB_ACTOR", "GITLAB_USER_LOGIN"]
         let user = names.lazy.compactMap { environment[$0] }.first { !$0.isEmpty }
         self.init(
-            moment: .current,
+            moment: .now,
             author:
                 "\(user ?? ProcessInfo.processInfo.userName)@\(ProcessInfo.processInfo.hostName)",
             files: request.files,

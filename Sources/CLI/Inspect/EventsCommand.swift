@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import POSIX
 import SwarmModel
 
 /// `skep events`: streams cluster events, one per line.
@@ -61,9 +62,9 @@ struct EventsCommand: AsyncParsableCommand {
         _ progress: ProgressLine
     ) async throws {
         var feed = ClusterEventFeed()
-        _ = feed.read(await session.snapshot(), at: .current)
+        _ = feed.read(await session.snapshot(), at: .now)
         for await snapshot in await session.snapshots() {
-            for event in feed.read(snapshot, at: .current) {
+            for event in feed.read(snapshot, at: .now) {
                 guard try print(event, form, progress) else { return }
             }
         }

@@ -133,7 +133,7 @@ struct ExecCommand: AsyncParsableCommand {
         try await run.run { session in
             let snapshot = await session.snapshot()
             let options = try options()
-            let task = try TaskChoice(name, in: snapshot, at: .current).task
+            let task = try TaskChoice(name, in: snapshot, at: .now).task
             let engines = NodeEngines.ofUser(session)
             do {
                 let container = try await engines.container(of: task)

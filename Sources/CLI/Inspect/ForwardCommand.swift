@@ -5,6 +5,7 @@ import Console
 import ConsoleLoop
 import NodeAccess
 import NodeCalls
+import POSIX
 import SwarmModel
 
 /// `skep port-forward`: forwards local ports to a task's container.
@@ -56,7 +57,7 @@ struct ForwardCommand: AsyncParsableCommand {
         let pairs = try ports.map { try PortPair($0) }
         try await run.run { session in
             let snapshot = await session.snapshot()
-            let task = try ForwardTarget(name, in: snapshot, at: .current)
+            let task = try ForwardTarget(name, in: snapshot, at: .now)
             let engines = NodeEngines.ofUser(session)
             let outcome = await withTaskGroup(of: Failure?.self) { group in
                 for pair in pairs {

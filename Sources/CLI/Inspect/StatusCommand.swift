@@ -4,6 +4,7 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import Localization
+import POSIX
 import SwarmModel
 
 /// `skep status`: lists the cluster's problems and their causes.
@@ -49,12 +50,12 @@ struct StatusCommand: AsyncParsableCommand {
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
             if looksForRisks {
-                let checks = SwarmChecks(snapshot, at: .current)
+                let checks = SwarmChecks(snapshot, at: .now)
                 let printing = PagePrinting(output: output, progress: progress)
                 try printing.print(checks.page(width: printing.width), or: Self.response(checks))
                 return end(checks.severity)
             }
-            let findings = ClusterFindings(snapshot, at: .current)
+            let findings = ClusterFindings(snapshot, at: .now)
             try output.print(Self.response(findings), after: progress)
             return end(findings.severity)
         }

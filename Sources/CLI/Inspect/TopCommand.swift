@@ -5,6 +5,7 @@ import Console
 import ConsoleLoop
 import NodeAccess
 import NodeCalls
+import POSIX
 import SwarmModel
 
 /// `skep top`: ranks resource usage across all nodes.
@@ -115,7 +116,7 @@ struct TopCommand: AsyncParsableCommand {
         var book = UsageBook()
         for await reply in replies {
             let snapshot = await session.snapshot()
-            book.add(reply, in: snapshot.store, at: .current)
+            book.add(reply, in: snapshot.store, at: .now)
             guard ContinuousClock.now >= next else { continue }
             let ranking = UsageRanking(by, by: sort, of: call, book, in: snapshot)
             let isOver = ranking.missing == 0 || ContinuousClock.now - begin > Self.timeLimit

@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import POSIX
 import SwarmModel
 import SwarmStore
 
@@ -39,7 +40,7 @@ struct WhatIfCommand: AsyncParsableCommand {
         let line = arguments.count == 1 ? arguments[0] : arguments.joined(separator: " ")
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
-            let question = try WhatIfQuestion(line, in: snapshot, at: .current)
+            let question = try WhatIfQuestion(line, in: snapshot, at: .now)
             let forecast =
                 switch question.work {
                 case .forecast(let request): try await session.forecast(request)

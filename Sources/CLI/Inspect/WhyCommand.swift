@@ -5,6 +5,7 @@ import Console
 import ConsoleLoop
 import NodeAccess
 import NodeCalls
+import POSIX
 import SwarmModel
 
 /// `skep why`: explains why a task failed, is pending or was placed on its node.
@@ -37,8 +38,8 @@ struct WhyCommand: AsyncParsableCommand {
         let progress = output.progress
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
-            let question = try WhyQuestion(name, in: snapshot, at: .current)
-            let findings = ClusterFindings(snapshot, at: .current).about(question.service)
+            let question = try WhyQuestion(name, in: snapshot, at: .now)
+            let findings = ClusterFindings(snapshot, at: .now).about(question.service)
             let report = try await session.placement(of: question.question)
             var postMortem: PostMortem?
             if let task = question.deceased {

@@ -5,6 +5,7 @@ import ConsoleLoop
 import EngineServer
 import Lessons
 import Localization
+import POSIX
 
 /// A learner's membership in a class, for one lesson.
 struct ClassSeat: Sendable {
@@ -22,7 +23,7 @@ struct ClassSeat: Sendable {
         // Omit the learner's name for a remote class, whose directory is private, because socket
         // paths must be short.
         let owner = link == nil ? name : "lesson"
-        socket = "\(owner)-\(WallTime.current.nanoseconds / 1_000_000 % 1_000_000).sock"
+        socket = "\(owner)-\(WallTime.now.nanoseconds / 1_000_000 % 1_000_000).sock"
     }
 
     /// The same class membership with a new socket name, for the next lesson.
@@ -42,7 +43,7 @@ struct ClassSeat: Sendable {
             lesson: lesson.name,
             step: step,
             steps: lesson.steps.count,
-            since: .current,
+            since: .now,
             socket: socket
         )
         // The lesson continues even if the progress cannot be reported.

@@ -7,6 +7,7 @@ import Curses
 import EngineClient
 import EngineServer
 import Localization
+import POSIX
 
 // The trainer's side of a class.
 extension ConsoleRun {
@@ -93,7 +94,7 @@ extension ConsoleRun {
 
     private func show(_ board: ClassBoard, on screen: CursesScreen) {
         Wording.$language.withValue(language) {
-            screen.show(board.view(size: screen.size, at: .current))
+            screen.show(board.view(size: screen.size, at: .now))
         }
     }
 }

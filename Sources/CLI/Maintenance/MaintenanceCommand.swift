@@ -5,6 +5,7 @@ import Console
 import ConsoleLoop
 import FoundationEssentials
 import Operations
+import POSIX
 import SwarmModel
 import SwarmStore
 
@@ -281,7 +282,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             ),
             lame: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
             cluster: snapshot.store.cluster.id.description,
-            at: .current
+            at: .now
         )
     }
 }

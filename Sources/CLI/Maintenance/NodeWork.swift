@@ -3,6 +3,7 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import Operations
+import POSIX
 import StackDeployment
 import SwarmModel
 import SwarmStore
@@ -19,7 +20,7 @@ struct NodeWork: Sendable {
     ///
     /// - Throws: an error if the name is unknown or ambiguous.
     func node(called name: String) async throws -> Node {
-        try await session.snapshot().node(called: name, at: .current)
+        try await session.snapshot().node(called: name, at: .now)
     }
 
     /// Applies a change to the node's current spec.

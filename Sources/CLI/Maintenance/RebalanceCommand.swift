@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import POSIX
 import SwarmModel
 
 /// `skep rebalance`: moves as few tasks as possible to balance the nodes.
@@ -56,7 +57,7 @@ struct RebalanceCommand: AsyncParsableCommand {
     }
 
     private func plan(in session: any ClusterSession) async throws -> ClusterRebalance {
-        try ClusterRebalance(of: service, in: await session.snapshot(), at: .current)
+        try ClusterRebalance(of: service, in: await session.snapshot(), at: .now)
     }
 
     private func carryOut(_ plan: ClusterRebalance, _ nodes: NodeWork) async throws -> CommandEnd {

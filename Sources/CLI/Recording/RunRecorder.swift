@@ -5,6 +5,7 @@ import Console
 import ConsoleLoop
 import FoundationEssentials
 import Glibc
+import POSIX
 import Recording
 import Synchronization
 import Theming
@@ -31,7 +32,7 @@ final class RunRecorder: ConsoleWatcher {
             self.cast = try cast.map { path in
                 var cast = Asciicast(columns: 80, rows: 24)
                 cast.title = "skep"
-                cast.timestamp = WallTime.current.nanoseconds / 1_000_000_000
+                cast.timestamp = WallTime.now.nanoseconds / 1_000_000_000
                 cast.idleLimit = idle
                 return try BackgroundWriter(path: path, scribe: AsciicastEncoder(cast))
             }

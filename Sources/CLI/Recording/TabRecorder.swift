@@ -4,6 +4,7 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import Glibc
+import POSIX
 import Recording
 import Synchronization
 
@@ -19,7 +20,7 @@ final class TabRecorder: ConsoleWatcher {
     /// - Throws: an error if the file already exists or cannot be created.
     init(path: String) throws(FileWriteError) {
         self.path = path
-        let header = RecordingHeader(program: Skep.version, startedAt: .current)
+        let header = RecordingHeader(program: Skep.version, startedAt: .now)
         writer = try BackgroundWriter(
             path: path,
             scribe: RecordingEncoder(header: header, describer: LineDescriber())
@@ -58,7 +59,7 @@ private struct LineDescriber: EventDescriber {
     private var lines = EventLines()
 
     mutating func events(of snapshot: ClusterSnapshot) -> [RecordedEvent] {
-        lines.events(of: snapshot, at: .current)
+        lines.events(of: snapshot, at: .now)
             .map { RecordedEvent(message: $0.words.string, isBad: $0.isBad) }
     }
 }

@@ -1,21 +1,21 @@
-package import Basics
-package import Console
+import Basics
+import Console
 
 /// Tracks a watched cluster's problems, when they began and whether they have been reported.
 ///
 /// The tracker turns the cluster's current problems (`ClusterFinding`) into notifications. It is
 /// saved between runs, so that no problem is reported twice and every resolution is reported.
-package struct HealthMemory: Hashable, Codable, Sendable {
+struct HealthMemory: Hashable, Codable, Sendable {
     /// The delays before problems and resolutions are reported.
-    package struct Timeout: Hashable, Sendable {
+    struct Timeout: Hashable, Sendable {
         /// How long a service may be missing replicas before it is reported.
-        package var shortage: Duration
+        var shortage: Duration
         /// How long a problem must be absent before it counts as resolved.
-        package var calm: Duration
+        var calm: Duration
         /// The window within which new problems are grouped into one notice.
-        package var gathering: Duration
+        var gathering: Duration
 
-        package init(
+        init(
             shortage: Duration,
             calm: Duration = .seconds(30),
             gathering: Duration = .seconds(5)
@@ -26,13 +26,13 @@ package struct HealthMemory: Hashable, Codable, Sendable {
         }
     }
 
-    package struct Problem: Hashable, Codable, Sendable {
-        package var kind: String
-        package var id: String
-        package var name: String
-        package var words: String
-        package var reason: String
-        package var since: WallTime
+    struct Problem: Hashable, Codable, Sendable {
+        var kind: String
+        var id: String
+        var name: String
+        var words: String
+        var reason: String
+        var since: WallTime
         var isTold = false
         /// The time at which the problem disappeared, or `nil` while it persists.
         var goneSince: WallTime?
@@ -46,7 +46,7 @@ package struct HealthMemory: Hashable, Codable, Sendable {
     /// The latest known rollback of each service, or `nil` before the cluster was first read.
     private var rollbacks: [String: WallTime]?
 
-    package init() {}
+    init() {}
 
     /// Updates the tracked problems from the cluster's current findings.
     ///
@@ -56,7 +56,7 @@ package struct HealthMemory: Hashable, Codable, Sendable {
     ///   - timeout: The reporting delays.
     ///   - isThere: Returns whether the object with the given ID still exists.
     /// - Returns: The notice to send now, or `nil` if there is none.
-    package mutating func read(
+    mutating func read(
         _ findings: [ClusterFinding],
         at now: WallTime,
         _ timeout: Timeout,
@@ -90,7 +90,7 @@ package struct HealthMemory: Hashable, Codable, Sendable {
 
     /// Returns the next time at which a notice may be due without new findings, or `nil` if none is
     /// pending.
-    package func nextWake(_ timeout: Timeout) -> WallTime? {
+    func nextWake(_ timeout: Timeout) -> WallTime? {
         let isWaiting = troubles.contains { !$0.isTold || $0.goneSince != nil }
         guard isWaiting else { return nil }
         return troubles.compactMap { problem in

@@ -1,18 +1,18 @@
-package import Basics
+import Basics
 import Console
-package import SwarmModel
+import SwarmModel
 
 /// A notification that lists a cluster's new problems and resolved problems.
-package struct HealthNotice: Hashable, Codable, Sendable {
-    package struct Item: Hashable, Codable, Sendable {
-        package var kind: String
-        package var id: String
-        package var name: String
-        package var words: String
-        package var reason: String
-        package var since: WallTime
+struct HealthNotice: Hashable, Codable, Sendable {
+    struct Item: Hashable, Codable, Sendable {
+        var kind: String
+        var id: String
+        var name: String
+        var words: String
+        var reason: String
+        var since: WallTime
         /// The resolution message, or an empty string for a new problem.
-        package var end: String
+        var end: String
 
         init(_ problem: HealthMemory.Problem) {
             kind = problem.kind
@@ -25,17 +25,17 @@ package struct HealthNotice: Hashable, Codable, Sendable {
         }
     }
 
-    package var time: WallTime
-    package var begun: [Item]
-    package var ended: [Item]
+    var time: WallTime
+    var begun: [Item]
+    var ended: [Item]
     /// The number of reported problems that are still unresolved.
-    package var open: Int
+    var open: Int
 
     /// `trouble` while any reported problem is unresolved, and otherwise `well`.
-    package var status: String { open > 0 ? "trouble" : "well" }
+    var status: String { open > 0 ? "trouble" : "well" }
 
     /// One line for each new or resolved problem.
-    package var lines: [String] {
+    var lines: [String] {
         begun.map { item in
             let reason = item.reason.isEmpty ? "" : ": \(item.reason)"
             return "\(item.subject)\(item.words)\(reason)"
@@ -47,7 +47,7 @@ package struct HealthNotice: Hashable, Codable, Sendable {
     /// - Parameter cluster: The cluster's name.
     /// - Returns: A JSON object. Removing a key or changing its meaning requires a new schema
     ///   version.
-    package func json(cluster: String) -> JSONValue {
+    func json(cluster: String) -> JSONValue {
         [
             "Schema": "skep.watch/1", "Time": .string(time.rfc3339), "Cluster": .string(cluster),
             "Status": .string(status), "Open": .number("\(open)"),

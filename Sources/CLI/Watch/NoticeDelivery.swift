@@ -1,6 +1,7 @@
 import Basics
 import Console
 import ConsoleLoop
+import POSIX
 import SwarmModel
 
 /// Turns the cluster's current problems into notifications, prints them and delivers them to the
@@ -61,7 +62,7 @@ struct NoticeDelivery {
         guard let letter = state.queue.due(at: now) else { return }
         let (taken, problems) = try await receivers.report(letter)
         for problem in problems { progress.warn("skep: \(problem); retrying") }
-        state.queue.record(letter, taken: taken, at: .current)
+        state.queue.record(letter, taken: taken, at: .now)
         try record.write(state)
     }
 

@@ -1,12 +1,12 @@
-package import Basics
+import Basics
 
 /// A queue that keeps each notification until every receiver (the webhook and the command) has
 /// accepted it.
-package struct NoticeQueue: Hashable, Codable, Sendable {
+struct NoticeQueue: Hashable, Codable, Sendable {
     /// A notice and the receivers that have not accepted it yet.
-    package struct Letter: Hashable, Codable, Sendable {
-        package let number: Int
-        package let notice: HealthNotice
+    struct Letter: Hashable, Codable, Sendable {
+        let number: Int
+        let notice: HealthNotice
         package fileprivate(set) var receivers: [String]
         fileprivate var attempts = 0
         fileprivate var notBefore: WallTime
@@ -19,13 +19,13 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
     private var letters: [Letter] = []
     private var next = 1
     /// The number of undelivered notices that were dropped because the queue was full.
-    package private(set) var dropped = 0
+    private(set) var dropped = 0
 
-    package init() {}
+    init() {}
 
-    package var isEmpty: Bool { letters.isEmpty }
+    var isEmpty: Bool { letters.isEmpty }
 
-    package mutating func add(_ notice: HealthNotice, to receivers: [String]) {
+    mutating func add(_ notice: HealthNotice, to receivers: [String]) {
         guard !receivers.isEmpty else { return }
         letters.append(
             Letter(number: next, notice: notice, receivers: receivers, notBefore: notice.time)
@@ -41,7 +41,7 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
     /// earlier notices.
     ///
     /// Each receiver gets notices in order, and no receiver blocks another.
-    package func due(at now: WallTime) -> Letter? {
+    func due(at now: WallTime) -> Letter? {
         var waiting: Set<String> = []
         for var letter in letters {
             let all = letter.receivers
@@ -55,7 +55,7 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
     /// Records which receivers accepted a notice.
     ///
     /// The others are retried with exponential backoff.
-    package mutating func record(_ letter: Letter, taken: [String], at now: WallTime) {
+    mutating func record(_ letter: Letter, taken: [String], at now: WallTime) {
         guard let index = letters.firstIndex(where: { $0.number == letter.number }) else { return }
         letters[index].receivers.removeAll { taken.contains($0) }
         if letters[index].receivers.isEmpty { letters.remove(at: index) }
@@ -66,7 +66,7 @@ package struct NoticeQueue: Hashable, Codable, Sendable {
     }
 
     /// Removes receivers that are no longer configured.
-    package mutating func keep(_ receivers: [String]) {
+    mutating func keep(_ receivers: [String]) {
         for index in letters.indices {
             letters[index].receivers.removeAll { !receivers.contains($0) }
         }

@@ -4,6 +4,7 @@ import Console
 import ConsoleLoop
 import EngineClient
 import Localization
+import POSIX
 import SwarmModel
 import SwarmStore
 
@@ -23,7 +24,7 @@ struct WatchWork {
         var seen: (snapshot: ClusterSnapshot, time: WallTime)?
         while true {
             let snapshot = await session.snapshot()
-            let now = WallTime.current
+            let now = WallTime.now
             let start = ContinuousClock.now
             let isKnown = seen.map { snapshot.looksLike($0.snapshot) && now - $0.time < Self.rest }
             if notices.isDue(at: now) || isKnown != true {
@@ -64,8 +65,8 @@ struct WatchWork {
             )
             let end = ContinuousClock.now + Self.pause * 5
             while ContinuousClock.now < end {
-                try notices.read([silence], at: .current)
-                try await notices.deliver(at: .current)
+                try notices.read([silence], at: .now)
+                try await notices.deliver(at: .now)
                 try await Task.sleep(for: Self.pause)
             }
         }

@@ -1,8 +1,8 @@
-package import Basics
+import Basics
 package import Cells
 import ClusterSession
 package import Console
-import Glibc
+import POSIX
 import SwarmModel
 
 /// Runs the console: reads events, draws frames and performs the side effects that the model
@@ -70,7 +70,7 @@ package struct ConsoleLoop: Sendable {
         while true {
             alarm.set(pace.earliest(sessions.tabs.nextWake), in: &group)
             guard let items = await sessions.inbox.take(&bell) else { return }
-            guard sessions.handle(.time(.current), of: nil, in: &group) else { return }
+            guard sessions.handle(.time(.now), of: nil, in: &group) else { return }
             let bar = sessions.tabs.barStamp
             for item in items {
                 switch item {
@@ -89,8 +89,8 @@ package struct ConsoleLoop: Sendable {
                     }
                 }
             }
-            if bar != sessions.tabs.barStamp { pace.record(.time(.current)) }
-            if pace.mayDraw(at: .current) { show(sessions.tabs, starts.first?.watcher, &drawn) }
+            if bar != sessions.tabs.barStamp { pace.record(.time(.now)) }
+            if pace.mayDraw(at: .now) { show(sessions.tabs, starts.first?.watcher, &drawn) }
         }
     }
 }
@@ -105,16 +105,5 @@ extension ConsoleLoop {
         screen.show(grid)
         screen.show(title: tabs.windowTitle)
         watcher?.showed(grid, theme: tabs.focusedTheme ?? "")
-    }
-}
-
-extension WallTime {
-    /// The current real time.
-    package static var current: WallTime {
-        var time = timespec()
-        clock_gettime(CLOCK_REALTIME, &time)
-        return WallTime(
-            nanoseconds: Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec)
-        )
     }
 }

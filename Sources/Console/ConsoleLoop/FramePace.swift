@@ -1,12 +1,13 @@
 import Basics
 import ClusterSession
 import Console
+import POSIX
 
 /// Schedules frames: immediately after a key, and at a fixed rate otherwise.
 struct FramePace {
     private var lastFrame = WallTime(nanoseconds: 0)
     /// Whether a frame is pending.
-    private(set) var isDue = false
+    private var isDue = false
     private var isUrgent = false
 
     mutating func record(_ message: ConsoleMessage) {
@@ -49,11 +50,11 @@ struct Alarm {
     init(inbox: Inbox) { self.inbox = inbox }
 
     mutating func set(_ wake: WallTime?, in group: inout DiscardingTaskGroup) {
-        guard wake != time || (wake.map { $0 <= .current } ?? false) else { return }
+        guard wake != time || (wake.map { $0 <= .now } ?? false) else { return }
         sleeper?.cancel()
         time = wake
         guard let wake else { return sleeper = nil }
-        let wait = max(.milliseconds(1), wake - .current)
+        let wait = max(.milliseconds(1), wake - .now)
         sleeper = Task { [inbox] in
             guard (try? await Task.sleep(for: wait)) != nil else { return }
             inbox.wake()

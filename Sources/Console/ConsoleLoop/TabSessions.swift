@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Console
+import POSIX
 import SwarmModel
 
 /// The console's tabs, each with its cluster session and background tasks.
@@ -63,7 +64,7 @@ struct TabSessions {
             watch: Task { await start.watch { own.post($0) } }
         )
         for note in start.notes { own.post(.notice(SafeText(sanitizing: note), .warning)) }
-        var all = effects + tabs.update(.time(.current))
+        var all = effects + tabs.update(.time(.now))
         all += tabs.update(.snapshot(snapshot), of: id)
         for effect in all { _ = carryOut(effect, in: &group) }
     }

@@ -2,6 +2,7 @@ import Basics
 package import Cells
 package import ClusterSession
 package import Console
+import POSIX
 
 /// A headless console that processes input sequentially.
 ///
@@ -11,7 +12,7 @@ package struct UnseenConsole {
     private let session: any ClusterSession
     private let inbox = Inbox()
     private var runner: EffectRunner
-    private var now = WallTime.current
+    private var now = WallTime.now
 
     package init(
         session: any ClusterSession,

@@ -1,4 +1,5 @@
 package import Basics
+import POSIX
 
 /// The source of real time for a ``ClusterHost``.
 ///
@@ -21,7 +22,7 @@ package struct ContinuousHostClock: HostClock {
     package init() { start = clock.now }
 
     package var now: Duration { start.duration(to: clock.now) }
-    package var wallTime: WallTime { WallTime(nanoseconds: SystemFiles.wallNanoseconds) }
+    package var wallTime: WallTime { .now }
 
     package func sleep(until time: Duration) async {
         // The sleep throws only on cancellation, which should end it anyway.
@@ -39,7 +40,7 @@ package struct SystemHostClock: HostClock {
     package init() { start = clock.now }
 
     package var now: Duration { start.duration(to: clock.now) }
-    package var wallTime: WallTime { WallTime(nanoseconds: SystemFiles.wallNanoseconds) }
+    package var wallTime: WallTime { .now }
 
     package func sleep(until time: Duration) async {
         // The sleep throws only on cancellation, which should end it anyway.

@@ -140,11 +140,4 @@ enum SystemFiles {
     }
 
     static var processNumber: Int { Int(getpid()) }
-
-    /// The system time, in nanoseconds since 1970.
-    static var wallNanoseconds: Int64 {
-        var time = timespec()
-        clock_gettime(CLOCK_REALTIME, &time)
-        return Int64(time.tv_sec) * 1_000_000_000 + Int64(time.tv_nsec)
-    }
 }

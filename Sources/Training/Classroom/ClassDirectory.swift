@@ -2,6 +2,7 @@ import Basics
 package import ConsoleLoop
 import EngineServer
 import FoundationEssentials
+import POSIX
 
 /// The directory through which a trainer and learners on the same machine find each other.
 ///
@@ -128,7 +129,7 @@ package struct ClassDirectory: Sendable {
 
     package func send(everybodyTo learner: ClassBoard.Learner) throws {
         try write(
-            [learner.lesson, "\(learner.step)", "\(WallTime.current.nanoseconds)"],
+            [learner.lesson, "\(learner.step)", "\(WallTime.now.nanoseconds)"],
             to: Self.call
         )
     }

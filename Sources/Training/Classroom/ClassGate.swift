@@ -3,6 +3,7 @@ import ConsoleLoop
 package import EngineServer
 import NIOCore
 import NIOPosix
+import POSIX
 import TLS
 
 /// Admits remote learners to a class.
@@ -221,7 +222,7 @@ package actor ClassGate {
             lesson: location.lesson,
             step: location.step,
             steps: location.steps,
-            since: .current + (.zero - location.age),
+            since: .now + (.zero - location.age),
             socket: door
         )
         // A failed write only hides the learner from the trainer, so the lesson can continue.

@@ -2,6 +2,7 @@ import Basics
 import ConsoleLoop
 import NIOCore
 import NIOPosix
+import POSIX
 import Synchronization
 import TLS
 
@@ -128,7 +129,7 @@ package final class ClassLink: Sendable {
             lesson: own.lesson,
             step: own.step,
             steps: own.steps,
-            age: .current - own.since,
+            age: .now - own.since,
             socket: own.socket
         ).fields
     }

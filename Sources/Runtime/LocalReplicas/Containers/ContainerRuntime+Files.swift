@@ -2,6 +2,7 @@ import Basics
 import ContainerShell
 import EngineClient
 import Glibc
+import POSIX
 import Replicas
 import SwarmModel
 

@@ -1,5 +1,6 @@
 package import Basics
 import EngineClient
+import POSIX
 package import Replicas
 import SwarmModel
 

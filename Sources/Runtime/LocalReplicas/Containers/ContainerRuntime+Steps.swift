@@ -1,4 +1,5 @@
 import Basics
+import POSIX
 import Replicas
 import SwarmModel
 

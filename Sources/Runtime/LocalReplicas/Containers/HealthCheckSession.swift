@@ -1,5 +1,6 @@
 import Basics
 import EngineClient
+import POSIX
 import Replicas
 import SwarmModel
 

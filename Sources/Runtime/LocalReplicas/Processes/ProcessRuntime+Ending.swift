@@ -2,6 +2,7 @@ import Basics
 import CReplicaShim
 import Dispatch
 import Glibc
+import POSIX
 import Replicas
 import SwarmModel
 

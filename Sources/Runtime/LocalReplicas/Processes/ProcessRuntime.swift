@@ -1,5 +1,6 @@
 package import Basics
 import Glibc
+import POSIX
 package import Replicas
 package import SwarmModel
 

@@ -1,5 +1,6 @@
 import Basics
 import Glibc
+import POSIX
 import SwarmModel
 
 /// The state of one replica, stored as files that the runtime and the replica's supervisor process

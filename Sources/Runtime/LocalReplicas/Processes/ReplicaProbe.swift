@@ -1,6 +1,7 @@
 import Basics
 import CReplicaShim
 import Glibc
+import POSIX
 import SwarmModel
 
 /// One health probe of a replica.

@@ -1,6 +1,7 @@
 import Basics
 package import ClusterSession
 import Forecasting
+import POSIX
 package import SwarmModel
 import SwarmStore
 
@@ -118,7 +119,7 @@ package actor ReplaySession: ClusterSession {
         return snapshot
     }
 
-    private var wall: WallTime { SystemWall.now }
+    private var wall: WallTime { WallTime.now }
 
     private func status(at position: Duration) -> ReplayStatus {
         ReplayStatus(

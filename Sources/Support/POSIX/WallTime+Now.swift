@@ -2,6 +2,7 @@ package import Basics
 import Glibc
 
 extension WallTime {
+    /// The current real time.
     package static var now: WallTime {
         var time = timespec()
         clock_gettime(CLOCK_REALTIME, &time)
