@@ -129,8 +129,8 @@ steps:
         `docker node rm node2`가 목록에서 지우는데, 15초쯤 지나 `Down`이 된 뒤에야 됩니다. 마지막에는 목록에 한 대만
         남아야 합니다.
     goal:
-      - nodes: 1
-        say: {en: only one node is listed, ko: 목록에 컴퓨터 한 대}
+      - all: [{nodes: 1}, {node: node1}]
+        say: {en: only node1 is listed, ko: 목록에 node1만 있음}
     wrong:
       - when:
           - node: node2
@@ -144,6 +144,18 @@ steps:
             내보내려면 `:leave node2`를 쓰세요.
         try:
           - docker node update --availability drain node2
+      - when:
+          - {node: node2, role: manager}
+        say:
+          en: |
+            You promoted `node2`, but `node1` must remain the manager. Run `docker node demote node2`, then remove
+            `node2`.
+          ko: |
+            `node2`를 승격했지만 매니저로 남을 노드는 `node1`입니다. `docker node demote node2`를 실행한 다음
+            `node2`를 내보내세요.
+        try:
+          - docker node promote node2
+          - wait 10s
     hints:
       - en: There are two steps. First the node leaves the swarm, then you remove it from the node list.
         ko: 순서대로 두 가지입니다. 먼저 떠나고, 그다음 목록에서 지웁니다.
@@ -164,12 +176,16 @@ steps:
         - node2<enter>
     explanation:
       en: |
-        `docker swarm leave` stopped the tasks on `node2` and made it a standalone Docker host again. `docker node rm`
-        deleted it from the manager's node list. If a machine has failed permanently, it cannot leave, so you only run
-        the second command.
+        `node2` is no longer in the swarm. `docker swarm leave` stops a node's tasks and makes it a standalone Docker
+        host. `docker node rm` only deletes the node from the list, which is enough for a machine that has failed
+        permanently.
+
+        You cannot undo either command on a real swarm. Move the node's tasks first, as described in lesson 12.
       ko: |
-        `docker swarm leave`가 `node2`에서 돌던 것을 멈추고 평범한 도커로 되돌렸고, `docker node rm`이 매니저의
-        기억에서 지웠습니다. 불타 버린 컴퓨터는 작별 인사를 못 할 것입니다. 그럴 때는 뒤의 절반만 하면 됩니다.
+        `node2`는 이제 스웜에 없습니다. `docker swarm leave`는 노드의 태스크를 멈추고 독립된 도커 호스트로 되돌립니다.
+        `docker node rm`은 목록에서 노드를 지우기만 하며, 완전히 고장 난 컴퓨터에는 이것으로 충분합니다.
+
+        실제 스웜에서는 두 명령 모두 되돌릴 수 없습니다. 12과에서 설명하는 대로 노드의 태스크부터 옮기세요.
 
 question:
   text:

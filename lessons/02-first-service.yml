@@ -85,22 +85,28 @@ steps:
       en: |
         Now simulate a crash by removing the container directly.
 
-        `docker container rm -f $(docker container ls --last 1 -q)` force-removes the newest container. You can also
-        press Enter on the service to list its tasks, then `^d` to kill the selected task. Afterward, check
-        `docker service ps timecheck`.
+        `docker container rm -f $(docker container ls --last 1 -q)` force-removes the newest container. Do not copy it
+        to a real machine, where that may be any container. You can also press Enter on the service to list its tasks,
+        then `^d` to kill the selected task. Afterward, check `docker service ps timecheck`.
       ko: |
         이번에는 스웜 몰래 컨테이너를 없애 보세요. 프로그램이 갑자기 죽은 것과 같은 상황입니다.
 
-        `docker container rm -f $(docker container ls --last 1 -q)`는 가장 최근 컨테이너를 강제로 지웁니다. 콘솔에서는
-        서비스에서 엔터를 누르면 태스크가 나오고, `^d`가 고른 태스크를 죽입니다. 그다음
-        `docker service ps timecheck`를 보세요.
+        `docker container rm -f $(docker container ls --last 1 -q)`는 가장 최근 컨테이너를 강제로 지웁니다. 실제
+        컴퓨터에서는 엉뚱한 컨테이너가 지워질 수 있으니 그대로 쓰지 마세요. 콘솔에서는 서비스에서 엔터를 누르면
+        태스크가 나오고, `^d`가 고른 태스크를 죽입니다. 그다음 `docker service ps timecheck`를 보세요.
     goal:
+      # A task that Swarm stops is `shutdown`. Only a container that crashes or is killed ends in these states.
+      - any:
+          - {tasks: ">= 1", service: timecheck, state: failed}
+          - {tasks: ">= 1", service: timecheck, state: complete}
+        say: {en: the container was killed, ko: 컨테이너가 강제 종료됨}
       - tasks: ">= 1"
         service: timecheck
         state: running
         since-begin: new
         say: {en: a new container is running, ko: 새 컨테이너가 실행 중}
       - service: timecheck
+        replicas: 1
         running: all
     wrong:
       - when:
@@ -126,6 +132,45 @@ steps:
             컨테이너만 사라져야 합니다. 되돌린 다음 컨테이너 자체를 지우세요.
         try:
           - docker service scale --detach timecheck=0
+      - when:
+          - {service: timecheck, replicas: ">= 2"}
+        say:
+          en: |
+            Scaling up adds a container, but does not replace one. Run `docker service scale timecheck=1`, then kill
+            the container.
+          ko: |
+            레플리카를 늘리면 컨테이너가 추가될 뿐 교체되지는 않습니다. `docker service scale timecheck=1`을 실행한
+            다음 컨테이너를 강제 종료하세요.
+        try:
+          - docker service scale --detach timecheck=2
+          - wait 20s
+      - when:
+          - {service: timecheck, since-begin: new}
+        say:
+          en: |
+            You recreated the service, so Swarm did not have to recover from a crash. Keep the service, and kill only
+            its container.
+          ko: |
+            서비스를 다시 만들었으므로 스웜이 장애를 복구한 것이 아닙니다. 서비스는 그대로 두고 컨테이너만 강제
+            종료하세요.
+        try:
+          - docker service rm timecheck
+          - docker service create --detach --name timecheck diamol/ch12-timecheck:1.0
+          - wait 20s
+      - when:
+          - {tasks: ">= 1", service: timecheck, state: running, since-begin: new}
+          - {tasks: 0, service: timecheck, state: failed}
+          - {tasks: 0, service: timecheck, state: complete}
+        say:
+          en: |
+            Swarm replaced the container because you requested a change, such as a forced update. That is not a crash.
+            Kill the container itself.
+          ko: |
+            강제 업데이트 같은 변경을 요청했기 때문에 스웜이 컨테이너를 교체했습니다. 이것은 장애가 아닙니다. 컨테이너
+            자체를 강제 종료하세요.
+        try:
+          - docker service update --detach --force timecheck
+          - wait 20s
     hints:
       - en: Leave the service unchanged, and remove only its container.
         ko: 서비스는 그대로 두고, 거기 딸린 컨테이너 하나만 없애면 됩니다.

@@ -49,12 +49,42 @@ steps:
         바꿉니다.
     goal:
       - service: greeter
+        replicas: ">= 1"
         running: all
       - any:
           - {service: greeter, env: {LANGUAGE: en}}
           - {service: greeter, env: {LANGUAGE: ko}}
         say: {en: greeter has a supported setting, ko: 프로그램이 아는 설정값}
+      - not: [{service: greeter, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: greeter}]
+              - {service: greeter, since-begin: new}
+        say:
+          en: |
+            You removed `greeter`, which causes downtime and deletes its history. Change the running service instead.
+            Restart the step with `F2`, then `a`.
+          ko: |
+            `greeter` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를 변경해야
+            합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker service rm greeter
+          - docker service create --detach --name greeter --env LANGUAGE=en shop/greeter:1.0
+          - wait 40s
+      - when:
+          - {service: greeter, replicas: 0}
+        say:
+          en: |
+            `greeter` has 0 replicas, so it is not running. Scale it back up with `docker service scale greeter=1`.
+          ko: |
+            `greeter` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale greeter=1` 명령으로 다시
+            늘리세요.
+        try:
+          - docker service update --detach --env-add LANGUAGE=en greeter
+          - docker service scale --detach greeter=0
+          - wait 20s
       - when:
           - not: [{service: greeter, env: {LANGUAGE: klingon}}]
           - not: [{service: greeter, env: {LANGUAGE: en}}]
@@ -145,7 +175,24 @@ steps:
         image: diamol/ch12-timecheck:2.0
         state: running
         say: {en: three containers run 2.0, ko: 2.0 컨테이너 셋}
+      - not: [{service: timecheck, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: timecheck}]
+              - {service: timecheck, since-begin: new}
+        say:
+          en: |
+            You removed `timecheck`, which causes downtime and deletes its history. Change the running service
+            instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `timecheck` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를 변경해야
+            합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker service rm timecheck
+          - docker service create --detach --name timecheck --replicas 3 diamol/ch12-timecheck:2.0
+          - wait 40s
       - when:
           - service: timecheck
             update: paused
@@ -191,13 +238,13 @@ steps:
         - z
     explanation:
       en: |
-        This is a rolling update: Swarm stops one container and starts its replacement before moving to the next. At
-        least two replicas were always available, and both versions ran for a while. `docker service ps timecheck`
+        This is a rolling update. By default, Swarm stops one container and starts its replacement before moving to
+        the next. The other replicas stay available, and both versions run for a while. `docker service ps timecheck`
         shows the task history. You can also change the image by pressing `i` on a service in the dashboard.
       ko: |
-        이것이 롤링 업데이트입니다. 하나를 멈추고 후임을 띄운 다음에야 다음 차례로 넘어갑니다. 그래서 셋 중 둘은 늘
-        일하고 있었고, 잠깐은 두 버전이 함께 돌았습니다. 과정은 `docker service ps timecheck`에 남습니다. 대시보드의
-        서비스에서 `i`를 눌러도 이미지를 바꿀 수 있습니다.
+        이것이 롤링 업데이트입니다. 기본적으로 스웜은 컨테이너 하나를 멈추고 새것을 띄운 다음에 다음 차례로
+        넘어갑니다. 나머지 레플리카는 계속 응답하고, 잠깐은 두 버전이 함께 실행됩니다. 과정은
+        `docker service ps timecheck`에 남습니다. 대시보드의 서비스에서 `i`를 눌러도 이미지를 바꿀 수 있습니다.
 
   - name: rollback
     text:
@@ -222,7 +269,24 @@ steps:
         image: diamol/ch12-timecheck:1.0
         state: running
         say: {en: three containers run 1.0, ko: 1.0 컨테이너 셋}
+      - not: [{service: timecheck, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: timecheck}]
+              - {service: timecheck, since-begin: new}
+        say:
+          en: |
+            You removed `timecheck`, which causes downtime and deletes its history. Change the running service
+            instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `timecheck` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를 변경해야
+            합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker service rm timecheck
+          - docker service create --detach --name timecheck --replicas 3 diamol/ch12-timecheck:1.0
+          - wait 40s
       - when:
           - service: timecheck
             image: diamol/ch12-timecheck:2.0
@@ -263,6 +327,21 @@ steps:
       ko: |
         돌아가는 길도 롤링 업데이트라서 하나씩 바뀝니다. 기억하는 정의는 하나뿐이라, 롤백을 두 번 하면 다시 2.0이
         됩니다. 그리고 이미지만이 아니라 서비스 정의 전체가 돌아옵니다.
+    outcomes:
+      - when:
+          - not: [{service: timecheck, update: rollback_started}]
+          - not: [{service: timecheck, update: rollback_completed}]
+        say:
+          en: |
+            An ordinary update returned the service to 1.0. Setting the image works if you know the old version, but
+            it restores no other settings. `docker service rollback` restores the whole previous spec. Swarm keeps
+            only one previous spec.
+          ko: |
+            일반 업데이트로 서비스가 1.0으로 돌아왔습니다. 이전 버전을 안다면 이미지를 지정해도 되지만, 다른 설정은
+            복원되지 않습니다. `docker service rollback`은 이전 정의 전체를 복원합니다. 스웜은 이전 정의를 하나만
+            보관합니다.
+        try:
+          - docker service update --detach --image diamol/ch12-timecheck:1.0 timecheck
 
 question:
   text:

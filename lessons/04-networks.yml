@@ -158,9 +158,26 @@ steps:
         from: image-gallery
       - service: image-gallery
         networks: iotd-net
-        running: all
+        updated: all
         say: {en: image-gallery runs on iotd-net, ko: iotd-net에서 도는 image-gallery}
+      - not: [{service: image-gallery, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: image-gallery}]
+              - {service: image-gallery, since-begin: new}
+        say:
+          en: |
+            You removed `image-gallery`, which causes downtime and deletes its history. Change the running service
+            instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `image-gallery` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker service rm image-gallery
+          - docker service create --detach --name image-gallery --replicas 3 --network iotd-net diamol/ch09-image-gallery
+          - wait 40s
       - when:
           - networks: ">= 1"
             since-begin: new
@@ -202,13 +219,13 @@ steps:
         - <enter>
     explanation:
       en: |
-        A task's networks cannot change, so Swarm replaced all three tasks, one at a time. Run `nslookup iotd` again,
-        or press `n` on a task of `image-gallery`. You get one address even though `iotd` has three replicas. It is
-        the service's virtual IP, which forwards each connection to one of the replicas.
+        A task's networks cannot change, so Swarm replaced the tasks. Run `nslookup iotd` again, or press `n` on a
+        task of `image-gallery`. You get one address even though `iotd` has three replicas. It is the service's
+        virtual IP, which forwards each connection to one of the replicas.
       ko: |
-        컨테이너의 네트워크도 만들 때 굳어지므로 셋을 하나씩 새로 띄웠습니다. `nslookup iotd`로 다시 물어보거나,
-        `image-gallery`의 태스크에서 `n`을 눌러 보세요. `iotd` 레플리카는 셋인데 주소는 하나만 나옵니다. 서비스의
-        가상 주소라서, 연결이 올 때마다 레플리카 하나에 넘겨 줍니다.
+        컨테이너의 네트워크도 만들 때 굳어지므로 스웜이 태스크를 교체했습니다. `nslookup iotd`로 다시 물어보거나,
+        `image-gallery`의 태스크에서 `n`을 눌러 보세요. `iotd` 레플리카는 셋인데 주소는 하나만 나옵니다. 서비스의 가상
+        주소라서, 연결이 올 때마다 레플리카 하나에 넘겨 줍니다.
 
 question:
   text:

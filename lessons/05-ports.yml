@@ -40,9 +40,21 @@ steps:
         image: diamol/ch09-image-gallery
         replicas: 2
         networks: iotd-net
-        ports: "8010:80"
+        ports: "8010:80 ingress"
         running: all
     wrong:
+      - when:
+          - {service: image-gallery, ports: "8010:80 host"}
+        say:
+          en: |
+            In host mode, port 8010 is open only on nodes that run a replica. Undo, and use `--publish 8010:80` to
+            open it on every node.
+          ko: |
+            호스트 모드에서는 레플리카가 있는 노드에서만 8010 포트가 열립니다. 되돌린 다음 `--publish 8010:80`으로
+            모든 노드에서 여세요.
+        try:
+          - docker service create --detach --name image-gallery --network iotd-net --publish mode=host,published=8010,target=80 --replicas 2 diamol/ch09-image-gallery
+          - wait 20s
       - when:
           - service: image-gallery
             ports: "80:8010"
@@ -114,21 +126,36 @@ steps:
         the network `test-12`, where `num-api` is already running. Users expect it on port 8020.
 
         If Docker returns an error, read it carefully. Only one service in the swarm can publish a given port. You can
-        remove an unused service with `docker service rm NAME`.
+        remove an unused service with `docker service rm NAME`. On a real swarm, you cannot undo that.
       ko: |
         다음은 무작위 숫자를 보여 주는 페이지입니다. `diamol/numbers-web:v3` 레플리카 3개로 `num-web`을 만들어
         `test-12`에 붙이세요. 숫자를 내주는 `num-api`가 거기 있습니다. 사람들은 8020으로 찾아오니 꼭 8020이어야
         합니다.
 
         도커가 안 된다고 할 수도 있습니다. 무슨 말인지 읽어 보세요. 포트 하나는 스웜 전체에서 한 서비스만 쓸 수
-        있습니다. 이제 아무도 안 쓰는 서비스는 `docker service rm 이름`으로 지웁니다.
+        있습니다. 이제 아무도 안 쓰는 서비스는 `docker service rm 이름`으로 지웁니다. 실제 스웜에서는 되돌릴 수
+        없습니다.
     goal:
       - service: num-web
         image: diamol/numbers-web:v3
+        replicas: 3
         networks: test-12
-        ports: "8020:80"
+        ports: "8020:80 ingress"
         running: all
     wrong:
+      - when:
+          - {service: num-web, ports: "8020:80 host"}
+        say:
+          en: |
+            In host mode, port 8020 is open only on nodes that run a replica. Undo, and use `--publish 8020:80` to
+            open it on every node.
+          ko: |
+            호스트 모드에서는 레플리카가 있는 노드에서만 8020 포트가 열립니다. 되돌린 다음 `--publish 8020:80`으로
+            모든 노드에서 여세요.
+        try:
+          - docker service rm old-page
+          - docker service create --detach --replicas 3 --network test-12 --publish mode=host,published=8020,target=80 --name num-web diamol/numbers-web:v3
+          - wait 20s
       - when:
           - refused: "*already in use*"
         say:
@@ -152,6 +179,18 @@ steps:
             `docker service update --publish-add 8020:80 num-web`으로 그 문을 여세요.
         try:
           - docker service create --detach --replicas 3 --network test-12 --publish 8021:80 --name num-web diamol/numbers-web:v3
+      - when:
+          - {service: num-web, ports: "8020:80"}
+          - not: [{service: num-web, replicas: 3}]
+        say:
+          en: |
+            The port is correct, but `num-web` needs 3 replicas. Run `docker service scale num-web=3`.
+          ko: |
+            포트는 맞지만 `num-web`에는 레플리카 3개가 필요합니다. `docker service scale num-web=3`을 실행하세요.
+        try:
+          - docker service rm old-page
+          - docker service create --detach --replicas 0 --network test-12 --publish 8020:80 --name num-web diamol/numbers-web:v3
+          - wait 20s
     hints:
       - en: The PORTS column of `docker service ls` shows which service uses port 8020.
         ko: "`docker service ls`의 PORTS를 보면 누가 8020을 쓰는지 나옵니다."

@@ -37,6 +37,7 @@ steps:
       - service: todo_todo-web
         stack: todo
         image: diamol/ch06-todo-list
+        replicas: 1
         ports: "8080:80"
         running: all
     wrong:
@@ -53,6 +54,18 @@ steps:
             같은 파일을 `todo`로 다시 배포하세요.
         try:
           - docker stack deploy -c todo-list/v1.yml list
+      - when:
+          - {service: todo_todo-web}
+          - not: [{service: todo_todo-web, replicas: 1}]
+        say:
+          en: |
+            Version 1 has one replica. Deploy `todo-list/v1.yml` without changes. You need `v2.yml` only in the next
+            step.
+          ko: |
+            버전 1은 레플리카가 하나입니다. `todo-list/v1.yml`을 그대로 배포하세요. `v2.yml`은 다음 단계에서 씁니다.
+        try:
+          - docker stack deploy -c todo-list/v2.yml todo
+          - wait 20s
     hints:
       - en: Put the file after `-c`. The stack name is the last argument.
         ko: 파일은 `-c` 뒤에, 전체에 붙일 이름은 맨 끝에 씁니다.
@@ -100,8 +113,26 @@ steps:
         say: {en: the limits are 0.5 CPU and 100 MB, ko: "한도 CPU 0.5, 메모리 100MB"}
       - service: todo_todo-web
         replicas: 2
-        running: all
+        updated: all
+      - not: [{service: todo_todo-web, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: todo_todo-web}]
+              - {service: todo_todo-web, since-begin: new}
+        say:
+          en: |
+            You removed `todo_todo-web`, which causes downtime and deletes its history. Change the running service
+            instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `todo_todo-web` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker stack rm todo
+          - wait 20s
+          - docker stack deploy -c todo-list/v2.yml todo
+          - wait 40s
       - when:
           - networks: ">= 1"
             since-begin: new
@@ -144,11 +175,11 @@ steps:
         - <enter>
     explanation:
       en: |
-        Swarm compared the file with the running stack and applied only the differences. Limits are set when a
+        A deployment compares the file with the running stack and applies only the differences. Limits are set when a
         container is created, so the old one was replaced, as `docker service ps todo_todo-web` shows. Deploying the
         same file again replaces nothing, unless a newer image is available.
       ko: |
-        스웜은 파일을 지금 상태와 비교해서 다른 것만 바꿨습니다. 한도는 컨테이너를 만들 때 정해지므로 옛 컨테이너는
+        배포는 파일을 실행 중인 스택과 비교해서 다른 것만 바꿉니다. 한도는 컨테이너를 만들 때 정해지므로 옛 컨테이너는
         새것으로 바뀌었습니다. `docker service ps todo_todo-web`에서 볼 수 있습니다. 같은 파일을 또 배포해도, 그사이
         새 이미지가 나오지 않았다면 바뀌는 것은 없습니다.
 
@@ -211,10 +242,11 @@ steps:
     text:
       en: |
         The to-do app is moving to another cluster. Remove the stack `todo` and all its resources, but keep the
-        gallery running. Use `docker stack rm NAME`.
+        gallery running. Use `docker stack rm NAME`. Check the name first, because on a real swarm Docker removes the
+        stack without confirmation.
       ko: |
         할 일 목록은 다른 클러스터로 이사합니다. `todo` 스택을 딸린 것까지 모두 지우고, 갤러리는 그대로 두세요.
-        `docker stack rm 이름`이면 한 번에 됩니다.
+        `docker stack rm 이름`을 씁니다. 실제 스웜에서는 도커가 확인 없이 바로 지우니 이름부터 확인하세요.
     goal:
       - services: 0
         stack: todo
@@ -223,6 +255,7 @@ steps:
         stack: todo
         say: {en: todo has no networks, ko: todo의 네트워크 없음}
       - stack: gallery
+        services: 3
         running: all
     wrong:
       - when:
@@ -253,6 +286,18 @@ steps:
             배포하거나, 되돌리기를 누르세요.
         try:
           - docker stack rm gallery
+      - when:
+          - {stack: gallery, services: "< 3"}
+        say:
+          en: |
+            You removed one of the gallery's services. Deploy `image-gallery/docker-compose.yml` as `gallery` again,
+            or undo.
+          ko: |
+            갤러리의 서비스를 지웠습니다. `image-gallery/docker-compose.yml`을 `gallery`로 다시 배포하거나 되돌리세요.
+        try:
+          - docker service rm gallery_accesslog
+          - docker stack rm todo
+          - wait 20s
     hints:
       - en: You do not need to remove each service. One command removes the whole stack.
         ko: 서비스를 하나씩 지우지 마세요. 무엇이 딸려 있는지는 스택이 압니다.

@@ -82,6 +82,8 @@ steps:
     goal:
       - config: todo-list-config
         contains: "*AppSettings*"
+      - not: [{config: todo-list-config, contains: "*Warning*"}]
+        say: {en: no other settings file is used, ko: 다른 설정 파일을 쓰지 않음}
     wrong:
       - when:
           - config: todo-list-config
@@ -108,6 +110,17 @@ steps:
             맞는 이름으로 한 번 더 맡기세요. 지금 것은 그냥 두어도 됩니다.
         try:
           - docker config create config.json todo-list/configs/config.json
+      - when:
+          - {config: todo-list-config, contains: "*Warning*"}
+        say:
+          en: |
+            You stored `config-quiet.json`, which is for a later step. Run `docker config rm todo-list-config`, then
+            store `config.json`.
+          ko: |
+            나중 단계에서 쓸 `config-quiet.json`을 저장했습니다. `docker config rm todo-list-config`를 실행한 다음
+            `config.json`을 저장하세요.
+        try:
+          - docker config create todo-list-config todo-list/configs/config-quiet.json
     hints:
       - en: The config name comes first, then the path of the file.
         ko: 스웜에서 부를 이름을 먼저 쓰고, 그다음에 파일 경로를 씁니다.
@@ -147,13 +160,27 @@ steps:
         돌고 있는 스택 위에 그대로 배포하세요. `docker stack deploy -c 파일 todo`입니다.
     goal:
       - service: todo_todo-web
-        configs: [todo-list-config]
+        configs: ["todo-list-config:/app/config/config.json"]
+        replicas: ">= 1"
         updated: all
         say: {en: the app runs with todo-list-config, ko: todo-list-config를 받아 실행 중}
       - service: todo_todo-web
         networks: [todo_todo-net]
         say: {en: the app is on todo-net, ko: todo-net에 연결됨}
     wrong:
+      - when:
+          - {service: todo_todo-web, replicas: 0}
+        say:
+          en: |
+            `todo_todo-web` has 0 replicas, so it is not running. Scale it back up with
+            `docker service scale todo_todo-web=1`.
+          ko: |
+            `todo_todo-web` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale todo_todo-web=1`
+            명령으로 다시 늘리세요.
+        try:
+          - docker stack deploy -c todo-list/v3.yml todo
+          - docker service scale --detach todo_todo-web=0
+          - wait 20s
       - when:
           - not: [{service: todo_todo-web}]
         say:
@@ -168,7 +195,7 @@ steps:
       - when:
           - service: todo_todo-web
             configs: [todo-list-config]
-            networks: [todo_default]
+          - not: [{service: todo_todo-web, configs: ["todo-list-config:/app/config/config.json"]}]
         say:
           en: |
             The config is mounted at `/todo-list-config`, where the app does not look for it. Without a target, a
@@ -178,6 +205,7 @@ steps:
             거기를 보지 않습니다. `v3.yml`에 올바른 위치가 있으니 그대로 배포하세요.
         try:
           - docker service update --detach --config-add todo-list-config todo_todo-web
+          - wait 20s
     hints:
       - en: Use the same command that created the stack, with a different file.
         ko: 스택을 처음 올릴 때 쓴 명령에서 파일만 바꾸면 됩니다.
@@ -194,11 +222,11 @@ steps:
         - <enter>
     explanation:
       en: |
-        Configs are mounted when a container is created, so Swarm replaced the container. Check the result with
+        Configs are mounted when a container is created, so the app now runs in a new container. Check the result with
         `docker exec $(docker ps -lq) cat /app/config/config.json`. The app sees an ordinary file, so it works the
         same way in a swarm and on your laptop.
       ko: |
-        파일은 컨테이너를 만들 때 들어갑니다. 그래서 스웜이 컨테이너를 새것으로 바꿨습니다. 안을 들여다보세요.
+        파일은 컨테이너를 만들 때 들어갑니다. 그래서 앱은 이제 새 컨테이너에서 실행됩니다. 안을 들여다보세요.
         `docker exec $(docker ps -lq) cat /app/config/config.json`입니다. 앱한테는 그냥 파일입니다. 스웜이 있는 줄도
         모르니 노트북에서도 똑같이 돕니다.
 
@@ -222,10 +250,42 @@ steps:
         contains: "*Warning*"
         say: {en: todo-list-config-2 has the quiet settings, ko: todo-list-config-2에 새 설정이 담김}
       - service: todo_todo-web
-        configs: [todo-list-config-2]
+        configs: ["todo-list-config-2:/app/config/config.json"]
+        replicas: ">= 1"
         updated: all
         say: {en: the app runs with the new config, ko: 그 컨피그를 받아 실행 중}
+      - not: [{service: todo_todo-web, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - {service: todo_todo-web, since-begin: new}
+        say:
+          en: |
+            You removed `todo_todo-web`, which causes downtime and deletes its history. Change the running service
+            instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `todo_todo-web` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker config create todo-list-config-2 todo-list/configs/config-quiet.json
+          - docker stack rm todo
+          - wait 20s
+          - docker stack deploy -c todo-list/v3-quiet.yml todo
+          - wait 40s
+      - when:
+          - {service: todo_todo-web, replicas: 0}
+        say:
+          en: |
+            `todo_todo-web` has 0 replicas, so it is not running. Scale it back up with
+            `docker service scale todo_todo-web=1`.
+          ko: |
+            `todo_todo-web` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale todo_todo-web=1`
+            명령으로 다시 늘리세요.
+        try:
+          - docker config create todo-list-config-2 todo-list/configs/config-quiet.json
+          - docker stack deploy -c todo-list/v3-quiet.yml todo
+          - docker service scale --detach todo_todo-web=0
+          - wait 20s
       - when:
           - config: todo-list-config-2
           - not: [{config: todo-list-config-2, contains: "*Warning*"}]
@@ -254,12 +314,26 @@ steps:
         say:
           en: |
             Removing the stack lets you delete the old config and reuse its name, but the app is down in the meantime.
-            Using a new name avoids that. Deploy `v3-quiet.yml` to restore the app.
+            Using a new name avoids that. Restart the step with `F2`, then `a`.
           ko: |
             스택을 내리면 예전 컨피그를 지우고 같은 이름을 다시 쓸 수 있긴 합니다. 하지만 그동안 페이지가 꺼져
-            있습니다. 새 이름을 쓰면 끌 일이 없습니다. `v3-quiet.yml`을 배포하면 돌아옵니다.
+            있습니다. 새 이름을 쓰면 끌 일이 없습니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
         try:
           - docker stack rm todo
+      - when:
+          - {service: todo_todo-web, configs: [todo-list-config-2]}
+          - not: [{service: todo_todo-web, configs: ["todo-list-config-2:/app/config/config.json"]}]
+        say:
+          en: |
+            The new config is not mounted at `/app/config/config.json`, so the app does not read it. Deploy
+            `v3-quiet.yml`, which sets that path.
+          ko: |
+            새 컨피그가 `/app/config/config.json`에 마운트되지 않아서 앱이 읽지 않습니다. 그 경로가 지정된
+            `v3-quiet.yml`을 배포하세요.
+        try:
+          - docker config create todo-list-config-2 todo-list/configs/config-quiet.json
+          - docker service update --detach --config-add todo-list-config-2 todo_todo-web
+          - wait 20s
     hints:
       - en: You need two commands, and you have used both in this lesson.
         ko: 명령은 두 개이고, 둘 다 이 수업에서 써 본 것입니다.
@@ -306,9 +380,23 @@ steps:
         say: {en: todo-list-config is removed, ko: todo-list-config 지워짐}
       - service: todo_todo-web
         configs: [todo-list-config-2]
+        replicas: ">= 1"
         running: all
         say: {en: the app runs with the new config, ko: 새 컨피그로 실행 중}
     wrong:
+      - when:
+          - {service: todo_todo-web, replicas: 0}
+        say:
+          en: |
+            You stopped the app, which is not necessary to remove an unused config. Deploy `v3-quiet.yml` to start it
+            again.
+          ko: |
+            앱을 멈췄습니다. 쓰지 않는 컨피그를 지울 때는 그럴 필요가 없습니다. `v3-quiet.yml`을 배포해 다시
+            시작하세요.
+        try:
+          - docker service scale --detach todo_todo-web=0
+          - docker config rm todo-list-config
+          - wait 20s
       - when:
           - service: todo_todo-web
             configs: [todo-list-config]
@@ -337,11 +425,11 @@ steps:
         - todo-list-config<enter>
     explanation:
       en: |
-        No containers restarted, because none used the config. In production, wait a day or two before you remove an
-        old config. The next question shows why.
+        Removing an unused config does not restart any containers. In production, wait a day or two before you remove
+        an old config. The next question shows why.
       ko: |
-        아무도 안 쓰던 것이라 다시 시작된 컨테이너도 없습니다. 다만 실무에서는 하루 이틀 두었다가 지우세요. 왜 그런지는 다음
-        문제에서 보게 됩니다.
+        쓰지 않는 컨피그를 지워도 컨테이너는 다시 시작되지 않습니다. 다만 실무에서는 하루 이틀 두었다가 지우세요. 왜
+        그런지는 다음 문제에서 보게 됩니다.
 
 question:
   text:

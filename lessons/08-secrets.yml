@@ -92,12 +92,12 @@ steps:
     explanation:
       en: |
         Try to read the secret with `docker secret inspect --pretty todo-list-secret`. It shows only metadata, such as
-        the name and creation time, even to you. The managers store the content encrypted. In production, delete the
-        original file afterward, because it is not protected.
+        the name and creation time, even to you. The managers store the content encrypted. In production, save the
+        password in a password manager, then delete the unprotected file.
       ko: |
         이제 읽어 보세요. `docker secret inspect --pretty todo-list-secret`은 이름과 만든 때만 알려 줍니다. 맡긴
-        본인도 내용을 다시 볼 수 없습니다. 매니저는 암호화해서 보관합니다. 실무에서는 원본 파일도 지우세요. 옆에
-        그대로 두면 잠가 둔 보람이 없기 때문입니다.
+        본인도 내용을 다시 볼 수 없습니다. 매니저는 암호화해서 보관합니다. 실무에서는 비밀번호를 비밀번호 관리자에
+        보관한 다음, 보호되지 않는 원본 파일을 지우세요.
 
   - name: use
     text:
@@ -115,10 +115,24 @@ steps:
         컨테이너가 들어섭니다.
     goal:
       - service: todo_todo-web
-        secrets: [todo-list-secret]
+        secrets: ["todo-list-secret:/app/config/secrets.json"]
+        replicas: ">= 1"
         updated: all
         say: {en: the app runs with todo-list-secret, ko: todo-list-secret을 받아 실행 중}
     wrong:
+      - when:
+          - {service: todo_todo-web, replicas: 0}
+        say:
+          en: |
+            `todo_todo-web` has 0 replicas, so it is not running. Scale it back up with
+            `docker service scale todo_todo-web=1`.
+          ko: |
+            `todo_todo-web` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale todo_todo-web=1`
+            명령으로 다시 늘리세요.
+        try:
+          - docker stack deploy -c todo-list/v4.yml todo
+          - docker service scale --detach todo_todo-web=0
+          - wait 20s
       - when:
           - service: todo_todo-web
             env: {ConnectionStrings__ToDoDb: ""}
@@ -143,6 +157,19 @@ steps:
             `v4.yml`을 배포하면 됩니다.
         try:
           - docker stack rm todo
+      - when:
+          - {service: todo_todo-web, secrets: [todo-list-secret]}
+          - not: [{service: todo_todo-web, secrets: ["todo-list-secret:/app/config/secrets.json"]}]
+        say:
+          en: |
+            The secret is not mounted at `/app/config/secrets.json`, so the app does not read it. Deploy `v4.yml`,
+            which sets that path.
+          ko: |
+            시크릿이 `/app/config/secrets.json`에 마운트되지 않아서 앱이 읽지 않습니다. 그 경로가 지정된 `v4.yml`을
+            배포하세요.
+        try:
+          - docker service update --detach --secret-add todo-list-secret todo_todo-web
+          - wait 20s
     hints:
       - en: Use the same command as for every other version of this stack.
         ko: 이 스택을 새 버전으로 바꿀 때마다 쓰던 그 명령입니다.
@@ -185,12 +212,47 @@ steps:
         두어야 합니다.
     goal:
       - service: todo_todo-web
+        replicas: ">= 1"
         secrets: ["todo-list-secret-2:/app/config/secrets.json"]
         updated: all
         say: {en: the app has todo-list-secret-2 at the same path, ko: 같은 경로에 todo-list-secret-2를 받아 실행 중}
       - not: [{service: todo_todo-web, secrets: [todo-list-secret]}]
         say: {en: the app no longer uses the old secret, ko: 예전 시크릿은 빠짐}
+      - not: [{service: todo_todo-web, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: todo_todo-web}]
+              - {service: todo_todo-web, since-begin: new}
+        say:
+          en: |
+            You removed `todo_todo-web`, which causes downtime and deletes its history. Change the running service
+            instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `todo_todo-web` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker stack rm todo
+          - wait 20s
+          - docker stack deploy -c todo-list/v4.yml todo
+          - docker secret create todo-list-secret-2 todo-list/secrets/secrets-noon.json
+          - docker service update --detach --secret-rm todo-list-secret --secret-add source=todo-list-secret-2,target=/app/config/secrets.json todo_todo-web
+          - wait 40s
+      - when:
+          - {service: todo_todo-web, replicas: 0}
+        say:
+          en: |
+            `todo_todo-web` has 0 replicas, so it is not running. Scale it back up with
+            `docker service scale todo_todo-web=1`.
+          ko: |
+            `todo_todo-web` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale todo_todo-web=1`
+            명령으로 다시 늘리세요.
+        try:
+          - docker secret create todo-list-secret-2 todo-list/secrets/secrets-noon.json
+          - docker service update --detach --secret-rm todo-list-secret --secret-add source=todo-list-secret-2,target=/app/config/secrets.json todo_todo-web
+          - docker service scale --detach todo_todo-web=0
+          - wait 20s
       - when:
           - refused: "*conflicting target*"
         say:
@@ -267,13 +329,13 @@ steps:
         - <enter>
     explanation:
       en: |
-        The app needed no changes, because the new container has the new password at the same path. With one replica,
-        the app was briefly down. With several, it would have stayed available. Old passwords can still be stolen, so
-        remove them with `docker secret rm` once you no longer need to roll back.
+        The app needed no changes, because the new container has the new password at the same path. By default, an
+        update briefly stops an app that has one replica. With several, the app stays available. Old passwords can
+        still be stolen, so remove them with `docker secret rm` once you no longer need to roll back.
       ko: |
-        앱은 눈치채지 못합니다. 경로는 그대로이고 비밀번호와 컨테이너만 새것이기 때문입니다. 레플리카가 하나라
-        페이지가 잠깐 끊겼지만, 여러 개였다면 끊기지 않았을 겁니다. 예전 비밀번호는 남아 있으면 언젠가 새기 마련이니,
-        되돌릴 일이 없어지면 `docker secret rm`으로 마무리하세요.
+        앱은 눈치채지 못합니다. 경로는 그대로이고 비밀번호와 컨테이너만 새것이기 때문입니다. 기본 설정에서는
+        레플리카가 하나인 앱이 업데이트 중에 잠깐 멈춥니다. 여러 개라면 계속 응답합니다. 예전 비밀번호는 남아 있으면
+        언젠가 새기 마련이니, 되돌릴 일이 없어지면 `docker secret rm`으로 마무리하세요.
 
 question:
   text:

@@ -47,10 +47,25 @@ steps:
     goal:
       - service: todo_todo-db
         stack: todo
+        image: diamol/postgres:11.5
+        constraints: [node.labels.storage == raid]
       - any:
           - {tasks: ">= 1", service: todo_todo-db, error: "*no suitable node*"}
-          - {service: todo_todo-db, running: all}
+          - {service: todo_todo-db, running: ">= 1"}
         say: {en: Swarm reports why the database cannot start, ko: 뜨지 않는 이유}
+    wrong:
+      - when:
+          - {service: todo_todo-db}
+          - not: [{service: todo_todo-db, image: "diamol/postgres:11.5", replicas: ">= 1", constraints: [node.labels.storage == raid]}]
+        say:
+          en: |
+            The database service does not match `v5.yml`. Deploy that file without changes. You need `v6.yml` only in
+            the last step.
+          ko: |
+            데이터베이스 서비스가 `v5.yml`과 다릅니다. 그 파일을 그대로 배포하세요. `v6.yml`은 마지막 단계에서 씁니다.
+        try:
+          - docker stack deploy -c todo-list/v6.yml todo
+          - wait 20s
     hints:
       - en: The stack already exists. Deploy it again with a different file.
         ko: 스택은 이미 있으니 파일만 새로 주면 됩니다.
@@ -74,6 +89,21 @@ steps:
         `docker service ps --no-trunc todo_todo-db`를 치거나 그 서비스에서 `w`를 눌러 보세요. 태스크가 `Pending`인데,
         이유는 `no suitable node`, 알맞은 노드가 없다는 겁니다. 고장이 아닙니다. 파일에 적힌 조건
         `node.labels.storage == raid`에 맞는 노드가 아직 없을 뿐입니다. 스웜은 나타날 때까지 기다립니다.
+    outcomes:
+      - when:
+          - {nodes: ">= 1", labels: {storage: raid}}
+        say:
+          en: |
+            The file has a placement constraint, `node.labels.storage == raid`. You already added that label to a
+            node, so the database can start. Without the label, its task would stay `Pending` with the message
+            `no suitable node`.
+          ko: |
+            파일에는 배치 제약 조건 `node.labels.storage == raid`가 있습니다. 노드에 그 레이블을 이미 붙였으므로
+            데이터베이스가 시작할 수 있습니다. 레이블이 없었다면 태스크는 `no suitable node` 메시지와 함께
+            `Pending`으로 남습니다.
+        try:
+          - docker node update --label-add storage=raid node2
+          - docker stack deploy -c todo-list/v5.yml todo
 
   - name: label
     text:
@@ -90,14 +120,28 @@ steps:
         좋은 디스크는 `node2`에 있습니다. 레이블은 `docker node update --label-add 키=값 노드`로 붙이고, 콘솔에서는
         `:label 노드 키=값`도 됩니다. 붙이면 데이터베이스가 뜨는지 지켜보세요.
     goal:
-      - node: node2
-        labels: {storage: raid}
-        say: {en: node2 has storage=raid, ko: node2에 storage=raid}
+      - all:
+          - {node: node2, labels: {storage: raid}}
+          - {nodes: 1, labels: {storage: raid}}
+        say: {en: only node2 has storage=raid, ko: node2에만 storage=raid}
       - service: todo_todo-db
         nodes: [node2]
         constraints: [node.labels.storage == raid]
         running: all
     wrong:
+      - when:
+          - {nodes: ">= 2", labels: {storage: raid}}
+        say:
+          en: |
+            Several nodes have the label, so the database could move away from its data. Keep the label only on
+            `node2`. Remove the others with `docker node update --label-rm storage NODE`.
+          ko: |
+            여러 노드에 레이블이 있어서 데이터베이스가 데이터 없는 노드로 옮겨 갈 수 있습니다. 레이블은 `node2`에만
+            두고, 나머지는 `docker node update --label-rm storage 노드`로 떼세요.
+        try:
+          - docker node update --label-add storage=raid node2
+          - wait 20s
+          - docker node update --label-add storage=raid node3
       - when:
           - service: todo_todo-db
             labels: {storage: raid}
@@ -163,11 +207,11 @@ steps:
         - <enter>
     explanation:
       en: |
-        The pending task started immediately, and its volume was created on `node2`. `:volumes` lists the volumes on
-        all nodes, while `docker volume ls` covers only the node you are connected to. In a single-node swarm, you can
-        skip looking up the name: `docker node update --label-add storage=raid $(docker node ls -q)`.
+        `node2` satisfies the constraint, so the database started there and created its volume. `:volumes` lists the
+        volumes on all nodes, while `docker volume ls` covers only the node you are connected to. In a single-node
+        swarm, you can skip looking up the name: `docker node update --label-add storage=raid $(docker node ls -q)`.
       ko: |
-        태스크는 이것만 기다리고 있었기에 바로 떴습니다. 볼륨도 `node2`에 함께 생겼습니다. `:volumes`는 모든 노드의
+        `node2`가 제약 조건에 맞으므로 데이터베이스가 거기서 시작하고 볼륨을 만들었습니다. `:volumes`는 모든 노드의
         볼륨을, `docker volume ls`는 지금 연결된 노드의 볼륨만 보여 줍니다. 노드가 하나뿐이라면 이름을 몰라도
         `docker node update --label-add storage=raid $(docker node ls -q)`로 됩니다.
 
@@ -186,11 +230,15 @@ steps:
     goal:
       - tasks: 1
         service: todo_todo-db
+        node: node2
         image: diamol/postgres:11.6
         state: running
         say: {en: the database runs 11.6, ko: 11.6으로 도는 데이터베이스}
       - volume: todo_todo-db-data
         node: node2
+      - service: todo_todo-db
+        mounts: [todo_todo-db-data]
+        say: {en: the volume is mounted, ko: 볼륨이 마운트됨}
     wrong:
       - when:
           - not: [{service: todo_todo-db}]
@@ -203,6 +251,19 @@ steps:
             지워도 볼륨은 지워지지 않습니다. `v6.yml`을 배포하면 데이터베이스가 다시 찾아 씁니다.
         try:
           - docker stack rm todo
+      - when:
+          - {service: todo_todo-db}
+          - not: [{service: todo_todo-db, mounts: [todo_todo-db-data]}]
+        say:
+          en: |
+            The database no longer mounts its volume, so it starts without its data. Deploy `v6.yml` to mount the
+            volume again.
+          ko: |
+            데이터베이스가 볼륨을 마운트하지 않아서 데이터 없이 시작합니다. `v6.yml`을 배포해 볼륨을 다시
+            마운트하세요.
+        try:
+          - docker service update --detach --image diamol/postgres:11.6 --mount-rm /var/lib/postgresql/data todo_todo-db
+          - wait 30s
     hints:
       - en: Use the same command with the next file.
         ko: 이번에도 같은 명령에 다음 파일입니다.
@@ -226,6 +287,20 @@ steps:
         `docker stack ps todo`를 보면 컨테이너가 `node2`에서 차례로 바뀌었는데, `:volumes`의 볼륨은 그대로 하나입니다.
         새 컨테이너가 물려받은 것입니다. 그사이 잠깐은 데이터베이스가 없었습니다. 둘이 한 볼륨에 동시에 쓰면 안 되니
         어쩔 수 없습니다.
+    outcomes:
+      - when:
+          - {service: todo_todo-db, since-begin: new}
+        say:
+          en: |
+            You removed the database service and created it again. The volume outlives the service, so the new
+            container mounts it on `node2`. Next time, deploy to the running stack, which keeps the downtime short.
+          ko: |
+            데이터베이스 서비스를 지웠다가 다시 만들었습니다. 볼륨은 서비스가 사라져도 남으므로 새 컨테이너가
+            `node2`에서 그 볼륨을 마운트합니다. 다음에는 실행 중인 스택에 배포해서 중단 시간을 줄이세요.
+        try:
+          - docker stack rm todo
+          - wait 20s
+          - docker stack deploy -c todo-list/v6.yml todo
 
 question:
   text:

@@ -41,6 +41,7 @@ steps:
         `stack.yml`을 `numbers`라는 스택으로 배포하세요.
     goal:
       - service: numbers_numbers-api
+        image: diamol/numbers-api:v1
         replicas: 6
         running: all
       - service: numbers_numbers-web
@@ -53,12 +54,12 @@ steps:
         say:
           en: |
             You deployed only the common settings, with one replica per service. `prod.yml` makes the web service
-            global, and a service's mode cannot be changed. Run `docker stack rm numbers` first, then merge both files
-            and deploy.
+            global, and a service's mode cannot be changed. Run `docker stack rm numbers` first, which causes
+            downtime. Then merge both files and deploy.
           ko: |
             어디서나 같은 내용만 배포돼서 노트북처럼 하나씩만 돕니다. `prod.yml`이 빠졌습니다. 거기에는 웹을 노드마다
-            띄우라고 적혀 있는데, 이 방식은 나중에 못 바꿉니다. `docker stack rm numbers`로 지운 다음 둘을 합쳐 다시
-            배포하세요.
+            띄우라고 적혀 있는데, 이 방식은 나중에 못 바꿉니다. `docker stack rm numbers`로 먼저 지우세요. 그동안
+            서비스는 중단됩니다. 그다음 둘을 합쳐 다시 배포하세요.
         try:
           - docker stack deploy -c numbers/docker-compose.yml numbers
       - when:
@@ -74,6 +75,19 @@ steps:
         try:
           - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml config > stack.yml
           - docker stack deploy -c stack.yml number
+      - when:
+          - {service: numbers_numbers-api}
+          - not: [{service: numbers_numbers-api, image: "diamol/numbers-api:v1"}]
+        say:
+          en: |
+            You included a version file, which is for a later step. Merge only `docker-compose.yml` and `prod.yml`,
+            and deploy again.
+          ko: |
+            나중 단계에서 쓸 버전 파일을 넣었습니다. `docker-compose.yml`과 `prod.yml`만 합쳐 다시 배포하세요.
+        try:
+          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/v2.yml config > stack.yml
+          - docker stack deploy -c stack.yml numbers
+          - wait 40s
     hints:
       - en: You need two commands. The first only writes a file and does not use the swarm.
         ko: 명령은 두 개입니다. 첫 번째는 파일만 쓸 뿐 스웜과는 상관없습니다.
@@ -128,8 +142,26 @@ steps:
         say: {en: three web tasks run version 2, ko: 버전 2로 도는 웹 셋}
       - service: numbers_numbers-api
         health-check: true
+        updated: all
         say: {en: the API has a health check, ko: API에게 괜찮은지 묻는 헬스 체크}
+      - not: [{service: numbers_numbers-api, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - {service: numbers_numbers-api, since-begin: new}
+        say:
+          en: |
+            You removed `numbers_numbers-api`, which causes downtime and deletes its history. Change the running
+            service instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `numbers_numbers-api` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker stack rm numbers
+          - wait 20s
+          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/v2.yml config > stack.yml
+          - docker stack deploy -c stack.yml numbers
+          - wait 40s
       - when:
           - service: numbers_numbers-api
             image: diamol/numbers-api:v2
@@ -163,10 +195,10 @@ steps:
         say:
           en: |
             You removed the stack, so the application is down. A rolling update releases a new version without
-            removing anything. Merge the four files and deploy.
+            removing anything. Restart the step with `F2`, then `a`.
           ko: |
             스택을 지워서 쓰던 사람들까지 다 끊겼습니다. 새 버전을 올릴 때는 아무것도 지우지 않습니다. 그러려고 롤링
-            업데이트가 있는 것입니다. 네 파일을 합쳐 배포하세요.
+            업데이트가 있는 것입니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
         try:
           - docker stack rm numbers
     hints:
@@ -188,11 +220,12 @@ steps:
     explanation:
       en: |
         By default, Swarm updates one replica at a time. It stops an old task, starts a new one, and waits until the
-        new task is healthy before it continues. This is safe but slow: the update took about 30 seconds, and only
-        five of six replicas were available.
+        new task is healthy before it continues. This is safe but slow. Six replicas take about 30 seconds, and only
+        five are available during that time.
       ko: |
-        하나씩 차례로 바뀌었습니다. 예전 것이 멈추고, 새것이 뜨고, 괜찮다고 답해야 다음 차례로 넘어갑니다. 이게
-        기본값입니다. 조심스러운 대신 30초쯤 걸렸고, 그동안 여섯 개 중 하나는 늘 비어 있었습니다.
+        기본적으로 스웜은 레플리카를 하나씩 업데이트합니다. 이전 태스크를 멈추고 새 태스크를 시작한 뒤, 새 태스크가
+        정상이 되어야 다음으로 넘어갑니다. 안전하지만 느립니다. 레플리카 여섯 개에 30초쯤 걸리고, 그동안 다섯 개만
+        응답합니다.
 
   - name: pace
     text:
@@ -222,7 +255,27 @@ steps:
       - service: numbers_numbers-api
         update-parallelism: 3
         update-order: start-first
+        update-failure-action: rollback
+      - not: [{service: numbers_numbers-api, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: numbers_numbers-api}]
+              - {service: numbers_numbers-api, since-begin: new}
+        say:
+          en: |
+            You removed `numbers_numbers-api`, which causes downtime and deletes its history. Change the running
+            service instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `numbers_numbers-api` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker stack rm numbers
+          - wait 20s
+          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/v3.yml config > stack.yml
+          - docker stack deploy -c stack.yml numbers
+          - wait 40s
       - when:
           - service: numbers_numbers-api
             image: diamol/numbers-api:v3
@@ -255,14 +308,15 @@ steps:
         - <enter>
     explanation:
       en: |
-        The update took two batches. Up to nine replicas ran at once, and never fewer than six. This requires spare
-        capacity on the nodes, and an application that can run two versions side by side. The status stays `updating`
-        for another minute while Swarm monitors the new tasks. `docker service inspect --pretty numbers_numbers-api`
-        shows these settings.
+        With these settings, an update takes two batches. Up to nine replicas run at once, and never fewer than six.
+        This requires spare capacity on the nodes, and an application that can run two versions side by side. The
+        status stays `updating` for another minute while Swarm monitors the new tasks.
+        `docker service inspect --pretty numbers_numbers-api` shows these settings.
       ko: |
-        두 번 만에 끝났습니다. 여섯 개면 되는데 잠깐 아홉 개가 돌았고, 여섯 밑으로는 한 번도 내려가지 않았습니다. 대신
-        노드에 자리가 있어야 하고, 두 버전이 함께 돌아도 괜찮은 앱이어야 합니다. 스웜이 지켜보는 1분 동안은 상태가
-        `updating`으로 남습니다. 설정은 `docker service inspect --pretty numbers_numbers-api`로 볼 수 있습니다.
+        이 설정에서는 업데이트가 두 번 만에 끝납니다. 레플리카는 최대 아홉 개까지 실행되고, 여섯 개 밑으로는 내려가지
+        않습니다. 대신 노드에 자리가 있어야 하고, 두 버전이 함께 돌아도 괜찮은 앱이어야 합니다. 스웜이 지켜보는 1분
+        동안은 상태가 `updating`으로 남습니다. 설정은 `docker service inspect --pretty numbers_numbers-api`로 볼 수
+        있습니다.
 
 question:
   text:

@@ -54,6 +54,13 @@ steps:
         image: diamol/numbers-api:v3
         state: running
         say: {en: six API replicas run version 3, ko: 버전 3으로 도는 API 여섯 개}
+      - all:
+          - once: [{service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: rollback}]
+          - once:
+              - any:
+                  - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: failed}
+                  - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: complete}
+        say: {en: version 5 failed and triggered the rollback, ko: 버전 5가 실패해 자동 롤백됨}
     wrong:
       - when:
           - service: numbers_numbers-api
@@ -91,6 +98,25 @@ steps:
           - docker stack deploy -c stack.yml numbers
           - wait 3s
           - docker service update --detach numbers_numbers-api
+      - when:
+          - {service: numbers_numbers-api, update: rollback_completed}
+          - not:
+              - once: [{service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: rollback}]
+              - once:
+                  - any:
+                      - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: failed}
+                      - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: complete}
+        say:
+          en: |
+            The service rolled back, but not because Swarm detected a failure in version 5. Deploy the five files, and
+            wait without making changes.
+          ko: |
+            서비스가 롤백되었지만 스웜이 버전 5의 실패를 감지한 것은 아닙니다. 다섯 파일을 배포한 다음 아무것도 바꾸지
+            말고 기다리세요.
+        try:
+          - docker service update --detach --label-add note=test numbers_numbers-api
+          - docker service rollback --detach numbers_numbers-api
+          - wait 90s
     hints:
       - en: Use the commands from the last lesson, with a different version file at the end.
         ko: 지난 수업의 릴리스에서 마지막 버전 파일만 바꾸면 됩니다.
@@ -113,14 +139,14 @@ steps:
         so Swarm rolled back to version 3.
 
         However, all six were replaced before the bug appeared, and the rollback went one at a time, so the API was
-        almost down for a few seconds. The dialog predicted the failure here, but it cannot on a real swarm. Check the
-        result with `docker service inspect --pretty numbers_numbers-api`.
+        almost down for a few seconds. The dialog can predict this failure only in a simulation. Check the result with
+        `docker service inspect --pretty numbers_numbers-api`.
       ko: |
         새 레플리카는 뜨고, 괜찮다고 답하고, 그러다 지켜보는 1분 안에 쓰러졌습니다. 하나면 충분합니다. 스웜은 묻지도
         않고 버전 3으로 돌아갔습니다.
 
         다만 깔끔하진 않았습니다. 결함이 드러났을 때는 이미 여섯 개가 다 바뀌었고, 하나씩 되돌리느라 몇 초 동안 API가
-        거의 없었습니다. 진짜 스웜에는 미리 알려 주는 확인 창도 없습니다. 지나간 일은
+        거의 없었습니다. 확인 창은 시뮬레이션에서만 이 실패를 예측할 수 있습니다. 지나간 일은
         `docker service inspect --pretty numbers_numbers-api`에 나옵니다.
 
   - name: back
@@ -141,6 +167,7 @@ steps:
     goal:
       - service: numbers_numbers-api
         image: diamol/numbers-api:v3
+        replicas: ">= 1"
         rollback-parallelism: 6
         rollback-order: start-first
         running: all
@@ -149,7 +176,26 @@ steps:
         image: diamol/numbers-web:v3
         state: running
         say: {en: three web tasks run version 3, ko: 버전 3으로 도는 웹 셋}
+      - not: [{service: numbers_numbers-api, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: numbers_numbers-api}]
+              - {service: numbers_numbers-api, since-begin: new}
+        say:
+          en: |
+            You removed `numbers_numbers-api`, which causes downtime and deletes its history. Change the running
+            service instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `numbers_numbers-api` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker stack rm numbers
+          - wait 20s
+          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/prod-rollback-config.yml -f numbers/v3.yml config > stack.yml
+          - docker stack deploy -c stack.yml numbers
+          - wait 40s
       - when:
           - tasks: ">= 1"
             service: numbers_numbers-api
@@ -199,11 +245,11 @@ steps:
         - <enter>
     explanation:
       en: |
-        No API containers were replaced, because update and rollback settings do not affect the containers. The
-        rollback settings are now in place before the next release needs them.
+        Changing only the update and rollback settings does not replace any containers. The rollback settings are now
+        in place before the next release needs them.
       ko: |
-        API 컨테이너는 하나도 바뀌지 않았습니다. 업데이트하는 방식은 스웜이 알면 되지, 컨테이너가 알 필요는 없기
-        때문입니다. 낙하산은 뛰어내리기 전에 챙기는 게 맞습니다.
+        업데이트와 롤백 설정만 바꾸면 컨테이너는 교체되지 않습니다. 다음 릴리스에 필요한 롤백 설정이 이제 미리
+        준비되었습니다.
 
   - name: mend
     text:
@@ -224,6 +270,7 @@ steps:
         env: {Broken: "false"}
         update-failure-action: rollback
         rollback-parallelism: 6
+        updated: all
       - tasks: 6
         service: numbers_numbers-api
         image: diamol/numbers-api:v5
@@ -234,7 +281,26 @@ steps:
         image: diamol/numbers-web:v5
         state: running
         say: {en: three web tasks run version 5, ko: 버전 5로 도는 웹 셋}
+      - not: [{service: numbers_numbers-api, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
+      - when:
+          - any:
+              - not: [{service: numbers_numbers-api}]
+              - {service: numbers_numbers-api, since-begin: new}
+        say:
+          en: |
+            You removed `numbers_numbers-api`, which causes downtime and deletes its history. Change the running
+            service instead. Restart the step with `F2`, then `a`.
+          ko: |
+            `numbers_numbers-api` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
+            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+        try:
+          - docker stack rm numbers
+          - wait 20s
+          - docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5.yml config > stack.yml
+          - docker stack deploy -c stack.yml numbers
+          - wait 40s
       - when:
           - service: numbers_numbers-api
             image: diamol/numbers-api:v5

@@ -38,8 +38,22 @@ steps:
         availability: drain
         running: 0
       - service: gallery
+        replicas: 10
         running: all
     wrong:
+      - when:
+          - not: [{service: gallery, replicas: 10}]
+        say:
+          en: |
+            `gallery` must keep its ten replicas. A drain moves the tasks without any change to the service. Undo,
+            then drain `node5`.
+          ko: |
+            `gallery`의 레플리카는 열 개여야 합니다. 노드를 비우면 서비스를 바꾸지 않아도 태스크가 옮겨 갑니다. 되돌린
+            다음 `node5`를 비우세요.
+        try:
+          - docker service scale --detach gallery=0
+          - docker node update --availability drain node5
+          - wait 20s
       - when:
           - node: node5
             availability: pause
@@ -69,8 +83,8 @@ steps:
     hints:
       - en: Do not change the service. Change the availability of the node.
         ko: 서비스는 건드릴 것 없습니다. 노드에게 쉬라고만 하세요.
-      - en: In `:nodes`, select `node5` and press `r`. The dialog shows where its replicas will move.
-        ko: "`:nodes`에서 `node5`로 내려가 `r`을 누르세요. 레플리카가 어디로 갈지 확인 창에 나옵니다."
+      - en: In `:nodes`, select `node5` and press `r`. The dialog shows the nodes that its replicas will move to. Press `^o` to list each task.
+        ko: "`:nodes`에서 `node5`로 내려가 `r`을 누르세요. 레플리카가 옮겨 갈 노드가 확인 창에 나옵니다. `^o`를 누르면 태스크별 목록이 나옵니다."
       - en: Or type `:docker node update --availability drain node5`, then press Enter twice.
         ko: "또는 `:docker node update --availability drain node5`를 쓰고 엔터를 두 번 누르세요."
     solution:
@@ -83,11 +97,17 @@ steps:
         - <enter>
     explanation:
       en: |
-        Swarm stopped the node's two replicas and then started replacements on other nodes, so only eight ran for a
-        moment. You can also drain a manager. Its tasks move, but it still counts toward the quorum.
+        `node5` is empty, and all ten replicas run on other nodes. Docker's drain stops tasks before their
+        replacements run, so fewer replicas are available for a moment. A safe drain (`:safe-drain node5`) starts
+        each replacement first.
+
+        You can also drain a manager. Its tasks move, but it still counts toward the quorum.
       ko: |
-        거기 있던 레플리카 둘이 멈추고 다른 노드에서 둘이 새로 떴습니다. 이 순서라서 잠깐은 여덟 개였습니다. 매니저도
-        비울 수 있습니다. 컨테이너만 나가고 투표는 계속합니다.
+        `node5`는 비었고, 레플리카 열 개는 모두 다른 노드에서 실행 중입니다. 도커의 드레인은 대체 태스크가 뜨기 전에
+        기존 태스크를 멈추므로 잠깐 레플리카가 줄어듭니다. 안전한 드레인(`:safe-drain node5`)은 대체 태스크를 먼저
+        시작합니다.
+
+        매니저도 비울 수 있습니다. 태스크는 옮겨 가지만 쿼럼에는 계속 포함됩니다.
 
   - name: return
     text:
@@ -109,18 +129,38 @@ steps:
         running: ">= 2"
       - service: gallery
         replicas: 10
+        spread: ">= 5"
         running: all
+      - all:
+          - never: [{not: [{service: gallery, replicas: 10}]}]
+          - not: [{service: gallery, since-begin: new}]
+        say: {en: gallery is not scaled or recreated, ko: gallery를 스케일하거나 다시 만들지 않음}
     wrong:
       - when:
-          - service: gallery
-            replicas: ">= 11"
+          - any:
+              - not: [{service: gallery}]
+              - {service: gallery, since-begin: new}
         say:
           en: |
-            The extra replicas go to `node5` because it is the least loaded node. But the goal is ten balanced
-            replicas. Scale back to 10, and force an update.
+            You removed `gallery`, which causes downtime. Rebalance the running service instead. Restart the step with
+            `F2`, then `a`.
           ko: |
-            늘린 레플리카는 한가한 `node5`로 갑니다. 하지만 필요한 건 더 많은 레플리카가 아니라 고르게 나뉜 열
-            개입니다. 10으로 되돌리고 업데이트를 강제하세요.
+            `gallery`를 지우면 서비스가 중단됩니다. 실행 중인 서비스의 태스크를 재분배해야 합니다. `F2`와 `a`를 차례로
+            눌러 단계를 다시 시작하세요.
+        try:
+          - docker node update --availability active node5
+          - docker service rm gallery
+          - docker service create --detach --name gallery --replicas 10 --publish 8010:80 diamol/ch09-image-gallery
+          - wait 30s
+      - when:
+          - once: [{not: [{service: gallery, replicas: 10}]}]
+        say:
+          en: |
+            You changed the number of replicas, but the goal is to balance the existing ten. Restart the step with
+            `F2`, then `a`.
+          ko: |
+            레플리카 수를 바꿨습니다. 목표는 지금 있는 열 개를 고르게 나누는 것입니다. `F2`와 `a`를 차례로 눌러 단계를
+            다시 시작하세요.
         try:
           - docker node update --availability active node5
           - docker service scale --detach gallery=12
@@ -140,6 +180,20 @@ steps:
             강제하세요.
         try:
           - docker service update --force gallery
+      - when:
+          - {node: node5, availability: active}
+          - {nodes: ">= 1", availability: drain}
+        say:
+          en: |
+            Draining another node moves tasks to `node5`, but leaves that node empty. Set every node to `active`, then
+            force an update.
+          ko: |
+            다른 노드를 비우면 태스크가 `node5`로 옮겨 가지만 그 노드가 비게 됩니다. 모든 노드를 `active`로 바꾼 다음
+            업데이트를 강제하세요.
+        try:
+          - docker node update --availability active node5
+          - docker node update --availability drain node4
+          - wait 30s
     hints:
       - en: "You need two commands: one for the node, then one for the service."
         ko: 명령은 두 개입니다. 노드가 먼저, 서비스가 나중입니다.
@@ -158,11 +212,13 @@ steps:
         - <enter>
     explanation:
       en: |
-        When the update finishes, each node runs two replicas again. A forced update replaces the containers without
-        changing the service's settings. Many teams skip this step and let the next release rebalance the tasks.
+        `node5` runs tasks again, because Swarm schedules new tasks on the least loaded node. A forced update replaces
+        all ten tasks without changing any settings. `:rebalance` replaces only the tasks that must move. Many teams
+        skip this step and let the next release rebalance the tasks.
       ko: |
-        마지막 하나까지 바뀌면 다시 노드마다 두 개씩입니다. 강제 업데이트는 서비스 내용은 그대로 두고 컨테이너만 새로
-        만듭니다. 급하지 않으면 다음 릴리스 때 저절로 고르게 나뉘니 그냥 두는 팀도 많습니다.
+        스웜은 새 태스크를 가장 한가한 노드에 배치하므로 `node5`가 다시 태스크를 실행합니다. 강제 업데이트는 설정을
+        바꾸지 않고 열 개를 모두 교체합니다. `:rebalance`는 옮겨야 하는 태스크만 교체합니다. 이 단계를 건너뛰고 다음
+        릴리스 때 재분배되게 두는 팀도 많습니다.
 
   - name: leader
     text:
@@ -188,10 +244,23 @@ steps:
         status: ready
         say: {en: a manager is the leader, ko: 이끄는 매니저}
       - service: gallery
+        replicas: ">= 1"
         running: all
       - node: node1
         status: down
     wrong:
+      - when:
+          - {service: gallery, replicas: 0}
+        say:
+          en: |
+            `gallery` has 0 replicas, so it is not running. Scale it back up with `docker service scale gallery=10`.
+          ko: |
+            `gallery` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale gallery=10` 명령으로 다시
+            늘리세요.
+        try:
+          - docker service scale --detach gallery=0
+          - ":fault kill node1"
+          - wait 90s
       - when:
           - node: node1
             availability: drain
@@ -235,13 +304,13 @@ steps:
         the two remaining managers elected a new leader. That requires a quorum: more than half of the managers. Use
         three or five, because four tolerate no more failures than three.
 
-        To try this on your own machines, run `docker swarm leave --force` on the leader.
+        Practice manager failures only in a simulation or on a disposable test swarm.
       ko: |
         20초쯤 리더가 없었습니다. 페이지는 계속 떴지만 아무것도 바꿀 수 없었습니다. 그러다 셋 중 둘이 새 리더를
         뽑았습니다. 매니저가 절반 넘게 살아 있어야 뽑을 수 있고, 이걸 쿼럼이라고 합니다. 그래서 매니저는 셋이나 다섯을
         둡니다. 넷은 셋보다 나을 게 없습니다.
 
-        직접 꾸린 스웜에서는 리더에서 `docker swarm leave --force`를 쳐 보면 됩니다.
+        매니저 장애는 시뮬레이션이나 버려도 되는 테스트 스웜에서만 연습하세요.
 
   - name: promote
     text:
@@ -262,6 +331,10 @@ steps:
         managers: 3
         reachable: all
         quorum: true
+      - all:
+          - not: [{node: node1, role: manager}]
+          - {node: node4, role: manager}
+        say: {en: node4 replaces node1 as a manager, ko: node1 대신 node4가 매니저}
     wrong:
       - when:
           - swarm: true
@@ -287,6 +360,31 @@ steps:
             `node4`를 올리세요.
         try:
           - docker node demote node1
+      - when:
+          - {node: node1, role: manager, status: ready}
+        say:
+          en: |
+            Restarting a failed manager is the best fix when it is possible. In this step, `node1` is permanently
+            lost. Undo, then replace it with `node4`.
+          ko: |
+            가능하다면 고장 난 매니저를 다시 켜는 것이 가장 좋습니다. 하지만 이 단계에서 `node1`은 복구할 수 없습니다.
+            되돌린 다음 `node4`로 교체하세요.
+        try:
+          - ":fault start node1"
+          - wait 60s
+      - when:
+          - {node: node5, role: manager}
+          - {node: node4, role: worker}
+        say:
+          en: |
+            Any worker can become a manager, but the next steps need `node4`. Promote `node4`, then demote `node5`.
+          ko: |
+            어느 워커든 매니저가 될 수 있지만 다음 단계에는 `node4`가 필요합니다. `node4`를 승격한 다음 `node5`를
+            강등하세요.
+        try:
+          - docker node demote node1
+          - docker node promote node5
+          - wait 30s
     hints:
       - en: You need two commands. In this case, the order does not matter.
         ko: 명령은 두 개입니다. 여기서는 어느 쪽을 먼저 해도 됩니다.
@@ -305,15 +403,17 @@ steps:
         - <enter>
     explanation:
       en: |
-        The top line shows that the swarm tolerates one failure again. `node1` is still listed as a worker that is
-        `Down`, and `docker node rm node1` would remove it. To build such a swarm on your own machines, start with
-        `docker swarm init --advertise-addr $(hostname -i)`. Then `docker swarm join-token manager` prints the join
-        command for the other managers.
+        The top line shows that the swarm tolerates one failure again. A demoted node stays in the node list until you
+        run `docker node rm`. Remove a node only if it is permanently lost.
+
+        To build such a swarm, run `docker swarm init --advertise-addr ADDRESS` on the first machine. Then
+        `docker swarm join-token manager` prints the join command for the other managers.
       ko: |
-        이제 매니저 하나를 더 잃어도 버팁니다. 두 다리 뻗고 자도 될 것입니다. `node1`은 `Down`인 워커로 목록에 남아
-        있고, `docker node rm node1`로 지울 수 있습니다. 직접 꾸릴 때는 첫 노드에서
-        `docker swarm init --advertise-addr $(hostname -i)`로 시작하고, `docker swarm join-token manager`가 알려 주는
-        줄을 다른 매니저에서 치면 됩니다.
+        화면 첫 줄에 스웜이 다시 장애 하나를 견딜 수 있다고 나옵니다. 강등된 노드는 `docker node rm`을 실행할 때까지
+        목록에 남습니다. 복구할 수 없는 노드만 지우세요.
+
+        이런 스웜을 만들려면 첫 컴퓨터에서 `docker swarm init --advertise-addr 주소`를 실행하세요. 그다음
+        `docker swarm join-token manager`가 다른 매니저에서 실행할 참가 명령을 출력합니다.
 
   - name: quorum
     text:
@@ -330,6 +430,8 @@ steps:
     goal:
       - swarm: true
         quorum: false
+        managers: 3
+        reachable: 1
       - page: node5:8010
     wrong:
       - when:
@@ -344,6 +446,17 @@ steps:
             하나만 죽어서는 남은 둘이 뜻을 모을 수 있습니다. 아까 본 그대로입니다. 하나가 더 죽어야 쿼럼이 깨집니다.
         try:
           - :fault kill node3
+      - when:
+          - {swarm: true, reachable: 0}
+        say:
+          en: |
+            All three managers are down, but you need `node4` for the next step. Undo, then kill only `node2` and
+            `node3`.
+          ko: |
+            매니저 셋이 모두 꺼졌습니다. 다음 단계에는 `node4`가 필요합니다. 되돌린 다음 `node2`와 `node3`만 끄세요.
+        try:
+          - ":fault kill node2,node3,node4"
+          - wait 30s
     hints:
       - en: Use the same command as for the leader, with two node names.
         ko: 리더 때와 같은데 이름이 둘입니다.
@@ -374,14 +487,15 @@ steps:
         step, assume that both are permanently lost.
 
         `node4` still has the full state. Running `docker swarm init --force-new-cluster` there makes it the only
-        manager. In this console, use `:force-new-cluster node4`. Then wait until `gallery` has ten replicas.
+        manager. This is a last resort. It cannot be undone, and it splits the swarm if other managers still run. In
+        this console, use `:force-new-cluster node4`. Then wait until `gallery` has ten replicas.
       ko: |
         둘 중 하나라도 다시 켤 수 있으면 쿼럼은 저절로 돌아옵니다. 언제나 그것부터 해 보세요. 그런데 둘 다 불타
         버렸다면 어떻게 할까요?
 
         `node4`는 아직 모든 것을 기억합니다. 거기서 `docker swarm init --force-new-cluster`를 치면 나머지를 잊고 혼자
-        이끌어 갑니다. 여기서는 `:force-new-cluster node4`입니다. 실행하고 `gallery`가 다시 열 개가 될 때까지
-        기다리세요.
+        이끌어 갑니다. 이것은 최후의 수단입니다. 되돌릴 수 없고, 다른 매니저가 살아 있으면 스웜이 둘로 나뉩니다.
+        여기서는 `:force-new-cluster node4`입니다. 실행하고 `gallery`가 다시 열 개가 될 때까지 기다리세요.
     goal:
       - swarm: true
         quorum: true
@@ -390,9 +504,26 @@ steps:
         status: ready
         say: {en: a manager is the leader, ko: 이끄는 매니저}
       - service: gallery
+        replicas: 10
         running: all
       - nodes: 0
         status: unknown
+      - once: [{swarm: true, quorum: true, managers: 1}]
+        say: {en: a new cluster was forced, ko: 새 클러스터를 강제로 만듦}
+    wrong:
+      - when:
+          - {swarm: true, quorum: true, managers: 3}
+          - never: [{swarm: true, quorum: true, managers: 1}]
+        say:
+          en: |
+            Restarting a manager restored the quorum, which is the right first choice in production. This step
+            practices the last resort. Undo, then run `:force-new-cluster node4`.
+          ko: |
+            매니저를 다시 켜서 쿼럼이 돌아왔습니다. 실무에서는 이 방법을 먼저 써야 합니다. 하지만 이 단계는 최후의
+            수단을 연습합니다. 되돌린 다음 `:force-new-cluster node4`를 실행하세요.
+        try:
+          - ":fault start node2"
+          - wait 90s
     hints:
       - en: Run the command on the only remaining manager.
         ko: 매니저 셋 가운데 살아남은 노드에 하는 일입니다.

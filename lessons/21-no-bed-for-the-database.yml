@@ -39,8 +39,9 @@ steps:
     goal:
       - service: orders-db
         reserve-memory: 2G
+        mounts: [orders]
         running: all
-        say: {en: orders-db runs with 2 GB reserved, ko: orders-db가 2GB를 예약하고 실행 중}
+        say: {en: orders-db runs with its volume and 2 GB reserved, ko: orders-db가 볼륨과 2GB 예약으로 실행 중}
       - tasks: ">= 1"
         service: orders-db
         node: node4
@@ -51,6 +52,19 @@ steps:
         running: all
         say: {en: all 8 replicas of reports run, ko: reports 8개 모두 실행 중}
     wrong:
+      - when:
+          - {service: orders-db}
+          - not: [{service: orders-db, mounts: [orders]}]
+        say:
+          en: |
+            The database no longer mounts the `orders` volume, so it would run without its data. Undo, and keep the
+            volume.
+          ko: |
+            데이터베이스가 `orders` 볼륨을 마운트하지 않아서 데이터 없이 실행됩니다. 되돌리고 볼륨은 그대로 두세요.
+        try:
+          - docker service update --detach --mount-rm /var/lib/postgresql/data orders-db
+          - docker service update --detach --force reports
+          - wait 2m
       - when:
           - tasks: ">= 1"
             service: orders-db
@@ -121,14 +135,14 @@ steps:
       en: |
         Reserved memory is unavailable even if it is unused. While `node5` was drained, each other node got two
         reports, which filled `node4`. When `node5` returned, nothing moved, because Swarm schedules only new tasks.
-        The forced update created new tasks and spread them out.
+        The fix is to free memory on `node4`, for example with a forced update of `reports`.
 
         To diagnose this, run `docker service ps --no-trunc orders-db`. It reports "insufficient resources on 4 nodes;
         scheduling constraints not satisfied on 1 node": four nodes are full, and the free one is not eligible.
       ko: |
         예약한 메모리는 실제로 쓰지 않아도 다른 태스크가 못 가져갑니다. `node5`가 비워진 동안 다른 노드마다 리포트가
         둘씩 들어가서 `node4`의 메모리도 예약으로 다 찼습니다. `node5`가 돌아와도 옮겨 오는 것은 없습니다. 스웜은 새
-        태스크만 배치합니다. 강제 업데이트는 태스크를 새로 만들고, 그러면 고르게 퍼집니다.
+        태스크만 배치합니다. `reports`를 강제 업데이트하는 등의 방법으로 `node4`의 메모리를 확보하면 해결됩니다.
 
         `docker service ps --no-trunc orders-db`의 "insufficient resources on 4 nodes; scheduling constraints not
         satisfied on 1 node"가 단서입니다. 넷은 꽉 찼고, 자리가 있는 하나는 조건에 안 맞는다는 뜻입니다.

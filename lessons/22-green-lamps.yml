@@ -123,17 +123,17 @@ steps:
         the old containers kept running, so `docker service ls` showed `14/10`. That is harmless for a web page, but
         not for a job that sends invoices.
 
-        A reconnected node stops its old tasks and stays idle until you create new ones with
-        `docker service update --force`. To diagnose this, check `docker node ls` and `:zones`. Suspect the network if
-        all down nodes are outside the managers' data center.
+        A reconnected node stops its old tasks and stays idle until new tasks are created, for example by
+        `docker service update --force` or `:rebalance`. To diagnose this, check `docker node ls` and `:zones`.
+        Suspect the network if all down nodes are outside the managers' data center.
       ko: |
         "Down"은 매니저가 15초쯤 소식을 못 들었다는 뜻일 뿐, 기계가 어떤지는 말해 주지 않습니다. 스웜은 대신할
         태스크를 띄웠고, 끊긴 저쪽의 컨테이너도 계속 돌았습니다. `docker service ls`에 `14/10`이라고 나온 까닭입니다.
         웹 페이지라면 괜찮지만, 청구서를 보내는 작업이라면 큰일입니다.
 
-        선이 이어지면 노드는 이제 필요 없는 컨테이너부터 멈추고 새 일을 기다립니다. `docker service update --force`가
-        새 일을 만들어 줍니다. `docker node ls`에서 Down인 노드가 모두 매니저와 다른 데이터 센터에 있다는 것이
-        단서이고, `:zones`가 그걸 보여 줍니다.
+        선이 이어지면 노드는 이제 필요 없는 컨테이너부터 멈추고 새 일을 기다립니다. 새 태스크는
+        `docker service update --force`나 `:rebalance` 등으로 만듭니다. `docker node ls`에서 Down인 노드가 모두
+        매니저와 다른 데이터 센터에 있다는 것이 단서이고, `:zones`가 그걸 보여 줍니다.
 
 question:
   text:

@@ -38,10 +38,42 @@ steps:
         running: all
         nodes: [node4]
         say: {en: search runs on node4, ko: search가 node4에서 실행 중}
-      - service: search
-        constraints: ["node.*==*"]
+      - any:
+          - {service: search, constraints: ["node.hostname==node4"]}
+          - {service: search, constraints: ["node.id==*"]}
+          - all:
+              - {service: search, constraints: ["node.labels.*==*"]}
+              - not:
+                  - {service: search, constraints: ["node.labels.disk==ssd"]}
+                  - {nodes: ">= 2", labels: {disk: ssd}}
         say: {en: a constraint pins search to its node, ko: 갈 노드를 정하는 제약 조건 있음}
     wrong:
+      - when:
+          - {service: search, constraints: ["node.role==*"]}
+        say:
+          en: |
+            A role constraint matches several nodes, so `search` could restart on a node without a fast disk. Use a
+            constraint that only `node4` satisfies.
+          ko: |
+            역할 제약 조건에는 여러 노드가 맞으므로 `search`가 빠른 디스크가 없는 노드에서 다시 시작할 수 있습니다.
+            `node4`만 맞는 제약 조건을 쓰세요.
+        try:
+          - docker node update --availability pause node5
+          - docker service update --detach --constraint-rm node.labels.disk==ssd --constraint-add node.role==worker search
+          - wait 20s
+      - when:
+          - {nodes: ">= 2", labels: {disk: ssd}}
+        say:
+          en: |
+            Several nodes now have `disk=ssd`, so `search` could restart on a node without a fast disk. Keep the label
+            only on `node4`.
+          ko: |
+            여러 노드에 `disk=ssd`가 있어서 `search`가 빠른 디스크가 없는 노드에서 다시 시작할 수 있습니다. 레이블은
+            `node4`에만 두세요.
+        try:
+          - docker node update --label-add disk=ssd node4
+          - wait 20s
+          - docker node update --label-add disk=ssd node1
       - when:
           - service: search
             running: ">= 1"
@@ -108,18 +140,37 @@ steps:
     explanation:
       en: |
         Swarm does not validate labels, so `sdd` is as valid as `ssd`. A constraint that matches no node is not an
-        error either, because a matching node could join later. Once you fixed the label, the task was scheduled
-        without any change to the service.
+        error either, because a matching node could join later. With the correct label on `node4`, the original
+        constraint matches.
 
         To diagnose this, run `docker service ps --no-trunc search`. It reports "scheduling constraints not satisfied
         on 5 nodes". If that includes the node you expected to match, look for a typo.
       ko: |
         레이블은 아무도 검사하지 않습니다. `sdd`도 `ssd`만큼이나 멀쩡한 단어이기 때문입니다. 맞는 노드가 없는 조건도
-        오류가 아닙니다. 맞는 노드가 언제 들어올지 모르니 기다리는 것입니다. 레이블을 고치면 서비스는 손대지 않아도
-        바로 자리를 잡습니다.
+        오류가 아닙니다. 맞는 노드가 언제 들어올지 모르니 기다리는 것입니다. `node4`의 레이블이 올바르면 원래 제약
+        조건이 그대로 맞습니다.
 
         `docker service ps --no-trunc search`에 "scheduling constraints not satisfied on 5 nodes"라고 나옵니다. 염두에
         둔 노드까지 모두 안 된다고 하면, 오타부터 찾으세요.
+    outcomes:
+      - when:
+          - not: [{service: search, constraints: ["node.labels.disk==ssd"]}]
+        say:
+          en: |
+            You changed the constraint, and `node4` satisfies the new one. The cause was a typo: `node4` was labeled
+            `disk=sdd` instead of `disk=ssd`. Swarm does not validate labels. Make sure that the label is corrected,
+            or the next service that requires `ssd` will also stay pending.
+
+            To diagnose this, look for "scheduling constraints not satisfied" in
+            `docker service ps --no-trunc search`.
+          ko: |
+            제약 조건을 바꿨고, `node4`는 새 조건에 맞습니다. 원인은 오타였습니다. `node4`의 레이블이 `disk=ssd`가
+            아니라 `disk=sdd`였습니다. 스웜은 레이블을 검사하지 않습니다. 레이블도 고쳤는지 확인하세요. 그대로 두면
+            `ssd`를 요구하는 다음 서비스도 대기 상태로 남습니다.
+
+            진단하려면 `docker service ps --no-trunc search`에서 "scheduling constraints not satisfied"를 찾으세요.
+        try:
+          - docker service update --detach --constraint-rm node.labels.disk==ssd --constraint-add node.hostname==node4 search
 
 question:
   text:

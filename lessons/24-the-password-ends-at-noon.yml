@@ -35,8 +35,9 @@ steps:
         `shop`의 태스크가 한 번도 끊기지 않았다면 해결입니다.
     goal:
       - service: shop
-        running: all
-        say: {en: shop is running, ko: shop 실행 중}
+        secrets: ["*:/run/secrets/db-password"]
+        updated: all
+        say: {en: shop runs with its password file, ko: shop이 비밀번호 파일과 함께 실행 중}
       - secrets: ">= 1"
         since-begin: new
         services: [shop]
@@ -65,7 +66,7 @@ steps:
         say:
           en: |
             The shop was briefly down. It has one replica, and by default Swarm stops the old task before it starts
-            the new one. Restart this step, and avoid the downtime.
+            the new one. Restart the step with `F2`, then `a`, and avoid the downtime.
           ko: |
             잠깐 쇼핑몰이 없었습니다. 레플리카가 하나인데, 따로 말하지 않으면 스웜은 옛 태스크를 먼저 멈추고 새것을
             띄웁니다. `F2`와 `a`로 처음부터 다시 해 보세요. 이번에는 끊기지 않게 하세요.
@@ -89,6 +90,20 @@ steps:
         try:
           - docker secret create db-password-2 new-password.txt
           - docker service update --detach --update-order start-first --secret-add db-password-2 shop
+      - when:
+          - {service: shop}
+          - not: [{service: shop, secrets: ["*:/run/secrets/db-password"]}]
+        say:
+          en: |
+            `/run/secrets/db-password` no longer exists, so the shop has no password. Mount the new secret with
+            `target=db-password`.
+          ko: |
+            `/run/secrets/db-password`가 없어져서 쇼핑몰에 비밀번호가 없습니다. 새 시크릿을 `target=db-password`로
+            마운트하세요.
+        try:
+          - docker secret create db-password-2 new-password.txt
+          - docker service update --detach --update-order start-first --secret-rm db-password-1 --secret-add db-password-2 shop
+          - wait 30s
     hints:
       - en: Secrets are immutable. Create a new secret, and update the shop to use it.
         ko: 시크릿은 내용을 바꿀 수 없습니다. 새로 하나 만들고, 쇼핑몰에 알려 줘야 합니다.
@@ -118,17 +133,18 @@ steps:
     explanation:
       en: |
         The file name stays the same, so the application needs no changes. With `start-first`, the new task runs
-        before the old one stops. Two replicas would also have avoided downtime. To update many services at once, use
-        `:rotate secret`.
+        before the old one stops. Scaling to two replicas first also avoids downtime. To update many services at once,
+        use `:rotate secret`.
 
-        The old secret still exists. Press Enter on it in `:secrets` to see that it is unused. Should you remove it or
-        keep it?
+        Detaching a secret does not delete it, and `:secrets` lists unused secrets too. Should you remove an old
+        secret or keep it?
       ko: |
         파일 이름은 그대로이고 뒤에 있는 시크릿만 바뀌었으니 프로그램은 몰라도 됩니다. `start-first`면 새
         태스크가 뜬 다음에 옛것이 끝납니다. 레플리카를 미리 둘로 늘려 두어도 끊기지 않습니다. 여러 서비스를
         한꺼번에 바꿀 때는 `:rotate secret`이 있습니다.
 
-        옛 시크릿은 아직 남아 있습니다. `:secrets`에서 엔터를 눌러 보면 아무도 안 씁니다. 지울까요, 둘까요?
+        시크릿은 서비스에서 빼도 삭제되지 않으며, `:secrets`에는 쓰지 않는 시크릿도 나옵니다. 옛 시크릿은 지워야
+        할까요, 남겨야 할까요?
 
 question:
   text:

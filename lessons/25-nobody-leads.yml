@@ -33,9 +33,11 @@ steps:
       - swarm: true
         quorum: true
         say: {en: the swarm accepts commands, ko: 스웜이 명령을 받음}
-      - swarm: true
-        reachable: ">= 3"
-        say: {en: 3 managers are reachable, ko: 매니저 3대가 응답함}
+      - any:
+          - {swarm: true, managers: 3, reachable: 3}
+          - {swarm: true, managers: 4..5, reachable: ">= 4"}
+          - {swarm: true, managers: 6..7, reachable: ">= 5"}
+        say: {en: the swarm tolerates one manager failure, ko: 매니저 하나의 장애를 견딤}
       - service: web
         replicas: 4
         running: all
@@ -81,6 +83,20 @@ steps:
             기계만 하나 늘었습니다. 모자란 것은 나머지 둘입니다.
         try:
           - ":fault kill node1"
+      - when:
+          - {swarm: true, managers: 4..5, reachable: 3}
+        say:
+          en: |
+            Three managers are reachable, but the quorum is now three, because a failed manager still counts. Restart
+            the failed manager, or demote it.
+          ko: |
+            매니저 셋이 응답하지만, 고장 난 매니저도 수에 포함되므로 쿼럼도 셋입니다. 고장 난 매니저를 다시 켜거나
+            강등하세요.
+        try:
+          - ":fault start node2"
+          - wait 60s
+          - docker node promote node4
+          - wait 30s
     hints:
       - en: Containers keep running without a manager, but commands need managers. How many do they need?
         ko: 이미 도는 컨테이너에는 매니저가 필요 없습니다. 그럼 무엇에 필요할까요? 그리고 몇이나 필요할까요?
@@ -92,9 +108,9 @@ steps:
           남은 하나로 새로 시작하든지 해야 합니다.
       - en: |
           Run `:fault start node2`, and the same for `node3`, to restore power. If both were permanently lost, you
-          would run `:force-new-cluster node1`, then `docker node promote node4 node5`.
+          would run `:force-new-cluster node1`, which cannot be undone, then `docker node promote node4 node5`.
         ko: |
-          `:fault start node2`, 그리고 `node3`도 똑같이 하면 퓨즈를 고친 셈입니다. 만약 불에 탔다면
+          `:fault start node2`, 그리고 `node3`도 똑같이 하면 퓨즈를 고친 셈입니다. 만약 불에 탔다면 되돌릴 수 없는
           `:force-new-cluster node1` 다음에 `docker node promote node4 node5`입니다.
     solution:
       docker:
@@ -108,18 +124,20 @@ steps:
         Changes need a majority of managers: two of three, or three of five. Without it, running tasks continue, but
         nothing is scaled, scheduled or replaced. `4/4` was only the last known status.
 
-        If the managers come back, the swarm recovers. If not, run `docker swarm init --force-new-cluster` on a
-        remaining manager (here, `:force-new-cluster`), which keeps services and nodes. Then promote new managers. To
-        diagnose this, look for "The swarm does not have a leader", and check the manager count in the top line.
+        If the managers come back, the swarm recovers. Only if they are permanently lost, run
+        `docker swarm init --force-new-cluster` on a remaining manager (here, `:force-new-cluster`), which keeps
+        services and nodes. This cannot be undone, and it splits the swarm if other managers still run. Then promote
+        new managers. To diagnose this, look for "The swarm does not have a leader", and check the manager count in
+        the top line.
       ko: |
         매니저들은 과반수로 결정합니다. 셋이면 둘, 다섯이면 셋입니다. 과반수가 안 되면 아무것도 기록할 수 없어서
         늘리지도, 배치하지도, 바꾸지도 못합니다. 도는 것은 계속 돌고, 죽은 것은 죽은 채로 있습니다. 화면의 `4/4`는
         마지막으로 알려진 숫자일 뿐이었습니다.
 
-        기계가 돌아오면 그걸로 끝입니다. 영영 못 돌아오면 남은 하나에서
-        `docker swarm init --force-new-cluster`(여기서는 `:force-new-cluster`)를 합니다. 서비스와 노드는 남고, 새
-        매니저를 승격하면 됩니다. 도커가 "The swarm does not have a leader"라고 하면 이 상황입니다. 화면 맨 위에도
-        매니저 수가 나옵니다.
+        기계가 돌아오면 그걸로 끝입니다. 영영 못 돌아올 때만 남은 하나에서
+        `docker swarm init --force-new-cluster`(여기서는 `:force-new-cluster`)를 합니다. 서비스와 노드는 남습니다.
+        되돌릴 수 없고, 다른 매니저가 살아 있으면 스웜이 둘로 나뉩니다. 그다음 새 매니저를 승격하세요. 도커가 "The
+        swarm does not have a leader"라고 하면 이 상황입니다. 화면 맨 위에도 매니저 수가 나옵니다.
 
 question:
   text:

@@ -31,17 +31,20 @@ steps:
         "`node4` got a memory upgrade this morning and has been back for half an hour. `invoices` was waiting for it,
         and it's still pending. What is it waiting for?"
 
-        Goal: `invoices` runs on `node4`, the only node that has its license dongle.
+        Goal: `invoices` is pinned to `node4` and runs there. It is the only node that has its license dongle.
       ko: |
         "`node4`는 아침에 메모리를 갈고 30분 전에 돌아왔습니다. `invoices`가 그걸 기다리고 있었는데, 아직도
         기다립니다. 도대체 뭘 기다리는 겁니까? 다 있는데!"
 
-        `invoices`가 `node4`에서 돌면 해결입니다. 라이선스 동글이 거기에만 꽂혀 있습니다.
+        `invoices`가 `node4`에 고정된 채 거기서 돌면 해결입니다. 라이선스 동글이 거기에만 꽂혀 있습니다.
     goal:
       - service: invoices
         running: all
         nodes: [node4]
         say: {en: invoices runs on node4, ko: invoices가 node4에서 실행 중}
+      - service: invoices
+        constraints: ["node.*==*"]
+        say: {en: a constraint pins invoices to its node, ko: 갈 노드를 정하는 제약 조건 있음}
     wrong:
       - when:
           - service: invoices
@@ -91,6 +94,23 @@ steps:
             때문입니다. 새 태스크가 생겨야 합니다.
         try:
           - docker service update --detach --label-add ticket=4712 invoices
+      - when:
+          - {service: invoices, nodes: [node4]}
+          - not: [{service: invoices, constraints: ["node.*==*"]}]
+        say:
+          en: |
+            The task is on `node4` only by chance. Without a constraint, it can restart on a node without the dongle.
+            Add the constraint `node.hostname==node4` again.
+          ko: |
+            태스크가 `node4`에 있는 것은 우연입니다. 제약 조건이 없으면 동글이 없는 노드에서 다시 시작할 수 있습니다.
+            `node.hostname==node4` 제약 조건을 다시 추가하세요.
+        try:
+          - docker node update --availability pause node1
+          - docker node update --availability pause node2
+          - docker node update --availability pause node3
+          - docker node update --availability pause node5
+          - docker service update --detach --constraint-rm node.hostname==node4 invoices
+          - wait 20s
     hints:
       - en: Is the problem the node or the task? What would happen to a new task?
         ko: 노드 탓인지 태스크 탓인지 따져 보세요. 새 태스크라면 어떻게 될까요?

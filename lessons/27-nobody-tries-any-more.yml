@@ -45,8 +45,35 @@ steps:
         `import`가 돌면서, 실제로 있는 큐에서 읽고 있으면 해결입니다.
     goal:
       - service: import
-        running: all
+        replicas: ">= 1"
+        env: {QUEUE: orders-new}
+        updated: all
+        say: {en: import runs and reads from an existing queue, ko: import가 존재하는 큐를 읽으며 실행 중}
     wrong:
+      - when:
+          - {service: import, running: ">= 1"}
+          - not: [{service: import, env: {QUEUE: orders-new}}]
+        say:
+          en: |
+            The task is running, but it does not read from a queue that exists. Disabling the health check only hides
+            the problem. The logs show the correct queue.
+          ko: |
+            태스크는 실행 중이지만 존재하는 큐를 읽고 있지 않습니다. 헬스 체크를 끄면 문제가 가려질 뿐입니다. 올바른
+            큐는 로그에 나옵니다.
+        try:
+          - docker service update --detach --no-healthcheck --env-add QUEUE=orders import
+          - wait 20s
+      - when:
+          - {service: import, replicas: 0}
+        say:
+          en: |
+            `import` has 0 replicas, so it is not running. Scale it back up with `docker service scale import=1`.
+          ko: |
+            `import` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale import=1` 명령으로 다시
+            늘리세요.
+        try:
+          - docker service scale --detach import=0
+          - wait 20s
       - when:
           - service: import
           - not: [{service: import, env: {QUEUE: ""}}]

@@ -36,6 +36,7 @@ steps:
         ports: ["80:80 host"]
         say: {en: proxy responds on port 80 of all 5 nodes, ko: 노드 5대의 80번 포트에서 proxy가 응답}
       - service: stats
+        replicas: ">= 1"
         running: all
         ports: ["*:8080*"]
         say: {en: stats runs with a published port, ko: stats가 공개 포트로 실행 중}
@@ -54,6 +55,7 @@ steps:
             포트는 필요합니다. 80번만 아니면 됩니다.
         try:
           - docker service scale --detach stats=0
+          - wait 30s
       - when:
           - service: proxy
             since-begin: changed

@@ -45,6 +45,7 @@ steps:
                 state: running
           - service: numbers
             env: {Broken: "false"}
+            updated: all
         say: {en: the version is stable, ko: 죽지 않는 버전}
     wrong:
       - when:

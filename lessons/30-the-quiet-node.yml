@@ -32,10 +32,24 @@ steps:
         `agent`가 노드 5대를 모두 지켜보고 있으면 해결입니다.
     goal:
       - service: agent
-        running: ">= 5"
+        spread: ">= 5"
         nodes: [node5]
         say: {en: agent runs on all 5 nodes, ko: 노드 5대 모두에 agent 있음}
     wrong:
+      - when:
+          - {service: agent, mode: replicated}
+          - not: [{service: agent, nodes: [node5]}]
+        say:
+          en: |
+            Five replicas do not mean five nodes, and `node5` still has no agent. Undo, and find out why that node
+            gets no tasks.
+          ko: |
+            레플리카가 다섯이라고 노드도 다섯인 것은 아닙니다. `node5`에는 여전히 에이전트가 없습니다. 되돌린 다음 그
+            노드가 태스크를 받지 않는 이유를 찾으세요.
+        try:
+          - docker service rm agent
+          - docker service create --detach --name agent --replicas 5 shop/agent:1.0
+          - wait 20s
       - when:
           - node: node5
             availability: pause
@@ -96,14 +110,15 @@ steps:
         `node5` was drained for maintenance and then forgotten. A drained node is still `Ready`, but global services
         do not count it, so 4/4 looked healthy. The agent started as soon as the node was active.
 
-        To diagnose this, check AVAILABILITY in `docker node ls`, or look for an empty row in the replica map. When
-        you drain a node, record the reason with `docker node update --label-add`.
+        To diagnose this, check AVAILABILITY in `docker node ls`, or look for an empty row in the replica map (at
+        80x24, press Tab twice to show it). When you drain a node, record the reason with
+        `docker node update --label-add`.
       ko: |
         누군가 수리하느라 `node5`를 비워 놓고 잊었습니다. 비운 노드도 `Ready`이고, 글로벌 서비스는 그런 노드를 아예
         세지 않습니다. 4/4는 사실이고, 그래서 경고도 없습니다. 활성으로 바꾸자마자 에이전트가 떴습니다.
 
-        `docker node ls`의 AVAILABILITY나, 레플리카 맵에서 점이 하나도 없는 노드가 단서입니다. 노드를 비울 때는 이유를
-        적어 두세요. `docker node update --label-add`에 적을 수 있습니다.
+        `docker node ls`의 AVAILABILITY나, 레플리카 맵(80x24에서는 탭 키를 두 번 누르면 나옵니다)에서 점이 하나도 없는
+        노드가 단서입니다. 노드를 비울 때는 이유를 적어 두세요. `docker node update --label-add`에 적을 수 있습니다.
 
 question:
   text:

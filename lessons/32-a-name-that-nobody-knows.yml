@@ -40,6 +40,7 @@ steps:
         from: shop
       - all:
           - service: cart-db
+            replicas: ">= 1"
             running: all
           - service: cart
             running: all
@@ -47,6 +48,18 @@ steps:
       - not: [{service: cart-db, ports: ["*:6379*"]}]
         say: {en: the database has no published port, ko: 데이터베이스의 공개 포트 없음}
     wrong:
+      - when:
+          - {service: cart-db, replicas: 0}
+        say:
+          en: |
+            `cart-db` has 0 replicas, so it is not running. Scale it back up with `docker service scale cart-db=1`.
+          ko: |
+            `cart-db` 서비스는 레플리카가 0개라서 실행되지 않습니다. `docker service scale cart-db=1` 명령으로 다시
+            늘리세요.
+        try:
+          - docker service update --detach --network-add data-net cart
+          - docker service scale --detach cart-db=0
+          - wait 20s
       - when:
           - service: cart-db
             ports: ["*:6379*"]
@@ -131,6 +144,42 @@ steps:
 
         `:lookup`이나 컨테이너 안의 `nslookup cart-db`로 확인합니다. "Unknown host"는 이름과 네트워크 문제이고,
         "connection refused"라면 프로그램 문제입니다.
+    outcomes:
+      - when:
+          - any:
+              - all: [{service: cart-db, networks: shop-net}, {service: shop, networks: shop-net}]
+              - all: [{service: cart-db, networks: data-net}, {service: shop, networks: data-net}]
+        say:
+          en: |
+            Each overlay network has its own DNS records, and `cart` now shares a network with `cart-db`. But the
+            public `shop` service can now reach the database too. It is safer to attach only `cart` to both networks.
+
+            To diagnose this, use `:lookup`, or run `nslookup cart-db` in a container.
+          ko: |
+            DNS 레코드는 오버레이 네트워크마다 따로 있고, 이제 `cart`와 `cart-db`는 같은 네트워크에 있습니다. 하지만
+            외부에 공개된 `shop`도 데이터베이스에 접근할 수 있게 되었습니다. `cart`만 두 네트워크에 연결하는 편이 더
+            안전합니다.
+
+            진단하려면 `:lookup`을 쓰거나 컨테이너 안에서 `nslookup cart-db`를 실행하세요.
+        try:
+          - docker service update --detach --network-add shop-net cart-db
+      - when:
+          - not: [{service: cart, networks: [shop-net, data-net]}]
+        say:
+          en: |
+            Each overlay network has its own DNS records. `cart` was only on `shop-net`, which had no `cart-db`. The
+            two services now share another network, so the name resolves.
+
+            To diagnose this, use `:lookup`, or run `nslookup cart-db` in a container.
+          ko: |
+            DNS 레코드는 오버레이 네트워크마다 따로 있습니다. `cart`는 `cart-db`가 없는 `shop-net`에만 있었습니다.
+            이제 두 서비스가 다른 네트워크를 함께 쓰므로 이름이 조회됩니다.
+
+            진단하려면 `:lookup`을 쓰거나 컨테이너 안에서 `nslookup cart-db`를 실행하세요.
+        try:
+          - docker network create --driver overlay cart-net
+          - docker service update --detach --network-add cart-net cart
+          - docker service update --detach --network-add cart-net cart-db
 
 question:
   text:

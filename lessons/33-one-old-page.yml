@@ -42,7 +42,25 @@ steps:
         image: nginx:1.27
         state: running
         say: {en: no task runs nginx:1.27, ko: nginx:1.27 페이지 없음}
+      - service: page
+        spread: ">= 5"
+        nodes: [node3]
+        say: {en: page runs on all 5 nodes, ko: 노드 5대 모두에서 page 실행 중}
     wrong:
+      - when:
+          - {service: page, mode: replicated}
+          - not: [{service: page, nodes: [node3]}]
+        say:
+          en: |
+            The new service has no old tasks, but one node runs none of its replicas. Undo, and find out why that node
+            gets no new tasks.
+          ko: |
+            새 서비스에는 옛 태스크가 없지만 노드 하나에는 레플리카가 없습니다. 되돌린 다음 그 노드가 새 태스크를 받지
+            않는 이유를 찾으세요.
+        try:
+          - docker service rm page
+          - docker service create --detach --name page --replicas 5 --publish 8080:80 nginx:1.28
+          - wait 30s
       - when:
           - tasks: 0
             service: page
