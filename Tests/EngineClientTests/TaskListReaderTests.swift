@@ -8,9 +8,25 @@ import Testing
 /// Compares the fast reader with the `Decodable` implementation of the same format.
 struct TaskListReaderTests {
     private func read(_ bytes: [UInt8]) throws -> [SwarmTask] {
-        try TaskListReader.tasks(in: bytes) { _, json in
+        try TaskListReader.tasks(in: bytes) { _ in
+            nil
+        } lookup: { _, json in
             ("web", Shared(try JSONDecoder().decode(TaskSpec.self, from: Data(json))))
         }
+    }
+
+    @Test(arguments: [(7, "known"), (6, "started")])
+    func `reuses a known task only if its version is the same`(version: UInt64, message: String)
+        throws
+    {
+        var known = try #require(try read(Self.unusual).last)
+        (known.meta.version, known.status.message) = (version, "known")
+        let tasks = try TaskListReader.tasks(in: Self.unusual) { _ in
+            known
+        } lookup: { _, _ in
+            ("web", known.spec)
+        }
+        #expect(tasks.count == 2 && tasks.last?.status.message == message)
     }
 
     private func decode(_ bytes: [UInt8]) throws -> [SwarmTask] {

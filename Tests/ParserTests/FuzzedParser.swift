@@ -80,7 +80,11 @@ enum FuzzedParser: String, CaseIterable {
 
     private static func readJSON(_ bytes: [UInt8]) -> Bool {
         let spec = Shared(TaskSpec())
-        _ = try? TaskListReader.tasks(in: bytes) { _, _ in ("web", spec) }
+        _ = try? TaskListReader.tasks(in: bytes) { _ in
+            nil
+        } lookup: { _, _ in
+            ("web", spec)
+        }
         guard let value = try? JSONParser.parse(bytes) else { return false }
         _ = try? OrderedJSON.compact(value)
         _ = try? JSONValueDecoder.decode(EngineService.self, from: value).service(epoch: epoch)

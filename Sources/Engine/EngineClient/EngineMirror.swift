@@ -209,7 +209,7 @@ struct EngineMirror: Sendable {
     /// Merges a partial task list, which replaces the `known` tasks.
     mutating func merge(tasks bytes: [UInt8], insteadOf known: [TaskID]) throws -> Bool {
         let before = unreadableObjects[.tasks] ?? []
-        let listed = try tasks(in: bytes)
+        let listed = try tasks(in: bytes, reusing: store)
         // Keep the unreadable tasks that this list did not cover. The next full list updates them.
         let named = Set(listed.map { ObjectReference.task($0.id) })
         let new = unreadableObjects[.tasks] ?? []
@@ -222,12 +222,19 @@ struct EngineMirror: Sendable {
         return differs || before != unreadableObjects[.tasks]
     }
 
-    private mutating func tasks(in bytes: [UInt8]) throws -> [SwarmTask] {
+    /// Decodes a task list, except for the tasks that have the same version in `known`.
+    ///
+    /// The full list reuses no tasks, because versions can repeat after a swarm is restored.
+    private mutating func tasks(in bytes: [UInt8], reusing known: Store? = nil) throws
+        -> [SwarmTask]
+    {
         var tasks: [SwarmTask]
         do {
             // Looking up a name copies the service, so do it once for each service.
             var names: [ServiceID: String] = [:]
-            tasks = try TaskListReader.tasks(in: bytes) { service, json in
+            tasks = try TaskListReader.tasks(in: bytes) {
+                known?.task($0)
+            } lookup: { service, json in
                 let name = names[service] ?? name(of: service)
                 names[service] = name
                 return (name, try shared(json, of: service))

@@ -71,7 +71,12 @@ struct JSONScanner {
 
     /// Consumes the next value and returns its bytes.
     @discardableResult
-    mutating func skip() throws -> ArraySlice<UInt8> {
+    mutating func skip() throws -> ArraySlice<UInt8> { try skip(stopsAtComma: true) }
+
+    /// Consumes the remaining members of the current object, but not its closing brace.
+    mutating func skipRemainingMembers() throws { _ = try skip(stopsAtComma: false) }
+
+    private mutating func skip(stopsAtComma: Bool) throws -> ArraySlice<UInt8> {
         skipSpace()
         let start = position
         var depth = 0
@@ -86,7 +91,7 @@ struct JSONScanner {
                 if depth == 0 { return bytes[start..<position] }
                 depth -= 1
             case UInt8(ascii: ","), 0...0x20:
-                if depth == 0 { return bytes[start..<position] }
+                if depth == 0, stopsAtComma { return bytes[start..<position] }
             default: break
             }
             position += 1

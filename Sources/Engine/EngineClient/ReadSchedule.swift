@@ -151,7 +151,7 @@ struct ReadSchedule: Sendable {
 
     private mutating func setPace(at start: Instant, took: Duration, differs: Bool) {
         pace = differs || !warm.isEmpty ? Self.busyPace : min(pace * 2, Self.longestPace)
-        tasksDue = start + max(pace, took * 4)
+        tasksDue = start + max(pace, took * 8)
     }
 
     /// Records the services with tasks in transition, and the tasks whose service no longer exists.

@@ -10,17 +10,28 @@ enum TaskListReader {
     typealias Lookup = (ServiceID, _ spec: ArraySlice<UInt8>) throws -> (String, Shared<TaskSpec>)
 
     /// Returns the tasks that belong to a service.
-    static func tasks(in bytes: [UInt8], lookup: Lookup) throws -> [SwarmTask] {
+    ///
+    /// A task that `known` returns with the listed version is not decoded again.
+    static func tasks(
+        in bytes: [UInt8],
+        known: (TaskID) -> SwarmTask?,
+        lookup: Lookup
+    ) throws -> [SwarmTask] {
         var scanner = JSONScanner(bytes)
         var tasks: [SwarmTask] = []
         try scanner.elements { scanner in
-            if let task = try task(&scanner, lookup) { tasks.append(task) }
+            if let task = try task(&scanner, known, lookup) { tasks.append(task) }
         }
         try scanner.expectEnd()
         return tasks
     }
 
-    private static func task(_ scanner: inout JSONScanner, _ lookup: Lookup) throws -> SwarmTask? {
+    private static func task(
+        _ scanner: inout JSONScanner,
+        _ known: (TaskID) -> SwarmTask?,
+        _ lookup: Lookup
+    ) throws -> SwarmTask? {
+        var unchanged: SwarmTask?
         var (id, service, node): (TaskID?, ServiceID?, NodeID?)
         var meta = ObjectMeta(version: 0, createdAt: .zero, updatedAt: .zero)
         var json: ArraySlice<UInt8> = []
@@ -31,7 +42,11 @@ enum TaskListReader {
         try scanner.members { key, value in
             switch key {
             case "ID": id = TaskID(try value.string())
-            case "Version": meta.version = try index(&value)
+            case "Version":
+                meta.version = try index(&value)
+                guard let task = id.flatMap(known), task.meta.version == meta.version else { break }
+                unchanged = task
+                try value.skipRemainingMembers()
             case "CreatedAt": meta.createdAt = try moment(&value)
             case "UpdatedAt": meta.updatedAt = try moment(&value)
             case "Spec": json = try value.skip()
@@ -47,6 +62,7 @@ enum TaskListReader {
             default: try value.skip()
             }
         }
+        if let unchanged { return unchanged }
         guard let id else { throw JSONScanner.Mismatch() }
         guard let service else { return nil }
         let (name, spec) = try lookup(service, json)
