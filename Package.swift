@@ -179,7 +179,7 @@ let console = layer(
         library(
             "ConsoleLoop",
             session + [
-                "Console", "Cells", "DockerCommands", "Localization", "NodeCalls", "POSIX",
+                "Console", "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls", "POSIX",
                 "StackDeployment",
             ]
         ),

@@ -13,7 +13,10 @@ struct Skep: AsyncParsableCommand {
             Without a subcommand, skep opens the console on your simulated cluster, which runs \
             inside skep and is saved to disk. Its nodes and containers are simulated, and its \
             orchestration follows Docker Swarm's rules. On the first run, skep asks which kind \
-            of cluster to open.
+            of cluster to open. New to Swarm? Start with `skep learn`.
+
+            To use the console in Korean (한국어), run `LANG=ko_KR.UTF-8 skep`, or type \
+            `:language ko` in the console.
 
             Examples:
               skep demo
@@ -41,6 +44,7 @@ struct Skep: AsyncParsableCommand {
                 name: "Inspect",
                 subcommands: [
                     StatusCommand.self, WhyCommand.self, WhatIfCommand.self, EventsCommand.self,
+                    LogsCommand.self,
                     TopCommand.self, WatchCommand.self, ExecCommand.self, ForwardCommand.self,
                     AccessCommand.self,
                 ]

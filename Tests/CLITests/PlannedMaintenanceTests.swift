@@ -1,10 +1,11 @@
 import Basics
-import CLI
 import Console
 import SwarmModel
 import SwarmStore
 import SwarmWorld
 import Testing
+
+@testable import CLI
 
 @testable import Operations
 

@@ -30,7 +30,7 @@ struct ReadOnlyTests {
     private static let readers: [String: [String]] = [
         "status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "access": [], "top": [],
         "plan": ["-c", "FILE", "shop"], "wait": ["shop"], "rollout status": ["shop"],
-        "rollout history": ["shop"],
+        "rollout history": ["shop"], "logs": ["shop"],
     ]
 
     /// Subcommands that open no cluster, run until interrupted, or have a test of their own.

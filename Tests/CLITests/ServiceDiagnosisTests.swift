@@ -1,11 +1,12 @@
 import Basics
-import CLI
 import ClusterSession
 import Console
 import Operations
 import SwarmModel
 import SwarmStore
 import Testing
+
+@testable import CLI
 
 /// Tests the cases in which a service only appears to be healthy or broken.
 struct ServiceDiagnosisTests {

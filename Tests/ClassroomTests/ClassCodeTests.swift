@@ -31,6 +31,11 @@ import Testing
         #expect(ClassCode("") == nil)
     }
 
+    @Test func `a short code survives being read aloud`() {
+        #expect(ShortCode("O1IL abcd EFGH-2345")?.description == "0111-abcd-efgh-2345")
+        #expect(ShortCode("0111-abcd-efgh-234") == nil)
+    }
+
     @Test func `each class has its own stable code`() throws {
         let (one, other) = (try ScratchDirectory("class"), try ScratchDirectory("class"))
         let first = try ClassKey(in: ClassDirectory(path: one.path)).code

@@ -1,9 +1,11 @@
 import Basics
+import Ciphers
 import ConsoleLoop
 import Foundation
 import NIOCore
 import POSIX
 import ProgramKit
+import TLS
 import Testing
 
 @testable import Classroom
@@ -144,18 +146,61 @@ import Testing
         await trainer.gate.stop()
     }
 
+    @Test func `admits a learner with the full code of an earlier release`() async throws {
+        let trainer = try await TestClass()
+        let code = try #require(ClassInvitation.Code(trainer.fullCode.description))
+        let joon = try TestLearner(
+            "joon",
+            in: ClassInvitation(host: "127.0.0.1", port: trainer.invitation.port, code: code)
+        )
+        #expect(await eventually { joon.link.event() == .joined })
+        await trainer.gate.stop()
+    }
+
+    @Test func `a short code is of no use with another certificate`() async throws {
+        let (trainer, other) = (try await TestClass(), try await TestClass())
+        #expect(trainer.invitation.code.description.count == 19)
+        let lost = ClassInvitation(
+            host: "127.0.0.1",
+            port: other.invitation.port,
+            code: trainer.invitation.code
+        )
+        let joon = try TestLearner("joon", in: lost)
+        #expect(await eventually { joon.link.event() == .refused(.uninvited) })
+        // The proof that the other server received does not open the real class.
+        let key = try ClassKey(in: trainer.directory)
+        let digest = try #require(
+            OwnCertificate.digest(
+                ofPEM: Array(
+                    try Data(contentsOf: URL(filePath: other.directory.path + "/class.pem"))
+                )
+            )
+        )
+        let relay = try await trainer.stranger(
+            "skep-class-1",
+            key.shortCode.proof(for: digest),
+            "exchange",
+            "-"
+        )
+        #expect(await relay.fields(within: .seconds(10)) == ["no", "uninvited"])
+        // A learner knows the seed, but it gives another code for another certificate.
+        #expect(ShortCode(certificate: digest, seed: key.seed) != key.shortCode)
+        await trainer.gate.stop()
+        await other.gate.stop()
+    }
+
     @Test func `rejects clients without the class code`() async throws {
         let (trainer, elsewhere) = (try await TestClass(), try await TestClass())
         // The learner uses another class's code, so the trainer's certificate does not match.
         let lost = ClassInvitation(
             host: "127.0.0.1",
             port: trainer.invitation.port,
-            code: elsewhere.invitation.code
+            code: .full(elsewhere.fullCode)
         )
         let joon = try TestLearner("joon", in: lost)
         try joon.reach(1)
         #expect(await eventually { joon.link.event() == .stranger })
-        let secret = elsewhere.invitation.code.secret
+        let secret = elsewhere.fullCode.secret
         let guest = try await trainer.stranger("skep-class-1", secret, "join", "joon", "seat")
         #expect(await guest.fields(within: .seconds(10)) == ["no", "uninvited"])
         let visitor = try await trainer.stranger("skep-class-1", secret, "show", "token")
@@ -175,7 +220,7 @@ import Testing
     ])
     func `closes the connection on any other message`(fields: [String]) async throws {
         let trainer = try await TestClass()
-        let secret = trainer.invitation.code.secret
+        let secret = trainer.fullCode.secret
         let wire = try await trainer.stranger()
         wire.send(fields.map { $0 == "SECRET" ? secret : $0 })
         while let response = await wire.fields(within: .seconds(10)) {

@@ -33,6 +33,7 @@ struct TestClass {
     let directory: ClassDirectory
     let gate: ClassGate
     let invitation: ClassInvitation
+    let fullCode: ClassCode
 
     init(
         in location: ScratchDirectory? = nil,
@@ -43,6 +44,7 @@ struct TestClass {
         directory = ClassDirectory(path: self.location.path)
         gate = ClassGate(directory: directory, silence: silence)
         invitation = try await gate.start(at: .tcp(host: "127.0.0.1", port: port))
+        fullCode = try ClassKey(in: directory).code
     }
 
     func learner(_ name: String) -> ClassBoard.Learner? {
@@ -74,7 +76,7 @@ struct TestClass {
     /// Like a real learner, it retries if the handshake times out on a busy machine.
     func guest(_ name: String, seat: String) async throws -> Wire {
         for _ in 0..<20 {
-            let secret = invitation.code.secret
+            let secret = fullCode.secret
             let wire = try await stranger("skep-class-1", secret, "join", name, seat)
             wire.send(["at", "secrets", "1", "5", "60", "lesson-1.sock"])
             let responses = [

@@ -41,7 +41,7 @@ extension EndToEndTests {
             wrong[try #require(wrong.firstIndex(of: "--join")) + 1] =
                 line[try #require(line.firstIndex(of: "--join")) + 1]
             let stranger = try join(wrong, as: "joon", in: try Home())
-            try stranger.see("this trainer does not match your code")
+            try stranger.see("the class rejected your code")
             try stranger.see("old-page")
             #expect(board.picture.row(with: ["joon"]) == nil)
             try stranger.leave()

@@ -200,7 +200,7 @@ extension EndToEndTests {
             let skep = try Skep.quietCluster(in: home)
             try skep.open("nodes")
             try skep.type("q")
-            try skep.see("┌─ services 1/8")
+            try skep.see("┌─ services [8]")
             try skep.type("q")
             try skep.see(":q")
             try skep.type("<esc>")

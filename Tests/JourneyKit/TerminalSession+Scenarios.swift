@@ -32,7 +32,11 @@ extension TerminalSession {
     package func agree(to button: String) throws {
         try see("[ \(button) ]")
         if let name = picture.nameToType { try type(name) }
-        if !picture.contains("[ Cancel ]  [ \(button) ]") {
+        // The forecast can move the focus to a safe alternative.
+        let hasAlternative =
+            picture.contains("]  [ Safe drain ]") && !picture.contains("[ Cancel ]  [ Safe")
+        if hasAlternative { try seeNo("not known yet") }
+        if hasAlternative || !picture.contains("[ Cancel ]  [ \(button) ]") {
             for _ in 0..<4 where !picture.isLit("[ \(button) ]") {
                 let before = picture.focus
                 try type("<tab>")
@@ -106,9 +110,9 @@ extension TerminalPicture {
         }.first { isLit($0) } ?? ""
     }
 
-    /// The 1-based index of a table's selected row, read from its title.
+    /// The 1-based index of a table's selected row, read from its bottom border.
     package var selectedRow: Int? {
-        lines.lazy.compactMap { $0.firstMatch(of: /┌─ [^│]*? (\d+)\/\d+ [─·]/) }.first
+        lines.lazy.compactMap { $0.firstMatch(of: /─ row (\d+) of \d+ ─/) }.first
             .flatMap { Int($0.1) }
     }
 

@@ -29,6 +29,14 @@ import Testing
         return (lesson, problems.map(\.description))
     }
 
+    @Test func `a step needs only a text and a goal`() {
+        let text = "steps:\n  - {text: Create web., goal: {service: web}}\n"
+        let (lesson, problems) = LessonFile.read(text, file: "mini.yml") { _ in "" }
+        #expect(problems.isEmpty)
+        #expect(lesson.title.text(in: "ko") == "mini" && lesson.start.nodes.count == 3)
+        #expect(lesson.steps.map(\.name) == ["step-1"])
+    }
+
     @Test func `parses a valid file completely`() throws {
         let (lesson, problems) = Self.read(Self.good, file: "lessons/07-one.yml")
         #expect(problems.isEmpty)
@@ -77,7 +85,6 @@ import Testing
         ),
         ("goal:", "gaol:", "own.yml:7: steps[0]: unknown key \"gaol\"; did you mean \"goal\"?"),
         (", ko: 나", "", "own.yml:9: steps[0] › hints[1]: the ko text is missing"),
-        (", {en: c, ko: 다}", "", "own.yml:9: steps[0] › hints: must have three hints, but has 2"),
         (
             "docker service scale web=3", "docker servce scale web=3",
             "own.yml:10: steps[0] › solution › docker[0]: "

@@ -176,6 +176,8 @@ struct ComparisonRun {
             try console.see("press enter to confirm")
             try console.type("<enter>")
         }
+        try console.see("[ Cancel ]")
+        try console.type("^o")
         var lines: [String] = []
         // Read the dialog twice, because a frame can arrive in parts.
         try console.wait(for: "the dialog with its forecast") { picture in

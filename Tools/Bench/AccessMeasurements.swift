@@ -25,7 +25,8 @@ extension Measurement {
         session.resize(columns: 200, rows: 60)
         try session.see("tasks \(tasks)/\(tasks) running", within: .seconds(300))
         try session.type(":tasks<enter>g")
-        try session.see("┌─ tasks", " 1/")
+        try session.see("┌─ tasks")
+        try session.see(" row 1 of ")
         // The engine's containerd shims are never fully idle, so alternate between measuring with
         // and without the usage columns.
         var plain: [Double] = []

@@ -65,7 +65,7 @@ extension Measurement {
         try session.see("day_restless")
         try session.type("<enter>")
         try session.see("[ Deploy ]")
-        try session.type("<tab><enter>")
+        try session.type("<enter>")
         try session.see("day is deployed")
         try session.type(":services<enter>")
         try session.see("day_web", "20/20", within: .seconds(60))

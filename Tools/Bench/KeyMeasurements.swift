@@ -11,7 +11,8 @@ extension Measurement {
     /// The row number in the title shows that the frame arrived.
     static func keyFigures(_ name: String, _ session: TerminalSession) throws -> [Figure] {
         try session.type(":tasks<enter>g")
-        try session.see("┌─ tasks", " 1/")
+        try session.see("┌─ tasks")
+        try session.see(" row 1 of ")
         let process = session.terminal.processID
         let idle = idleRate(of: session)
         session.clearTranscript()
@@ -57,7 +58,7 @@ extension Measurement {
 
     /// The cursor's row in the task list, which an update can shift by inserting rows above it.
     private static func cursorRow(on screen: TerminalPicture) -> Int? {
-        screen.text(ofRow: 3).firstMatch(of: /tasks (\d+)\//).flatMap { Int($0.1) }
+        screen.text(ofRow: screen.rows - 2).firstMatch(of: /row (\d+) of/).flatMap { Int($0.1) }
     }
 
     private static func millisecondsToMove(_ session: TerminalSession) throws -> Double {
@@ -86,7 +87,7 @@ extension Measurement {
         try session.see("huge_web")
         try session.type("<enter>")
         try session.see("[ Deploy ]")
-        try session.type("<tab><enter>")
+        try session.type("<enter>")
         try session.see("tasks \(hugeCount)/\(hugeCount) running", within: .seconds(300))
         let process = session.terminal.processID
         var figures = try keyFigures("keys-100k", session)

@@ -69,6 +69,12 @@ struct ViewOptions: ParsableArguments {
     @Flag(name: .customLong("no-mouse"), help: "Disable mouse support.")
     var leavesMouse = false
 
+    @Flag(
+        name: .customLong("presenter"),
+        help: "Show the pressed keys and captions, in a compact layout for a projector."
+    )
+    var isPresenting = false
+
     @Option(
         name: .customLong("at"),
         help: ArgumentHelp(

@@ -47,11 +47,20 @@ struct ConsoleRun {
         do {
             var response: Welcome.Response?
             if !directory.holdsCluster {
-                response = await ask(on: screen)
+                response = await ask(Welcome(), on: screen)
                 guard let response, response != .quit else { return screen.close() }
                 if response == .attach {
                     screen.close()
                     return try await AttachCommand.open(options: options)
+                }
+                if response == .learn {
+                    screen.close()
+                    guard let lesson = try await pickLesson(of: .own) else { return }
+                    return try await open(
+                        lesson,
+                        step: LessonProgress.nextStep(of: lesson),
+                        of: .own
+                    )
                 }
                 if response == .local {
                     screen.close()
@@ -173,6 +182,10 @@ struct ConsoleRun {
         settings.showsHints = own.showsHints ?? !HintMemory.isSet
         settings.language = language(of: user)
         settings.usesClipboard = own.signals.usesClipboard
+        settings.showsGauges = own.showsGauges ?? true
+        settings.typingInterval = .milliseconds(400)
+        settings.followsRecording = options.view.address == nil
+        settings.isPresenting = options.view.isPresenting
         settings.secondsFromGMT = LocalTime.secondsFromGMT
         return settings
     }
@@ -188,22 +201,23 @@ struct ConsoleRun {
         Wording.$language.withValue(language(of: user)) { localized(message) }
     }
 
-    private func picture(of welcome: Welcome, on screen: CursesScreen) -> Grid {
-        Wording.$language.withValue(language(of: user)) { welcome.view(size: screen.size) }
-    }
-
-    /// Shows the welcome screen and returns the user's choice.
-    private func ask(on screen: CursesScreen) async -> Welcome.Response? {
-        var welcome = Welcome()
-        screen.show(picture(of: welcome, on: screen))
+    /// Shows a screen until the user chooses, or returns `nil` if the terminal closes.
+    func ask<Choice: ChoiceScreen>(_ choice: Choice, on screen: CursesScreen) async -> Choice
+        .Response?
+    {
+        var choice = choice
+        func show() {
+            screen.show(Wording.$language.withValue(language) { choice.view(size: screen.size) })
+        }
+        show()
         for await event in screen.events {
             switch event {
             case .key(let key):
-                if let response = welcome.press(key) { return response }
+                if let response = choice.press(key) { return response }
             case .endOfInput: return nil
             default: break
             }
-            screen.show(picture(of: welcome, on: screen))
+            show()
         }
         return nil
     }

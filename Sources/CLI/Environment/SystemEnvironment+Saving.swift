@@ -1,12 +1,24 @@
 import Basics
+import Cells
 import Console
 import FoundationEssentials
 import Glibc
+import Recording
 import SwarmModel
+import Theming
 
 extension SystemEnvironment {
     /// The maximum number of names to try for a generated file name.
     private static let nameLimit = 10_000
+
+    func picture(of grid: Grid, for path: String) -> String? {
+        guard let theme = try? ThemeLibrary.ofThisProgram.theme(named: themeName) else {
+            return nil
+        }
+        var film = SVGFilm(title: "skep")
+        film.add(grid, theme: theme, at: .zero)
+        return ScreenEncoder.Format(path: path) == .html ? film.html : film.svg
+    }
 
     func save(_ text: String, to destination: SaveDestination) -> SaveOutcome {
         switch destination {
@@ -95,7 +107,7 @@ extension SystemEnvironment {
     /// Creates a file that must not exist yet.
     ///
     /// Returns 0 or an `errno` value.
-    private static func create(_ path: String, _ text: String) -> Int32 {
+    static func create(_ path: String, _ text: String) -> Int32 {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
         guard file >= 0 else { return errno }
         var error: Int32 = 0

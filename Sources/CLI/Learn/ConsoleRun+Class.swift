@@ -12,18 +12,31 @@ import POSIX
 // The trainer's side of a class.
 extension ConsoleRun {
     /// Shows the learners' progress until the trainer quits.
-    func watch(_ directory: ClassDirectory) async throws {
+    ///
+    /// `lesson` is the lesson in the join command, as the trainer typed it.
+    func watch(_ directory: ClassDirectory, lesson: String, isFile: Bool) async throws {
         do {
             try directory.open()
         } catch {
             throw Failure("cannot create the class: \(errorText(error))")
         }
         var board = ClassBoard()
+        let path =
+            isFile && !lesson.hasPrefix("/")
+            ? StandardOutput.currentDirectory + "/" + lesson : lesson
+        board.invitation =
+            "skep learn \(ShellQuoting.quoted(path)) --join \(ShellQuoting.quoted(directory.path)) --as NAME"
         let gate = ClassGate(directory: directory)
         if let listen = options.serving.listen {
             let address = try ServeAddress.parse(listen, isSecured: true)
             do {
-                board.invitation = try await gate.start(at: address).line
+                // Other machines have their own copy of the file.
+                let name = lesson.split(separator: "/").last.map(String.init) ?? lesson
+                board.invitation = try await gate.start(at: address).line(
+                    lesson: ShellQuoting.quoted(name)
+                )
+                board.isRemote = true
+                board.lessonFile = isFile ? name : nil
             } catch {
                 throw Failure(error)
             }

@@ -26,6 +26,15 @@ extension ConsoleRun {
     /// The user's display language.
     var language: Language { language(of: user) }
 
+    /// Shows the lesson picker, and returns the chosen lesson or `nil` if the user quits.
+    func pickLesson(of library: LessonLibrary) async throws -> Lesson? {
+        let screen = try openScreen(theme: try loadTheme(for: "learn"))
+        defer { screen.close() }
+        let picker = LessonPicker(LessonProgress.entries(of: library.lessons))
+        guard case .open(let name)? = await ask(picker, on: screen) else { return nil }
+        return library.lessons.first { $0.name == name }
+    }
+
     /// Opens the console on a lesson's cluster.
     func open(_ lesson: Lesson, step: Int, of library: LessonLibrary) async throws {
         var run = self

@@ -16,13 +16,17 @@ struct LearnCommand: AsyncParsableCommand {
         abstract: "Learn Swarm with interactive lessons.",
         discussion: """
             Each lesson runs on its own simulated cluster. Without an argument, this command \
-            lists the lessons and your progress. Open a lesson by number, name or file. To \
-            write your own, see docs/lessons.md.
+            opens a lesson picker, or prints the lessons if the output is not a terminal. Open a \
+            lesson by number, name or file. To write your own, see docs/lessons.md.
+
+            For lessons in Korean (한국어), run `LANG=ko_KR.UTF-8 skep learn`, or set \
+            `language: ko` in the configuration.
 
             Examples:
               skep learn
               skep learn 2
               skep learn --check my-lesson.yml
+              skep learn my-lesson.yml --class /srv/class
               skep learn 8 --join /srv/class --as mina
             """
     )
@@ -109,14 +113,27 @@ struct LearnCommand: AsyncParsableCommand {
 
     func run() async throws {
         if check { return try await checkFiles() }
+        let word = lessons.first
+        let own = word.flatMap(LessonLibrary.own.lesson)
+        let library = try word.flatMap { own == nil ? try LessonLibrary(path: $0) : nil } ?? .own
         if let classDirectory {
-            return try await ConsoleRun(options: options).watch(Self.directory(classDirectory))
+            let lesson = word ?? "1"
+            return try await ConsoleRun(options: options).watch(
+                Self.directory(classDirectory),
+                lesson: lesson,
+                isFile: word != nil && own == nil
+            )
         }
-        guard let word = lessons.first else { return list(LessonLibrary.own) }
-        let own = LessonLibrary.own.lesson(word)
-        let library = own == nil ? try LessonLibrary(path: word) : LessonLibrary.own
         guard let lesson = own ?? (library.lessons.count == 1 ? library.lessons[0] : nil) else {
-            return list(library, in: word)
+            guard OutputTerminal.standardInput.isTerminal, OutputTerminal.standardOutput.isCapable,
+                !page, !options.view.isPlain
+            else {
+                return list(library, in: word)
+            }
+            guard let lesson = try await ConsoleRun(options: options).pickLesson(of: library) else {
+                return
+            }
+            return try await open(lesson, of: library)
         }
         guard page else { return try await open(lesson, of: library) }
         let language = ConsoleRun(options: options).language
@@ -172,7 +189,7 @@ struct LearnCommand: AsyncParsableCommand {
                 "--join \(join) requires --code, which is shown on the trainer's board"
             )
         }
-        guard let code = ClassCode(code) else {
+        guard let code = ClassInvitation.Code(code) else {
             throw ValidationError(
                 "invalid --code: type it exactly as shown on the trainer's board"
             )
@@ -215,6 +232,11 @@ struct LearnCommand: AsyncParsableCommand {
             if message.isEmpty {
                 let steps = lesson.steps.count
                 print("\(file): \(steps) \(steps == 1 ? "step" : "steps"), no problems found")
+                if let step = lesson.steps.first(where: \.solution.isEmpty) {
+                    print(
+                        "\(file): step \(step.name) has no solution, so skep ran nothing after it"
+                    )
+                }
             }
         }
         if count > 0 { throw ExitCode.failure }

@@ -78,16 +78,16 @@ enum LessonProgress {
             return LessonEntry(
                 lesson,
                 reached: lesson.steps.count { fields.contains($0.name) },
-                isFinished: fields.contains(end),
                 best: seconds(in: fields).map { .seconds($0) }
             )
         }
     }
 
-    /// Returns the first incomplete step, or the first step of a finished lesson.
+    /// Returns the first incomplete step, or the first step if all are complete.
     static func nextStep(of lesson: Lesson) -> Int {
         let fields = read()[key(of: lesson)] ?? []
-        if fields.contains(end) { return 0 }
-        return lesson.steps.firstIndex { !fields.contains($0.name) } ?? 0
+        let next = lesson.steps.firstIndex { !fields.contains($0.name) } ?? 0
+        // A step starts from the solutions of the earlier steps.
+        return lesson.steps.prefix(next).firstIndex(where: \.solution.docker.isEmpty) ?? next
     }
 }

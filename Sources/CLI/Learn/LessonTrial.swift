@@ -47,11 +47,19 @@ struct LessonTrial {
         await console.send(.lesson(.begin(lesson, step: 0)))
         for (index, step) in lesson.steps.enumerated() {
             await tryOut(step)
-            await console.press(.function(4))
+            let isUnsolved = console.model.lessonStatus == .working
+            // Without a solution, the cluster cannot reach the start of the next step.
+            guard !step.solution.isEmpty else { return await end() }
+            await console.press(.function(2), .character("k"))
+            if isUnsolved { await console.press(.character("y")) }
             await passUntil { !$0.isLessonAtWork }
             if index + 1 < lesson.steps.count, console.model.lessonStatus == .none { break }
         }
         await answerQuestion()
+        await end()
+    }
+
+    private mutating func end() async {
         await console.end()
         await stage.session.close()
         try? FileManager.default.removeItem(atPath: stage.directory)
@@ -70,17 +78,18 @@ struct LessonTrial {
             await take(turn, number: number, of: step)
             await startAgain()
         }
-        // Run the solution's docker commands.
-        do {
-            try await stage.run(step.solution.docker)
-        } catch {
-            complain(docker, "the solution's docker commands fail: \(error)")
+        for (number, outcome) in step.outcomes.enumerated() {
+            await reachGoal(with: outcome.lines, as: number, of: step, line: outcome.lineInFile)
         }
-        await passUntil { $0.lessonStatus == .reached }
-        if console.model.lessonStatus != .reached {
-            complain(docker, "the solution's docker commands do not reach the goal: \(missing)")
+        if !step.solution.docker.isEmpty {
+            await reachGoal(with: step.solution.docker, as: nil, of: step, line: docker)
         }
-        await startAgain()
+        guard !step.solution.isEmpty else { return }
+        guard !step.solution.keys.isEmpty else {
+            try? await stage.run(step.solution.docker)
+            return await passUntil { $0.lessonStatus == .reached }
+        }
+
         // Run the solution's keys through the console feature that shows a learner the solution.
         let known = console.model.usedLessonCommands.count
         await console.press(.function(2), .character("s"))
@@ -95,6 +104,31 @@ struct LessonTrial {
                 "the solution's keys use `\(word)`, which no earlier text introduces in backquotes"
             )
         }
+    }
+
+    /// Checks that commands reach the goal and get their own explanation, and then restarts the step.
+    private mutating func reachGoal(
+        with lines: [LessonLine],
+        as outcome: Int?,
+        of step: LessonStep,
+        line: Int
+    ) async {
+        let subject =
+            outcome.map { "the commands of outcome \($0 + 1)" } ?? "the solution's docker commands"
+        do {
+            try await stage.run(lines)
+        } catch {
+            problems.append((line, "\(step.name): \(subject) fail: \(error)"))
+        }
+        await passUntil { $0.lessonStatus == .reached }
+        if console.model.lessonStatus != .reached {
+            problems.append((line, "\(step.name): \(subject) do not reach the goal: \(missing)"))
+        } else if console.model.lessonOutcome != outcome {
+            problems.append(
+                (line, "\(step.name): \(subject) get the explanation of another outcome")
+            )
+        }
+        await startAgain()
     }
 
     private mutating func take(_ turn: WrongTurn, number: Int, of step: LessonStep) async {

@@ -12,8 +12,8 @@ struct RecordCommand: AsyncParsableCommand {
             additional tab gets its own file, such as night-2.skep. Use `skep replay` to play a \
             recording.
 
-            With --cast, skep records the screen as an asciicast for players such as asciinema. \
-            You can write both formats at once.
+            With --cast, skep records the screen as an animated image (.svg), a web page (.html) \
+            or an asciicast (any other name). You can write a recording at the same time.
 
             Examples:
               skep record night.skep -- attach production
@@ -25,14 +25,17 @@ struct RecordCommand: AsyncParsableCommand {
     var file: String?
 
     @Option(
-        help: ArgumentHelp("Record the screen to this asciicast file.", valueName: "file"),
+        help: ArgumentHelp(
+            "Record the screen to this .svg, .html or asciicast file.",
+            valueName: "file"
+        ),
         completion: .file()
     )
     var cast: String?
 
     @Option(
         help: ArgumentHelp(
-            "Longest pause during asciicast playback, in seconds. (default: no limit)",
+            "Longest pause in the --cast file, in seconds. (default: no limit)",
             valueName: "seconds"
         )
     )

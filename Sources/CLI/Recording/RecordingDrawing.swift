@@ -13,32 +13,40 @@ struct RecordingDrawing {
     let source: any RecordedBytes
     let name: String
     let theme: Theme
-    let screen: String
+    /// The view to show, or `nil` to follow the recorded screens.
+    let screen: String?
     let size: Size
 
-    /// Renders the recording as an asciicast.
+    /// Renders the recording.
     ///
     /// - Parameters:
+    ///   - format: the output format.
     ///   - idle: the longest pause during playback, in seconds.
-    ///   - speed: recorded seconds per second of the asciicast.
-    /// - Returns: the contents of the asciicast file.
+    ///   - speed: recorded seconds per second of playback.
+    /// - Returns: the contents of the file.
     /// - Throws: an error if the recording is invalid.
-    func cast(idle: Double?, speed: Double) throws -> String {
+    func cast(_ format: ScreenEncoder.Format, idle: Double?, speed: Double) throws -> String {
         var playback = try RecordingPlayback(source)
         let start = playback.index.header.startedAt
         var header = Asciicast(columns: size.columns, rows: size.rows)
         header.title = name
         header.timestamp = start.nanoseconds / 1_000_000_000
         header.idleLimit = idle
-        var scribe = AsciicastEncoder(header)
-        var model = ConsoleModel(
-            settings: ConsoleSettings(readOnly: true, startScreen: screen, version: Skep.version)
+        var scribe = ScreenEncoder(format, header: header)
+        var settings = ConsoleSettings(
+            readOnly: true,
+            startScreen: screen ?? "dashboard",
+            version: Skep.version
         )
+        settings.followsRecording = screen == nil
+        var model = ConsoleModel(settings: settings)
         _ = model.update(.time(start))
         _ = model.update(.input(.resize(size)))
         var bytes: [UInt8] = []
         var last: Duration?
-        let times = playback.index.times
+        let times = (playback.index.times + playback.index.viewTimes + playback.index.lineTimes)
+            .sorted()
+        var streams: [LogStreamID: (request: LogRequest, position: Duration)] = [:]
         for (index, time) in times.enumerated() {
             // Render only the last frame of a burst.
             if let last, time - last < Self.interval, index + 1 < times.count,
@@ -50,7 +58,21 @@ struct RecordingDrawing {
             var snapshot = try playback.snapshot(at: time)
             snapshot.readOnlyReason = ReplaySession.rejection
             _ = model.update(.time(start + time))
-            _ = model.update(.snapshot(snapshot))
+            let effects =
+                model.update(.snapshot(snapshot))
+                + model.follow(recorded: playback.index.view(at: time))
+            for case .openLogs(let request, let id) in effects { streams[id] = (request, .zero) }
+            for case .closeLogs(let id) in effects { streams[id] = nil }
+            for (id, stream) in streams.sorted(by: { $0.key < $1.key }) {
+                let lines = try playback.lines(
+                    of: stream.request,
+                    from: stream.position,
+                    to: time,
+                    last: size.rows
+                )
+                streams[id]?.position = time
+                if !lines.isEmpty { _ = model.update(.logLines(id, lines, ended: false)) }
+            }
             let frame = AsciicastEncoder.Frame(grid: view(model, size: size), theme: theme)
             bytes += try scribe.bytes(for: frame, at: time / speed)
         }

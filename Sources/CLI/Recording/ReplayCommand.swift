@@ -4,6 +4,7 @@ import Cells
 import ClusterSession
 import Console
 import FoundationEssentials
+import Glibc
 import Hosting
 import Recording
 import SwarmModel
@@ -19,13 +20,15 @@ struct ReplayCommand: AsyncParsableCommand {
             Opens a read-only console on a file from `skep record`. A truncated or corrupt \
             recording plays up to the damaged part.
 
-            Press F8 to play or pause, < and > for the previous or next change, and { and } for \
-            the previous or next event. F9 changes the speed, and --speed sets the initial \
-            speed. Use :seek to jump to a time.
+            The replay follows the screens that were open, until you open another one. Press F8 to \
+            play or pause, comma and period to seek by 10 seconds, < and > for the previous or \
+            next change, and { and } for the previous or next event. F9 changes the speed, and \
+            --speed sets the initial speed. Use :seek to jump to a time.
 
             Examples:
               skep replay night.skep
               skep replay night.skep night-2.skep --paused
+              skep replay night.skep --cast night.html
               skep replay night.skep --cast night.cast --screen services
             """
     )
@@ -42,8 +45,8 @@ struct ReplayCommand: AsyncParsableCommand {
     @Option(
         help: ArgumentHelp(
             """
-            Convert the recording to this asciicast file instead of opening the console. The \
-            file must not exist.
+            Export the recording instead of opening the console: an animated image (.svg), a web \
+            page (.html) or an asciicast (any other name). The file must not exist.
             """,
             valueName: "file"
         ),
@@ -53,20 +56,20 @@ struct ReplayCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "View to show in the asciicast, such as services or nodes.",
+            "View to export, such as services or nodes. (default: the recorded screens)",
             valueName: "view"
         )
     )
-    var screen = "deck"
+    var screen: String?
 
-    @Option(help: ArgumentHelp("Terminal size of the asciicast.", valueName: "COLSxROWS"))
+    @Option(help: ArgumentHelp("Terminal size of the export.", valueName: "COLSxROWS"))
     var size = "120x40"
 
     @OptionGroup var options: AttachCommand.Options
 
     @Option(
         help: ArgumentHelp(
-            "Longest pause during asciicast playback, in seconds. (default: no limit)",
+            "Longest pause in the export, in seconds. (default: no limit)",
             valueName: "seconds"
         )
     )
@@ -157,7 +160,7 @@ struct ReplayCommand: AsyncParsableCommand {
         throw ExitCode.failure
     }
 
-    /// Renders the recording to an asciicast file.
+    /// Exports the recording to a file.
     private func writeCast() async throws {
         guard let cast, let size = Self.size(size) else { return }
         // Never overwrite a file, since a typo could name the recording itself.
@@ -172,19 +175,15 @@ struct ReplayCommand: AsyncParsableCommand {
             screen: screen,
             size: size
         )
-        let text = try drawing.cast(idle: idle, speed: options.cluster.speed)
-        guard
-            FileManager.default.createFile(
-                atPath: cast,
-                contents: Data(text.utf8),
-                attributes: [.posixPermissions: 0o600]
-            )
-        else { throw Failure(CastProblem(path: cast)) }
+        let text = try drawing.cast(
+            ScreenEncoder.Format(path: cast),
+            idle: idle,
+            speed: options.cluster.speed
+        )
+        let error = SystemEnvironment.create(cast, text)
+        guard error == 0 else {
+            throw Failure("cannot write \(cast): \(String(cString: strerror(error)))")
+        }
         try reportDamage(of: index)
     }
-}
-
-private struct CastProblem: Error, CustomStringConvertible {
-    let path: String
-    var description: String { "cannot write \(path)" }
 }

@@ -20,7 +20,7 @@ final class RunRecorder: ConsoleWatcher {
 
     private let first: TabRecorder?
     private let further = Mutex<[TabRecorder]>([])
-    private let cast: BackgroundWriter<AsciicastEncoder>?
+    private let cast: BackgroundWriter<ScreenEncoder>?
     private let castPath: String?
     private let themes = Mutex<[String: Theme]>([:])
     private let hasSeen = Mutex(false)
@@ -34,7 +34,8 @@ final class RunRecorder: ConsoleWatcher {
                 cast.title = "skep"
                 cast.timestamp = WallTime.now.nanoseconds / 1_000_000_000
                 cast.idleLimit = idle
-                return try BackgroundWriter(path: path, scribe: AsciicastEncoder(cast))
+                let encoder = ScreenEncoder(ScreenEncoder.Format(path: path), header: cast)
+                return try BackgroundWriter(path: path, scribe: encoder, isPrivate: false)
             }
         } catch {
             throw Failure(error)
@@ -79,6 +80,8 @@ final class RunRecorder: ConsoleWatcher {
     func saw(_ lines: [LogLine]) { first?.saw(lines) }
 
     func typed(_ event: InputEvent) { first?.typed(event) }
+
+    func viewed(_ address: String) { first?.viewed(address) }
 
     func showed(_ grid: Grid, theme name: String) {
         guard let cast, let theme = theme(named: name) else { return }

@@ -13,6 +13,7 @@ final class TabRecorder: ConsoleWatcher {
     let path: String
     private let writer: BackgroundWriter<RecordingEncoder>
     private let keys = Mutex(KeystrokeRecorder())
+    private let view = Mutex("")
     private let hasSeen = Mutex(false)
 
     /// Creates the file.
@@ -37,6 +38,11 @@ final class TabRecorder: ConsoleWatcher {
     func typed(_ event: InputEvent) {
         guard let message = keys.withLock({ $0.feed(event) }) else { return }
         writer.record(.typed(message))
+    }
+
+    func viewed(_ address: String) {
+        let isNew = view.withLock { exchange(&$0, with: address) != address }
+        if isNew { writer.record(.view(address)) }
     }
 
     func showed(_ grid: Grid, theme: String) {}

@@ -20,7 +20,8 @@ package struct ConfigReader {
     /// The version of the configuration format; later formats have higher numbers.
     private static let version = "1"
     private static let topKeys = [
-        "version", "theme", "read-only", "start", "mouse", "hints", "language", "title", "bell",
+        "version", "theme", "read-only", "start", "mouse", "gauges", "hints", "language", "title",
+        "bell",
         "notify", "clipboard", "keys", "aliases", "columns", "plugins", "contexts",
     ]
     private static let contextKeys = ["theme", "read-only", "nodes"]
@@ -89,6 +90,7 @@ package struct ConfigReader {
             case "theme": configuration.defaults.theme = theme(value)
             case "read-only": configuration.defaults.isReadOnly = flag(value, key.name)
             case "start": configuration.start = text(value, key.name)
+            case "gauges": configuration.showsGauges = flag(value, key.name)
             case "mouse": configuration.usesMouse = flag(value, key.name)
             case "hints": configuration.showsHints = flag(value, key.name)
             case "language": configuration.language = language(value)

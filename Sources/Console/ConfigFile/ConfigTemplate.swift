@@ -9,6 +9,7 @@ package enum ConfigTemplate {
         # read-only: false          # reject every action that changes the cluster
         # start: services           # the first screen, as any console command
         # mouse: true               # click, scroll and drag; false leaves the mouse to the terminal
+        # gauges: true              # false: query the nodes for CPU and memory usage only on request
         # hints: true               # show each hint for new users until it is followed once
         # language: en              # en or ko; the default comes from LANG
 

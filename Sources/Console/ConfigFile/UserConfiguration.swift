@@ -26,6 +26,7 @@ package struct UserConfiguration: Hashable, Sendable {
     /// The console command to run at startup, such as `services`.
     package var start: String?
     package var usesMouse: Bool?
+    package var showsGauges: Bool?
     package var signals = TerminalSignals()
     /// Whether to show the tips that introduce the console to new users.
     package var showsHints: Bool?

@@ -50,8 +50,12 @@ package struct ClassBoard: Sendable {
     package var learners: [Learner] = []
     /// The result of the last action.
     package var notice = ""
-    /// The command that learners on other machines run to join, or empty if remote access is off.
+    /// The command that learners run to join.
     package var invitation = ""
+    /// Whether learners can join from other machines.
+    package var isRemote = false
+    /// The name of the trainer's lesson file, of which remote learners need a copy.
+    package var lessonFile: String?
     private var chosen = ""
 
     package init() {}
@@ -110,7 +114,11 @@ package struct ClassBoard: Sendable {
     /// Draws the join command and returns the next free row.
     private func drawInvitation(on grid: inout Grid) -> Int {
         guard !invitation.isEmpty else { return 2 }
-        let message: LocalizedText = "to join from any machine, run:"
+        var message: LocalizedText =
+            isRemote ? "to join from any machine, run:" : "to join on this machine, run:"
+        if let lessonFile {
+            message = "to join from any machine, copy \(lessonFile) to it and run:"
+        }
         grid.write(message.safe, row: 1, column: 1, slot: .dim)
         var row = 2
         for line in Self.wrap(invitation, width: grid.size.columns - 4) {

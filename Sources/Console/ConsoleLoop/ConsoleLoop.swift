@@ -66,7 +66,7 @@ package struct ConsoleLoop: Sendable {
         for start in starts { await sessions.open(start, in: &group) }
         guard sessions.showFirst(in: &group) else { return }
         var drawn = DrawingMemory()
-        show(sessions.tabs, starts.first?.watcher, &drawn)
+        show(sessions, starts.first?.watcher, &drawn)
         while true {
             alarm.set(pace.earliest(sessions.tabs.nextWake), in: &group)
             guard let items = await sessions.inbox.take(&bell) else { return }
@@ -90,17 +90,19 @@ package struct ConsoleLoop: Sendable {
                 }
             }
             if bar != sessions.tabs.barStamp { pace.record(.time(.now)) }
-            if pace.mayDraw(at: .now) { show(sessions.tabs, starts.first?.watcher, &drawn) }
+            if pace.mayDraw(at: .now) { show(sessions, starts.first?.watcher, &drawn) }
         }
     }
 }
 
 extension ConsoleLoop {
     private func show(
-        _ tabs: ConsoleTabs,
+        _ sessions: TabSessions,
         _ watcher: (any ConsoleWatcher)?,
         _ drawn: inout DrawingMemory
     ) {
+        let tabs = sessions.tabs
+        if let own = sessions.watcher, let address = tabs.address { own.viewed(address) }
         let grid = view(tabs, size: screen.size, keeping: &drawn)
         screen.show(grid)
         screen.show(title: tabs.windowTitle)

@@ -41,6 +41,8 @@ package protocol ConsoleWatcher: Sendable {
     func saw(_ snapshot: ClusterSnapshot)
     func saw(_ lines: [LogLine])
     func typed(_ event: InputEvent)
+    /// Reports the address of the screen that the tab shows.
+    func viewed(_ address: String)
     /// Reports a frame and the name of the theme in which it is shown.
     func showed(_ grid: Grid, theme: String)
 }

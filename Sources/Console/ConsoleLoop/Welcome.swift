@@ -7,7 +7,7 @@ import Localization
 ///
 /// The screen is a value type with no I/O: it takes keys, draws a grid and returns the user's
 /// choice.
-package struct Welcome: Sendable {
+package struct Welcome: ChoiceScreen {
     package enum Response: Hashable, Sendable {
         case demo
         /// An empty cluster with this many nodes, of which the first three at most are managers.
@@ -16,12 +16,14 @@ package struct Welcome: Sendable {
         case attach
         /// A cluster whose replicas run as local processes.
         case local
+        /// The lesson picker.
+        case learn
         case quit
     }
 
     /// The choices, in display order.
     private enum Choice: Int, CaseIterable {
-        case demo, empty, attach, local, quit
+        case demo, empty, attach, local, learn, quit
 
         var title: LocalizedText {
             switch self {
@@ -29,6 +31,7 @@ package struct Welcome: Sendable {
             case .empty: "An empty cluster"
             case .attach: "A Docker engine"
             case .local: "Real replicas"
+            case .learn: "Lessons"
             case .quit: "Quit"
             }
         }
@@ -39,6 +42,7 @@ package struct Welcome: Sendable {
             case .empty: "simulated nodes for your own services"
             case .attach: "monitor and manage a real Docker Swarm"
             case .local: "services run as local processes (skep local)"
+            case .learn: "new to Swarm? Start here (skep learn)"
             case .quit: "exit without creating a cluster"
             }
         }
@@ -84,6 +88,7 @@ package struct Welcome: Sendable {
         case .quit: return .quit
         case .attach: return .attach
         case .local: return .local
+        case .learn: return .learn
         case .empty:
             guard let count = Int(nodes), (1...Self.nodesMaximum).contains(count) else {
                 notice = "Type a number of nodes from 1 to 1000."
@@ -96,7 +101,7 @@ package struct Welcome: Sendable {
     /// Draws the screen into a grid of any size.
     package func view(size: Size) -> Grid {
         var grid = Grid(size: size)
-        let area = grid.bounds.centered(rows: 16, columns: 76)
+        let area = grid.bounds.centered(rows: 18, columns: 76)
         var row = area.row
         if area.rows >= 12 {
             grid.write("skep", row: row, column: area.column, slot: .title)
@@ -116,7 +121,7 @@ package struct Welcome: Sendable {
         }
         for choice in Choice.allCases {
             draw(choice, in: &grid, row: row, area: area)
-            row += area.rows >= 16 ? 2 : 1
+            row += area.rows >= 18 ? 2 : 1
         }
         if let notice { grid.write(notice.safe, row: row, column: area.column, slot: .warn) }
         let keys: LocalizedText =

@@ -30,6 +30,8 @@ package struct ReplayStatus: Hashable, Sendable {
     ///
     /// Empty if there was no recent input.
     package var typed: String
+    /// The address of the screen that was open at this position, or empty if none was recorded.
+    package var view: String
 
     package init(
         name: String,
@@ -39,7 +41,8 @@ package struct ReplayStatus: Hashable, Sendable {
         speed: Double = 1,
         isPlaying: Bool = true,
         events: [Event] = [],
-        typed: String = ""
+        typed: String = "",
+        view: String = ""
     ) {
         self.name = name
         self.startedAt = startedAt
@@ -49,6 +52,7 @@ package struct ReplayStatus: Hashable, Sendable {
         self.isPlaying = isPlaying
         self.events = events
         self.typed = typed
+        self.view = view
     }
 }
 

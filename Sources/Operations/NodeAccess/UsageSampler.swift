@@ -44,12 +44,18 @@ final class UsageSampler: Sendable {
     private static let sshSessions = 6
     /// The total number of samples per second, which limits skep's own CPU usage.
     private static let wholePace = 200
-    private static let breath = Duration.milliseconds(500)
     /// The time after which an engine is reported as unresponsive.
     private static let timeout = Duration.seconds(3)
     private static let retry = Duration.seconds(5)
+    /// The pause between the samples of a node for a background request.
+    private static let backgroundRest = Duration.seconds(10)
+    /// Frequent failed logins could get the user's address banned.
+    private static let backgroundRetry = Duration.seconds(600)
     /// The number of reporting intervals between refreshes of the task list.
     private static let breathsPerPlan = 4
+
+    /// The interval between reports.
+    private var breath: Duration { call.isBackground ? .seconds(2) : .milliseconds(500) }
 
     private let engines: NodeEngines
     private let call: UsageCall
@@ -77,7 +83,7 @@ final class UsageSampler: Sendable {
                     }
                 }
                 breath += 1
-                guard (try? await Task.sleep(for: Self.breath)) != nil else { break }
+                guard (try? await Task.sleep(for: self.breath)) != nil else { break }
                 announce()
             }
             group.cancelAll()
@@ -140,7 +146,7 @@ final class UsageSampler: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 state.withLock { $0.reply.rejections[node] = error }
-                try? await Task.sleep(for: Self.retry)
+                try? await Task.sleep(for: call.isBackground ? Self.backgroundRetry : Self.retry)
                 continue
             }
             guard new.isEmpty else {
@@ -149,7 +155,8 @@ final class UsageSampler: Sendable {
             }
             next += count
             let rest = max(Self.shortestRest, Double(some.count) / Self.pace, share)
-            await self.rest(on: node, until: begin + .seconds(rest), known)
+            let pause = max(.seconds(rest), call.isBackground ? Self.backgroundRest : .zero)
+            await self.rest(on: node, until: begin + pause, known)
         }
     }
 
@@ -164,7 +171,7 @@ final class UsageSampler: Sendable {
                 known.contains($0.task.id)
             }) == true
         {
-            let next = min(end, .now + Self.breath)
+            let next = min(end, .now + breath)
             guard (try? await Task.sleep(until: next, clock: .continuous)) != nil else { return }
         }
     }

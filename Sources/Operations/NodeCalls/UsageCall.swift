@@ -14,6 +14,8 @@ package struct UsageCall: Hashable, Sendable {
     ///
     /// Larger sets are sampled one part at a time.
     package static let most = 1_000
+    /// The number of running tasks up to which a cluster is sampled in the background.
+    package static let mostInBackground = 200
 
     /// The tasks to measure.
     ///
@@ -23,6 +25,8 @@ package struct UsageCall: Hashable, Sendable {
     /// A counter that selects which part of `surroundings` to sample, if it is too large for one
     /// request.
     package var turn: Int
+    /// Whether the user did not ask for the data, so that it is sampled slowly.
+    package var isBackground = false
 
     package init(
         _ subjects: [ObjectReference],

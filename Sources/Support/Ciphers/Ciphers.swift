@@ -28,6 +28,24 @@ package enum SHA256 {
         EVP_DigestFinal_ex(context, &digest, nil)
         return digest
     }
+
+    /// Derives 32 bytes with PBKDF2 (RFC 8018), whose rounds make each guess of the secret slow.
+    package static func stretch(_ secret: String, salt: [UInt8], rounds: Int32) -> [UInt8] {
+        _ = OpenSSL.isReady
+        var key = [UInt8](repeating: 0, count: 32)
+        let status = PKCS5_PBKDF2_HMAC(
+            secret,
+            Int32(secret.utf8.count),
+            salt,
+            Int32(salt.count),
+            rounds,
+            EVP_sha256(),
+            32,
+            &key
+        )
+        precondition(status == 1, "OpenSSL cannot derive a key")
+        return key
+    }
 }
 
 /// AES-256-GCM authenticated encryption.

@@ -74,6 +74,10 @@ package struct ClassCode: Hashable, Sendable, LosslessStringConvertible {
 struct ClassKey {
     let path: String
     let code: ClassCode
+    let shortCode: ShortCode
+    /// The private input of the short code, and the proof that a learner must send to get it.
+    let seed: String
+    private let proof: String
 
     /// Loads the key, creating it if necessary.
     init(in directory: ClassDirectory) throws(ClassFailure) {
@@ -84,6 +88,17 @@ struct ClassKey {
         // The text contains the private key, so no one else can derive this secret.
         let secret = SHA256.digest(of: Array("invitation".utf8), text)
         code = ClassCode(certificate: digest, secret: secret)
+        seed = Base36.text(
+            of: Array(SHA256.digest(of: Array("seed".utf8), text).prefix(16)),
+            length: 25
+        )
+        shortCode = ShortCode(certificate: digest, seed: seed)
+        proof = shortCode.proof(for: digest)
+    }
+
+    /// Returns whether a proof of the short code is valid, without leaking it through timing.
+    func accepts(_ proof: String) -> Bool {
+        SHA256.digest(of: Array(proof.utf8)) == SHA256.digest(of: Array(self.proof.utf8))
     }
 
     private static func make(_ path: String) throws(ClassFailure) {

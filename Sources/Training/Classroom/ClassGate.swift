@@ -54,7 +54,7 @@ package actor ClassGate {
     private let directory: ClassDirectory
     private let silence: TimeAmount
     private let count = ConnectionCount(maximum: connectionMaximum)
-    private var code: ClassCode?
+    private var key: ClassKey?
     private var listener: (any Channel)?
     private var members: [String: Member] = [:]
     private var expected: [String: AsyncStream<Wire>.Continuation] = [:]
@@ -84,7 +84,7 @@ package actor ClassGate {
             throw .notNetwork(address.description)
         }
         let key = try ClassKey(in: directory)
-        code = key.code
+        self.key = key
         removeRemains()
         do {
             let context = try TLSContext(
@@ -110,7 +110,7 @@ package actor ClassGate {
             return ClassInvitation(
                 host: ClassInvitation.reachableHost(host),
                 port: listener.localAddress?.port ?? port,
-                code: key.code
+                code: .short(key.shortCode)
             )
         } catch {
             throw .refused("cannot listen for learners on \(address): \(error)")
@@ -139,12 +139,16 @@ package actor ClassGate {
 
     private func greet(_ wire: Wire) async {
         guard let fields = await wire.fields(within: Self.greetingTime), fields.count >= 4,
-            let code, listener != nil
+            let key, listener != nil
         else { return wire.close() }
         // Check the version first, so that learners with another version get an error instead of no
         // response.
         guard fields[0] == ClassLine.greeting else { return refuse(wire, .otherVersion) }
-        guard code.invites(fields[1]) else { return refuse(wire, .uninvited) }
+        if fields[2] == ClassLine.exchange {
+            guard key.accepts(fields[1]) else { return refuse(wire, .uninvited) }
+            return end(wire, with: [ClassLine.welcome, key.seed, key.code.description])
+        }
+        guard key.code.invites(fields[1]) else { return refuse(wire, .uninvited) }
         switch (fields[2], fields.count) {
         case (ClassLine.join, 5): await attend(wire, name: fields[3], seat: fields[4])
         case (ClassLine.show, 4):
@@ -158,8 +162,12 @@ package actor ClassGate {
     }
 
     private func refuse(_ wire: Wire, _ rejection: ClassRejection) {
-        wire.send([ClassLine.no, rejection.rawValue])
-        // Delay closing so that the rejection is delivered.
+        end(wire, with: [ClassLine.no, rejection.rawValue])
+    }
+
+    private func end(_ wire: Wire, with fields: [String]) {
+        wire.send(fields)
+        // Delay closing so that the line is delivered.
         wire.channel.eventLoop.scheduleTask(in: .seconds(1)) { wire.close() }
     }
 

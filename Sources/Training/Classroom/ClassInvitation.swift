@@ -4,25 +4,46 @@ import NIOCore
 
 /// The network address of a class and the code to join it.
 package struct ClassInvitation: Hashable, Sendable {
+    package enum Code: Hashable, Sendable, LosslessStringConvertible {
+        case short(ShortCode)
+        case full(ClassCode)
+
+        package init?(_ description: String) {
+            guard
+                let code = ShortCode(description).map(Self.short)
+                    ?? ClassCode(description).map(Self.full)
+            else { return nil }
+            self = code
+        }
+
+        package var description: String {
+            switch self {
+            case .short(let code): code.description
+            case .full(let code): code.description
+            }
+        }
+    }
+
     package let host: String
     package let port: Int
-    package let code: ClassCode
+    package let code: Code
 
-    package init(host: String, port: Int, code: ClassCode) {
+    package init(host: String, port: Int, code: Code) {
         self.host = host
         self.port = port
         self.code = code
     }
 
     /// Returns `nil` if the address is not a TCP address.
-    package init?(_ address: ListenAddress, code: ClassCode) {
+    package init?(_ address: ListenAddress, code: Code) {
         guard case .tcp(let host, let port) = address else { return nil }
         self.init(host: host, port: port, code: code)
     }
 
-    /// The command that learners run to join.
-    package var line: String {
-        "skep learn 1 --join \(ListenAddress.tcp(host: host, port: port)) --code \(code) --as NAME"
+    /// Returns the command that learners run to join, for a lesson that is quoted for a shell.
+    package func line(lesson: String) -> String {
+        let address = ListenAddress.tcp(host: host, port: port)
+        return "skep learn \(lesson) --join \(address) --code \(code) --as NAME"
     }
 
     /// Returns the hostname or address at which others can reach this machine when it listens on

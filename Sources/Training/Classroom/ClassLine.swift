@@ -10,9 +10,15 @@ import SwarmModel
 ///     trainer   welcome, or: no REASON                 welcome, and then the bytes of a visitor
 ///     learner   at LESSON STEP STEPS AGE SOCKET, or: away
 ///     trainer   here [LESSON STEP CALL]                open TOKEN SOCKET, at any time
+///
+/// A learner with a ``ShortCode`` first gets the secret on a connection of its own:
+///
+///     learner   skep-class-1 PROOF exchange -
+///     trainer   welcome SEED CODE, or: no REASON
 enum ClassLine {
     static let greeting = "skep-class-1"
     static let join = "join"
+    static let exchange = "exchange"
     static let show = "show"
     static let welcome = "welcome"
     static let no = "no"

@@ -25,6 +25,7 @@ package final class ClassLink: Sendable {
     private static let beat = Duration.seconds(1)
 
     private let invitation: ClassInvitation
+    private let fullCode = Mutex<ClassCode?>(nil)
     private let name: String
     private let directory: ClassDirectory
     /// Identifies this learner to the trainer when reconnecting.
@@ -44,6 +45,7 @@ package final class ClassLink: Sendable {
         self.invitation = invitation
         self.name = name
         self.directory = directory
+        if case .full(let code) = invitation.code { fullCode.withLock { $0 = code } }
     }
 
     /// Returns the state if it has changed since the last call.
@@ -65,21 +67,58 @@ package final class ClassLink: Sendable {
         }
     }
 
-    /// Connects and sends the greeting.
-    private func connect(_ context: TLSContext, _ fields: [String]) async throws -> Wire {
-        let code = invitation.code
-        let wire = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
+    private func connect(
+        _ context: TLSContext,
+        trusting isTrainers: @escaping @Sendable ([UInt8]) -> Bool
+    ) async throws -> Wire {
+        try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .connectTimeout(Self.timeout)
             .channelOption(ChannelOptions.autoRead, value: false)
             .connect(host: invitation.host, port: invitation.port) { channel in
                 channel.eventLoop.makeCompletedFuture {
-                    let handler = try TLSHandler(context) { code.isTrainers($0) }
+                    let handler = try TLSHandler(context, isKnown: isTrainers)
                     try channel.pipeline.syncOperations.addHandler(handler)
                     return try Wire(on: channel)
                 }
             }
+    }
+
+    /// Connects to the trainer and sends the greeting.
+    private func connect(_ context: TLSContext, _ fields: [String]) async throws -> Wire {
+        guard let code = fullCode.withLock({ $0 }) else { throw CancellationError() }
+        let wire = try await connect(context) { code.isTrainers($0) }
         wire.send([ClassLine.greeting, code.secret] + fields)
         return wire
+    }
+
+    /// Exchanges a short code for the full code, and returns the reason if that fails.
+    private func exchange(_ short: ShortCode, _ context: TLSContext) async -> State? {
+        let (digests, sink) = AsyncStream<[UInt8]>.makeStream()
+        // Any certificate passes for now. The seed in the response decides if it is the trainer's.
+        let connected = try? await connect(context) { digest in
+            sink.yield(digest)
+            return true
+        }
+        guard let wire = connected else { return .unreachable }
+        defer { wire.close() }
+        // Reading drives the handshake.
+        async let reply = wire.fields(within: .seconds(15))
+        wire.channel.eventLoop.scheduleTask(in: Self.timeout) { sink.finish() }
+        guard let digest = await digests.first(where: { _ in true }) else { return .unreachable }
+        wire.send([ClassLine.greeting, short.proof(for: digest), ClassLine.exchange, "-"])
+        guard let response = await reply else { return .unreachable }
+        guard response.count == 3, response[0] == ClassLine.welcome else {
+            return Self.rejection(response)
+        }
+        guard ShortCode(certificate: digest, seed: response[1]) == short,
+            let code = ClassCode(response[2]), code.isTrainers(digest)
+        else { return .stranger }
+        fullCode.withLock { $0 = code }
+        return nil
+    }
+
+    private static func rejection(_ response: [String]) -> State {
+        .refused(response.last.flatMap { ClassRejection(rawValue: $0) } ?? .otherVersion)
     }
 
     /// Joins the class and stays connected until the connection ends, then returns the reason as a
@@ -91,16 +130,22 @@ package final class ClassLink: Sendable {
                 authority: nil,
                 certificate: nil,
                 key: nil
-            ), let wire = try? await connect(context, [ClassLine.join, name, seat])
+            )
         else { return .unreachable }
+        if case .short(let short) = invitation.code, fullCode.withLock({ $0 == nil }),
+            let failure = await exchange(short, context)
+        {
+            return failure
+        }
+        guard let wire = try? await connect(context, [ClassLine.join, name, seat]) else {
+            return .unreachable
+        }
         defer { wire.close() }
         guard let response = await wire.fields(within: Self.timeout) else {
             if case .distrusted? = wire.failure as? TLSFailure { return .stranger }
             return .unreachable
         }
-        guard response == [ClassLine.welcome] else {
-            return .refused(response.last.flatMap { ClassRejection(rawValue: $0) } ?? .otherVersion)
-        }
+        guard response == [ClassLine.welcome] else { return Self.rejection(response) }
         set(.joined)
         await withDiscardingTaskGroup { group in
             group.addTask {

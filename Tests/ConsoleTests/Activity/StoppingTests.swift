@@ -14,7 +14,7 @@ struct StoppingTests {
         let id = OperationID(number: 1)
         let plan = StackPlanText(lines: [.init(.added, LocalizedText(named: "shop_cache"))])
         driver.send(.stackPlan(id, .success(plan)))
-        driver.type("<enter><tab><enter>")
+        driver.type("<enter><enter>")
         driver.send(.workProgress(id, ["Creating network shop_back"], ended: nil))
         _ = driver.takeEffects()
         return (driver, id)
@@ -53,7 +53,7 @@ struct StoppingTests {
         let lines = (0..<90).map { StackPlanText.Line(.added, LocalizedText(named: "shop_\($0)")) }
         driver.send(.stackPlan(id, .success(StackPlanText(lines: lines))))
         #expect(driver.text.contains("+ shop_0"))
-        driver.type("<enter><tab><enter>")
+        driver.type("<enter><enter>")
         #expect(driver.text.contains("… in progress"))
         driver.send(.workProgress(id, ["Creating service shop_0"], ended: nil))
         #expect(driver.text.contains("Creating service shop_0"))

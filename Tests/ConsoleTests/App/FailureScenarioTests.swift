@@ -38,7 +38,7 @@ struct FailureScenarioTests {
         var scenario = Scenario()
         #expect(
             scenario.driver.text.contains(
-                "managers 1/3 · 3 managers, 3 reachable, tolerates 1 failure"
+                "managers [3] · 3 managers, 3 reachable, tolerates 1 failure"
             )
         )
         #expect(scenario.agree("fault kill node1") == [.fault(.powerOff(scenario.demo.nodes[0]))])
@@ -123,7 +123,7 @@ struct FailureScenarioTests {
         #expect(
             scenario.driver.text.contains("Old tasks that were already replaced are then stopped.")
         )
-        scenario.driver.type("<tab><enter>")
+        scenario.driver.type("<enter>")
         #expect(scenario.driver.takeCommands() == [.fault(.heal)])
         let healed = scenario.see { demo in
             demo.builder.topology.troubled = []

@@ -66,7 +66,7 @@ struct MouseTests {
 
     @Test func `the wheel scrolls the pane under the pointer`() throws {
         var driver = driver()
-        let position = try position("node4", in: driver)
+        let position = try position("node4  ● ready", in: driver)
         driver.send(.input(.mouse(MouseEvent(.wheelDown, at: position))))
         #expect(driver.model.surface == .dashboardNodes)
         #expect(driver.model.selection == .node(demo.nodes[3]))
@@ -121,7 +121,7 @@ struct MouseTests {
 
     @Test func `the pane divider can be dragged within limits`() throws {
         var driver = driver()
-        let border = Position(row: 6, column: 120 * 55 / 100)
+        let border = Position(row: 14, column: 120 * 52 / 100)
         driver.send(.input(.mouse(MouseEvent(.press, at: border))))
         driver.send(.input(.mouse(MouseEvent(.drag, at: Position(row: 6, column: 40)))))
         guard case .dashboard(let dashboard) = driver.model.pages.top.body else {

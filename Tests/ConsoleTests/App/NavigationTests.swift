@@ -286,7 +286,7 @@ struct TableTests {
         driver.type("<esc>/!shop")
         #expect(names(driver) == ["worker"])
         driver.type("<enter>")
-        #expect(driver.text.contains("1/1 of 5 /!shop"))
+        #expect(driver.text.contains("[1 of 5] /!shop"))
     }
 
     @Test func `supports label filters and fuzzy filters`() {

@@ -69,7 +69,7 @@ struct CommandLineTests {
     @Test func `runs simulation commands`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("fault node4 off")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         driver.command("join worker")
         driver.type("<enter><enter>")
         driver.command("join manager m4")

@@ -30,7 +30,7 @@ import Testing
     }
 
     @Test mutating func `a dialog does not scroll past its end`() {
-        driver.send(.input(.resize(Size(columns: 80, rows: 7))))
+        driver.send(.input(.resize(Size(columns: 80, rows: 6))))
         driver.command("drain node2")
         driver.type(String(repeating: "<down>", count: 60))
         let end = driver.text
@@ -45,11 +45,11 @@ import Testing
         for number in 1...20 { cluster.service("s\(number)") }
         driver = ConsoleDriver(cluster, size: Size(columns: 80, rows: 24))
         driver.type("<tab><tab>")
-        #expect(driver.text.contains("services × nodes 1-7/20"))
+        #expect(driver.text.contains("services × nodes · rows 1-7 of 20"))
         driver.type("G")
-        #expect(driver.text.contains("services × nodes 14-20/20"))
+        #expect(driver.text.contains("services × nodes · rows 14-20 of 20"))
         driver.type("jjjk")
-        #expect(driver.text.contains("services × nodes 13-19/20"))
+        #expect(driver.text.contains("services × nodes · rows 13-19 of 20"))
     }
 
     @Test mutating func `shows aliases in full and separates them from their commands`() {

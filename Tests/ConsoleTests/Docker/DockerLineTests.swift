@@ -158,7 +158,7 @@ struct DockerLineTests {
     @Test func `copies an action as a Docker command and lists it in the history once run`() {
         var driver = ConsoleDriver()
         driver.command("scale shop_web 4")
-        #expect(driver.text.contains("^y: copy"))
+        #expect(driver.text.contains("^y copy docker command"))
         _ = driver.takeEffects()
         driver.type("^y")
         #expect(driver.takeEffects() == [.copy("docker service scale shop_web=4")])

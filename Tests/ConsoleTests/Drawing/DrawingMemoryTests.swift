@@ -54,7 +54,7 @@ import Testing
         painter.draw()
         #expect(painter.rowsBuilt == 0)
         let runs = GridDiff(from: before, to: painter.grid).runs
-        // The changed runs are the number in the title and two names with the cursor symbol.
-        #expect(runs.map(\.columns.count) == [1, "▌shop_api.1".count, "▌shop_api.2".count])
+        // The changed runs are two rows and the row number in the border.
+        #expect(runs.map(\.columns.count) == [119, 119, 1])
     }
 }

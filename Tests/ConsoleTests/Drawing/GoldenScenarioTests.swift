@@ -16,7 +16,7 @@ struct GoldenScenarioTests {
             var demo = DemoCluster()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             scenario(&driver, &demo)
-            try Golden.check(driver.grid(), name)
+            try Golden.check(driver.summaryGrid(), name)
         }
     }
 
@@ -133,7 +133,7 @@ struct GoldenScenarioTests {
                 .init(.added, LocalizedText(named: "service shop_cache"))
             ])
             driver.send(.stackPlan(id, .success(plan)))
-            driver.type("<enter><tab><enter>")
+            driver.type("<enter><enter>")
             driver.send(
                 .workProgress(id, ["Creating service shop_cache"], ended: .done)
             )
@@ -148,7 +148,7 @@ struct GoldenScenarioTests {
             let demo = NetworkDemo()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             scenario(&driver, demo)
-            try Golden.check(driver.grid(), name)
+            try Golden.check(driver.summaryGrid(), name)
         }
     }
 
@@ -191,7 +191,7 @@ struct GoldenScenarioTests {
             var demo = ZoneDemo()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             scenario(&driver, &demo)
-            try Golden.check(driver.grid(), name)
+            try Golden.check(driver.summaryGrid(), name)
         }
     }
 
@@ -263,7 +263,7 @@ struct GoldenScenarioTests {
             driver.pass(.milliseconds(250))
             driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome())))
             driver.command("drain node4")
-            driver.type("<tab><enter>")
+            driver.type("<enter>")
             driver.send(.outcome(OperationID(number: 2), .failure(.noLeader)))
             driver.command("ops")
         }
@@ -315,7 +315,7 @@ struct GoldenScenarioTests {
             var builder = ClusterBuilder()
             builder.node("node1", role: .manager, leader: true)
             let driver = ConsoleDriver(builder, size: Size(columns: columns, rows: rows))
-            try Golden.check(driver.grid(), "empty")
+            try Golden.check(driver.summaryGrid(), "empty")
         }
     }
 
@@ -329,7 +329,7 @@ struct GoldenScenarioTests {
             builder.change(builder.store.nodes[9].id) { $0.spec.availability = .drain }
             var driver = ConsoleDriver(builder, size: Size(columns: columns, rows: rows))
             driver.type("<tab><tab>")
-            try Golden.check(driver.grid(), "map-\(name)")
+            try Golden.check(driver.summaryGrid(), "map-\(name)")
         }
     }
 }

@@ -16,6 +16,7 @@ struct GoldenViewTests {
 
     static let routes: [(name: String, way: Route)] = [
         ("dashboard-logs", .keys("<tab><tab><tab><tab>")),
+        ("stack-rollout", .command("rollout shop")),
         ("describe-task", .command("describe task shop_web.1")),
         ("describe-stack", .command("describe stack shop")),
         ("describe-config", .command("describe config shop_nginx")),
@@ -26,7 +27,7 @@ struct GoldenViewTests {
         ("raw-swarm", .keys(":swarm<enter>y")),
         ("raw-event", .keys(":events<enter>y")),
         ("raw-events", .keys(":events<enter>Y")),
-        ("raw-ops", .keys(":update shop_api<enter><tab><enter>:ops<enter>y")),
+        ("raw-ops", .keys(":update shop_api<enter><enter>:ops<enter>y")),
         ("raw-aliases", .keys(":aliases<enter>y")),
         ("services-of-stack", .keys(":stacks<enter><enter>")),
         ("services-using", .keys(":secrets<enter>u")),
@@ -68,7 +69,7 @@ struct GoldenViewTests {
         let route = try #require(Self.routes.first { $0.name == name }?.way)
         for (columns, rows) in Golden.sizes {
             let driver = route.driver(columns, rows)
-            try Golden.check(driver.grid(), name)
+            try Golden.check(driver.summaryGrid(), name)
         }
     }
 
@@ -81,6 +82,7 @@ struct GoldenViewTests {
         case .dashboardEvents: "dashboard-events"
         case .dashboardLogs: "dashboard-logs"
         case .operations: "ops"
+        case .stackRollout: "stack-rollout"
         case .describe: "describe-service"
         case .secretText: "join-token"
         case .eventPage: "events"
@@ -225,7 +227,7 @@ extension GoldenScenarioTests {
             let id = try #require(ids.first)
             driver.send(.pluginOutput(id, ["64 bytes from node1: time=0.3 ms"], status: nil))
             driver.send(.pluginOutput(id, [], status: 0))
-            try Golden.check(driver.grid(), "plugin")
+            try Golden.check(driver.summaryGrid(), "plugin")
         }
     }
 
@@ -250,7 +252,7 @@ extension GoldenScenarioTests {
                     driver.send(.dockerOutput(id, [piece], status: status))
                 }
             }
-            try Golden.check(driver.grid(), "docker")
+            try Golden.check(driver.summaryGrid(), "docker")
         }
     }
 }

@@ -14,7 +14,7 @@ struct FaultCommandTests {
     func faults(_ line: String, _ demo: ZoneDemo? = nil) -> [Fault] {
         var driver = ConsoleDriver((demo ?? self.demo).builder)
         driver.command(line)
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         return driver.takeCommands().compactMap {
             if case .fault(let fault) = $0 { return fault }
             return nil

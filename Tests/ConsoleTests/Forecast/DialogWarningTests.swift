@@ -13,7 +13,7 @@ struct DialogWarningTests {
     private static let volume = Mount(source: "data", target: "/data")
 
     private func dialog(_ line: String, in live: inout LiveCluster) -> String {
-        live.command(line)
+        live.preview(line)
         defer { live.type("<esc>") }
         return live.text
     }
@@ -66,9 +66,9 @@ struct DialogWarningTests {
         var live = try LiveCluster()
         let web = try live.create("web")
         live.run(.seconds(20))
-        live.command("drain \(try node(of: web, in: live))")
+        live.preview("drain \(try node(of: web, in: live))")
         #expect(live.text.contains("web will be down") && live.text.contains("without waiting"))
-        live.type("<tab><tab>")
+        live.type("<tab>")
         #expect(live.text.contains("Replacements start first"))
         #expect(!live.text.contains("web will be down") && !live.text.contains("without waiting"))
     }
@@ -117,7 +117,7 @@ struct DialogWarningTests {
     @Test(arguments: ["fault kill node1", "fault isolate node1"])
     func `RFT-22 predicts the time without a leader`(line: String) throws {
         var live = try LiveCluster(managers: 3, workers: 1)
-        live.command(line)
+        live.preview(line)
         #expect(live.text.contains("▲ node1 is the leader, so another manager takes over"))
         #expect(live.text.contains("→ 2 of 3 managers, tolerates no failures"))
         let time = try #require(live.text.firstMatch(of: #/no leader for (\d+)\.\ds/#))

@@ -100,7 +100,7 @@ struct ForecastScreenTests {
         driver.command("drain node4")
         _ = try #require(asked(&driver).first)
         #expect(driver.text.contains("$ docker node update --availability drain node4"))
-        driver.type("<tab><tab>")
+        driver.type("<tab>")
         #expect(driver.dialog?.focus == .alternative)
         let rehearsals = driver.takeEffects().compactMap { effect -> DryRun? in
             guard case .rehearse(let rehearsal, _) = effect else { return nil }
@@ -109,7 +109,7 @@ struct ForecastScreenTests {
         #expect(rehearsals == [.safeDrain(demo.shop.nodes[3], parallelism: 1)])
         #expect(driver.text.contains("$ docker node update --availability pause node4"))
         #expect(!driver.text.contains("--availability drain"))
-        driver.type("<tab>")
+        driver.type("<left>")
         #expect(asked(&driver).count == 1)
     }
 
@@ -442,7 +442,7 @@ struct ForecastScreenTests {
             )
             var driver = driver(demo, columns, rows)
             scenario(&driver, demo)
-            try Golden.check(driver.grid(), name)
+            try Golden.check(driver.summaryGrid(), name)
         }
     }
 

@@ -154,7 +154,7 @@ struct GuardTests {
         var demo = demo
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 80, rows: 24))
         driver.command("services")
-        driver.type("r<tab>")
+        driver.type("r")
         #expect(driver.dialog?.focus == .accept)
         for node in demo.nodes[1...2] {
             demo.builder.change(node) { $0.manager?.reachability = .unreachable }
@@ -170,7 +170,6 @@ struct GuardTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command("force")
         driver.command("update worker")
-        driver.type("<tab>")
         for node in demo.nodes[1...2] {
             demo.builder.change(node) { $0.manager?.reachability = .unreachable }
         }
@@ -245,7 +244,7 @@ struct BoxTests {
         demo.builder.remove(demo.web)
         driver.show(demo.builder)
         #expect(driver.text.contains("none of these changes can be applied"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(driver.takeCommands().isEmpty && driver.dialog == nil)
     }
 
@@ -264,7 +263,7 @@ struct BoxTests {
         driver.type("jjjjr")
         demo.builder.service("aaa")
         driver.show(demo.builder)
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         guard case .updateService(let id, _, _)? = driver.takeCommands().first else {
             Issue.record("nothing was asked for")
             return
@@ -285,7 +284,7 @@ struct BoxTests {
     @Test func `shows and logs the engine's error message verbatim`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("update worker")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         driver.send(
             .outcome(OperationID(number: 1), .failure(.rpc(.failedPrecondition, "no way")))
         )
@@ -302,7 +301,7 @@ struct BoxTests {
     @Test func `logs an operation's key, ID, version and result`() throws {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 200, rows: 50))
         driver.command("services")
-        driver.type("r<tab><enter>")
+        driver.type("r<enter>")
         driver.pass(.milliseconds(300))
         driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome(warnings: ["w1"]))))
         driver.command("ops")
@@ -325,17 +324,17 @@ struct BoxTests {
 
     @Test func `a dialog scrolls on a small screen`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 40, rows: 12))
-        driver.command("drain node4")
-        #expect(!driver.text.contains("copy"))
+        driver.command("drain node1")
+        #expect(!driver.text.contains("Expected result"))
         driver.type(String(repeating: "<down>", count: 12))
-        #expect(driver.text.contains("copy"))
+        #expect(driver.text.contains("Expected result"))
         #expect(driver.text.contains("[ Cancel ]"))
     }
 
     @Test func `ctrl-c asks for confirmation while an operation is in progress`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("update worker")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         _ = driver.takeEffects()
         driver.type("^c")
         #expect(driver.takeEffects() == [])

@@ -26,6 +26,8 @@ struct ConsoleDriver {
         var korean = settings
         korean.language = .korean
         twin = ConsoleModel(settings: korean)
+        // Most tests check a dialog's facts, which the details state in full.
+        model.showsDialogDetails = true
         send(.input(.resize(size)))
         if let builder { show(builder) }
         effects = []
@@ -88,8 +90,20 @@ struct ConsoleDriver {
     func grid(_ columns: Int? = nil, _ rows: Int? = nil) -> Grid {
         let size = Size(columns: columns ?? model.size.columns, rows: rows ?? model.size.rows)
         _ = Wording.$gaps.withValue(gaps) { view(twin, size: size) }
+        if case .dialog = twin.layer {
+            var other = twin
+            other.showsDialogDetails.toggle()
+            _ = Wording.$gaps.withValue(gaps) { view(other, size: size) }
+        }
         #expect(gaps.all == [], "texts without Korean words")
         return view(model, size: size)
+    }
+
+    /// Renders the screen with a dialog's summary, as it first appears.
+    func summaryGrid() -> Grid {
+        var copy = self
+        copy.model.showsDialogDetails = false
+        return copy.grid()
     }
 
     /// Renders the screen in Korean.

@@ -21,7 +21,7 @@ struct LiveCluster {
     /// The notifications sent while the user is not watching the console.
     private(set) var notices: [SafeText] = []
     /// The requests made by a lesson.
-    private(set) var desired: [LessonRequest] = []
+    private(set) var lessonRequests: [LessonRequest] = []
     /// The requests made to the tab manager.
     private(set) var tabRequests: [TabRequest] = []
 
@@ -121,6 +121,12 @@ struct LiveCluster {
         serve()
     }
 
+    /// Opens a dialog and selects its main button, even if a safer button has the focus.
+    mutating func preview(_ line: String) {
+        command(line)
+        if driver.dialog?.focus == .alternative { type("<left>") }
+    }
+
     mutating func send(_ message: ConsoleMessage) {
         driver.send(message)
         serve()
@@ -163,7 +169,7 @@ struct LiveCluster {
                     driver.send(.placement(question, .failure(error)))
                 }
             case .notify(let message): notices.append(message)
-            case .lesson(let lessonRequest): desired.append(lessonRequest)
+            case .lesson(let request): lessonRequests.append(request)
             case .tab(let request): tabRequests.append(request)
             default: break
             }

@@ -92,8 +92,8 @@ import Testing
         #expect(live.text.contains("◐ web has 0 replicas running, 2 starting, but the goal is 2"))
         live.run(.seconds(20))
         #expect(live.text.contains("It runs: that is web."))
-        #expect(live.text.contains("✔ goal reached F4 next"))
-        #expect(live.desired == [.note(step: "web", of: "first")])
+        #expect(live.text.contains("✔ goal reached F4 continue"))
+        #expect(live.lessonRequests == [.note(step: "web", of: "first")])
     }
 
     @Test func `explains a Docker error until the next command succeeds`() throws {
@@ -116,7 +116,7 @@ import Testing
         live.type("<f4><f4>2")
         live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), rejection: nil)))
         live.type("<f4>")
-        guard case .note(nil, "first", let took?)? = live.desired.dropLast().last else {
+        guard case .note(nil, "first", let took?)? = live.lessonRequests.dropLast().last else {
             Issue.record("no time is kept")
             return
         }
@@ -126,9 +126,9 @@ import Testing
     @Test func `reveals hints one at a time, even while a command is being typed`() throws {
         var live = try Self.open()
         live.type("<f3>")
-        #expect(live.text.contains("hint 1: nudge Make web run."))
+        #expect(live.text.contains("Make web run. hint 1: nudge"))
         live.type(":docker<f3>")
-        #expect(live.text.contains("hint 2: help hint 1: nudge"))
+        #expect(live.text.contains("Make web run. hint 2: help GOAL"))
         #expect(live.text.contains(":docker"))
     }
 
@@ -136,16 +136,22 @@ import Testing
         var live = try Self.open()
         live.type("<f2>u")
         let began = try #require(live.driver.model.lessons.run).began
-        #expect(live.desired == [.undo(since: began)])
+        #expect(live.lessonRequests == [.undo(since: began)])
         live.type("<f2>a")
-        #expect(live.desired.count == 1)
+        #expect(live.lessonRequests.count == 1)
         live.send(.lesson(.carriedOut(.undo(since: began), rejection: "nothing was done")))
         #expect(live.text.contains("nothing was done"))
         live.type("<f2>a<f2>a")
         live.send(.lesson(.carriedOut(.back(to: began), rejection: nil)))
         live.type("<f4>")
-        #expect(live.desired.last == .skip(step: 0, from: began))
-        live.send(.lesson(.carriedOut(try #require(live.desired.last), rejection: nil)))
+        #expect(live.text.contains("the goal is not reached yet"))
+        live.type("<f2>kn")
+        #expect(live.lessonRequests.last == .back(to: began))
+        live.type("<f2>k")
+        #expect(live.text.contains("Skip this step?"))
+        live.type("y")
+        #expect(live.lessonRequests.last == .skip(step: 0, from: began))
+        live.send(.lesson(.carriedOut(try #require(live.lessonRequests.last), rejection: nil)))
         #expect(live.text.contains("step 2 of 2"))
     }
 
@@ -176,7 +182,7 @@ import Testing
         live.type("2")
         // Answering completes the lesson, even if the learner leaves right away.
         #expect(
-            live.desired.suffix(2) == [
+            live.lessonRequests.suffix(2) == [
                 .note(step: nil, of: "first"), .happen([.wait(.seconds(1))]),
             ]
         )
@@ -188,7 +194,7 @@ import Testing
         var second = Self.lesson
         second.name = "second"
         live.driver.model.settings.lessons = [Self.lesson, second].map {
-            LessonEntry($0, reached: 0, isFinished: false)
+            LessonEntry($0, reached: 0)
         }
         live.type("<f4>")
         #expect(live.tabRequests.last == .exchange("lesson:second"))
@@ -203,7 +209,7 @@ import Testing
         lesson.steps[0].solution.keys = [.keys(":\(line)<enter>"), .keys("<enter>")]
         var live = try LiveCluster(workers: 1, size: Size(columns: 80, rows: 24))
         live.send(.lesson(.begin(lesson, step: 0)))
-        #expect(live.text.contains("F2 then s solution u undo"))
+        #expect(live.text.contains("F2 then s solution k skip u undo"))
         try live.perform(.createService(Self.spec("web")))
         live.run(.seconds(20))
         #expect(live.text.contains("docker \(line)"))
@@ -224,13 +230,13 @@ import Testing
 
     @Test func `lists lessons with their progress`() throws {
         var settings = ConsoleSettings(themeNames: ["dark"], version: "0.1")
-        settings.lessons = [LessonEntry(Self.lesson, reached: 1, isFinished: false)]
+        settings.lessons = [LessonEntry(Self.lesson, reached: 1)]
         var driver = ConsoleDriver(settings: settings)
         driver.command("lessons")
         #expect(driver.text.contains("◐  1  The title  1/2  :learn first"))
         for (columns, rows) in Golden.sizes {
             driver.send(.input(.resize(Size(columns: columns, rows: rows))))
-            try Golden.check(driver.grid(), "lessons")
+            try Golden.check(driver.summaryGrid(), "lessons")
         }
         driver.command("learn 1")
         #expect(driver.effects.last == .tab(.attach("lesson:first")))
@@ -238,5 +244,40 @@ import Testing
         #expect(driver.text.contains("lesson nothing not found; use :lessons to list the lessons"))
         driver.type("<esc><f3>")
         #expect(driver.text.contains("no lesson is open; run skep learn to list the lessons"))
+    }
+
+    @Test func `the learner can quit while the final scenario runs`() throws {
+        var live = try Self.open()
+        try live.perform(.createService(Self.spec("web", replicas: 3)))
+        live.run(.seconds(20))
+        live.type("<f4><f4>2")
+        #expect(live.text.contains("running the scenario"))
+        live.type("<f2>q")
+        #expect(live.tabRequests == [.close])
+    }
+
+    @Test func `a long hint leaves the task and the goal visible`() throws {
+        var lesson = Self.lesson
+        lesson.steps[0].hints = [Self.text(String(repeating: "a long hint ", count: 200))]
+        var live = try LiveCluster(size: Size(columns: 80, rows: 24))
+        live.send(.lesson(.begin(lesson, step: 0)))
+        live.type("<f3>")
+        #expect(live.text.contains("Make web run. hint 1: a long hint"))
+        #expect(live.text.contains("GOAL ◐"))
+    }
+
+    @Test(arguments: [(1, "It runs: that is web."), (2, "You made two.")])
+    func `the explanation describes the way that the learner took`(replicas: UInt64, text: String)
+        throws
+    {
+        var (lesson, two) = (Self.lesson, WrongTurn())
+        two.conditions = [Self.service("web", LessonProperty("replicas", .number(.within(2...2))))]
+        two.answer = Self.text("You made two.")
+        lesson.steps[0].outcomes = [two]
+        var live = try LiveCluster()
+        live.send(.lesson(.begin(lesson, step: 0)))
+        try live.perform(.createService(Self.spec("web", replicas: replicas)))
+        live.run(.seconds(20))
+        #expect(live.text.contains(text + " One solution:"))
     }
 }

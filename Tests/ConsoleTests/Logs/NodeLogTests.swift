@@ -78,8 +78,8 @@ struct NodeLogTests {
         for slot in 1...100 { builder.task(service, slot: slot, on: node) }
         var driver = ConsoleDriver(builder)
         driver.command("logs big")
-        #expect(requests(driver.takeAllEffects()).count == NodeLogs.limit)
-        #expect(driver.text.contains("64 of 100 tasks"))
+        #expect(requests(driver.takeAllEffects()).count == MergedLogs.limit)
+        #expect(driver.text.contains("64 of 100 sources"))
     }
 
     @Test func `ends logs at the selected time in history`() {

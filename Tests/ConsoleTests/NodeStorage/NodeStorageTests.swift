@@ -74,7 +74,7 @@ import Testing
             driver.command("disks")
             let id = try #require(calls(&driver).first).id
             respond(&driver, id)
-            try Golden.check(driver.grid(), "disks")
+            try Golden.check(driver.summaryGrid(), "disks")
         }
     }
 

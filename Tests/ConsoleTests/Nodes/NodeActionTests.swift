@@ -42,7 +42,7 @@ struct NodeActionTests {
     @Test func `a drain completes when no task runs on the node`() throws {
         var demo = demo
         var driver = driver(at: 4)
-        driver.type("r<tab><enter>")
+        driver.type("r<enter>")
         driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome())))
         #expect(driver.text.contains("Drain node node4: waiting for 5 tasks to stop"))
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .drain }
@@ -66,7 +66,7 @@ struct NodeActionTests {
         var demo = demo
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .drain }
         var driver = driver(at: 4, demo.builder)
-        driver.type("u<right><enter>")
+        driver.type("u<enter>")
         let node = try #require(demo.builder.store.node(demo.nodes[3]))
         var spec = node.spec
         spec.availability = .active
@@ -97,14 +97,14 @@ struct NodeActionTests {
     @Test func `the role dialog promotes a worker`() throws {
         var driver = driver(at: 5)
         driver.type("M")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(try driver.takeCommands() == [update(5) { $0.role = .manager }])
     }
 
     @Test func `the role dialog demotes a manager`() throws {
         var driver = driver(at: 1)
         driver.type("M")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(try driver.takeCommands() == [update(1) { $0.role = .worker }])
     }
 
@@ -117,7 +117,7 @@ struct NodeActionTests {
         var driver = driver(at: 2, demo.builder)
         driver.type("M")
         #expect(driver.text.contains("rejected: the swarm would lose its quorum"))
-        driver.type("<tab><enter><enter>")
+        driver.type("<enter><enter>")
         #expect(driver.takeEffects() == [])
     }
 
@@ -165,7 +165,7 @@ struct NodeActionTests {
     @Test func `RFT-22 a manager can be powered off even if the quorum depends on it`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("fault node1 off")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(driver.takeCommands() == [.fault(.powerOff(demo.nodes[0]))])
         var demo = demo
         demo.builder.change(demo.nodes[1]) { $0.manager?.reachability = .unreachable }

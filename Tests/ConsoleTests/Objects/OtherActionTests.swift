@@ -31,7 +31,7 @@ struct TaskActionTests {
         var driver = driver(at: 1)
         driver.type("^d")
         #expect(driver.text.contains("is killed immediately"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(try driver.takeCommands() == [.removeContainer(task(slot: 1).id)])
     }
 

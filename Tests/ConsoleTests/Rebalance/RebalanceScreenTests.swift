@@ -108,7 +108,7 @@ struct RebalanceScreenTests {
             driver.type("<enter>")
             follow(&driver, &builder)
             follow(&driver, &builder)
-            try Golden.check(driver.grid(), "rebalance")
+            try Golden.check(driver.summaryGrid(), "rebalance")
         }
     }
 }

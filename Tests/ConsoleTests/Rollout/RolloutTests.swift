@@ -299,7 +299,7 @@ struct RolloutTests {
         driver.command("rollout shop_web")
         #expect(driver.text.contains("PAUSED"))
         #expect(driver.text.contains("1 failed (rolls back after 2 failures)"))
-        #expect(driver.text.contains("failed: task: non-zero exit (143): dockerex"))
+        #expect(driver.text.contains(#/✗ \w+ on node4: task: non-zero exit \(143\): dockerexec/#))
         demo.builder.task(demo.web, slot: 3, on: demo.nodes[1], .ready, ago: .zero, desired: .ready)
         driver.show(demo.builder)
         #expect(driver.text.contains("in restart delay"))

@@ -12,7 +12,7 @@ struct DrainScreenTests {
     /// Starts a safe drain of node4 and applies its first commands.
     private func begin(_ driver: inout ConsoleDriver, _ demo: inout DemoCluster) {
         driver.command("safe-drain node4 2")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         follow(&driver, &demo)
         follow(&driver, &demo)
     }
@@ -40,7 +40,7 @@ struct DrainScreenTests {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("drain node4")
-        driver.type("<tab><tab>")
+        driver.type("<tab>")
         #expect(driver.dialog?.focus == .alternative)
         driver.type("<enter>")
         guard case .updateNode(demo.nodes[3], _, let spec)? = driver.takeCommands().first else {
@@ -88,7 +88,7 @@ struct DrainScreenTests {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("safe-drain node4 2")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         follow(&driver, &demo)
         driver.type("<f8>")
         #expect(driver.text.contains("HISTORY"))
@@ -163,7 +163,7 @@ struct DrainScreenTests {
         var next = ConsoleDriver(demo.builder)
         #expect(next.text.contains("a safe drain of node4 was interrupted"))
         next.command("safe-drain node4")
-        next.type("<tab><enter>")
+        next.type("<enter>")
         next.type("x")
         for _ in 0..<4 { follow(&next, &demo) }
         #expect(demo.builder.store.node(demo.nodes[3])?.spec.availability == .active)
@@ -199,7 +199,7 @@ struct DrainScreenTests {
             var demo = DemoCluster()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             begin(&driver, &demo)
-            try Golden.check(driver.grid(), "safe-drain")
+            try Golden.check(driver.summaryGrid(), "safe-drain")
         }
     }
 }

@@ -46,10 +46,12 @@ struct JobAtWorkTests {
     ) throws {
         var live = try job(mode)
         for line in ["drain node3", "safe-drain node3"] {
-            live.command(line)
+            live.preview(line)
             #expect(live.text.contains("job tasks do not move"))
+            let warnings = live.driver.model.shownForecast?.entry.warnings.map(\.message) ?? []
             #expect(
-                live.text.contains("when the job finishes on another node") == (mode == .globalJob)
+                warnings.joined().contains("when the job finishes on another node")
+                    == (mode == .globalJob)
             )
             live.type("<esc>")
         }

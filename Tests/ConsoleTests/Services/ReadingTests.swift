@@ -261,29 +261,6 @@ struct TextTests {
         #expect(LabelText.applying(text, from: "", to: [:]) == labels)
         #expect(LabelText.applying("=x", from: "", to: [:]) == nil)
     }
-
-    @Test func `consecutive versions get distinct, stable colors`() {
-        var hues = VersionHues()
-        var builder = ClusterBuilder()
-        let id = builder.service("web")
-        var seen: [UInt64: StyleRole] = [:]
-        var last: StyleRole?
-        for number in 0..<30 {
-            builder.update(id) { $0.task.container.image = "x:\(number)" }
-            guard let service = builder.store.service(id) else {
-                Issue.record("the service no longer exists")
-                return
-            }
-            hues.record(service)
-            let slot = hues.slot(service: id, version: service.specVersion)
-            #expect(slot != last)
-            last = slot
-            if let version = service.specVersion { seen[version] = slot }
-            if let old = service.previousSpecVersion, let before = seen[old] {
-                #expect(hues.slot(service: id, version: old) == before)
-            }
-        }
-    }
 }
 
 struct StoreDifferenceTests {

@@ -84,7 +84,7 @@ struct RegistryTests {
         driver.command(line)
         #expect(driver.dialog?.dockerLine == docker)
         _ = driver.text
-        if driver.dialog?.hasField == true { driver.type("<enter>") } else { driver.type("<tab>") }
+        if driver.dialog?.hasField == true { driver.type("<enter>") }
         driver.type("<enter>")
         #expect(options(&driver) == reported)
     }

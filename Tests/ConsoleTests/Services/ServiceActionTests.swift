@@ -96,7 +96,7 @@ struct ServiceActionTests {
 
     @Test func `force update increments the counter`() throws {
         var driver = driver()
-        driver.type("r<tab><enter>")
+        driver.type("r<enter>")
         #expect(try driver.takeCommands() == [update(demo.web) { $0.task.forceUpdate = 1 }])
     }
 
@@ -111,7 +111,7 @@ struct ServiceActionTests {
         #expect(driver.text.contains("image shop/web:5 → shop/web:4"))
         #expect(driver.text.contains("environment COLOR blue → none"))
         #expect(driver.text.contains("The service returns to release 1 (shop/web:4)"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         let version = try #require(demo.builder.store.service(demo.web)?.meta.version)
         #expect(driver.takeCommands() == [.rollbackService(demo.web, version: version)])
     }
@@ -142,7 +142,7 @@ struct ServiceActionTests {
         var driver = driver()
         driver.type("^l")
         #expect(driver.text.contains("rejected: the service has no earlier release"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(driver.takeEffects() == [])
     }
 
@@ -152,7 +152,7 @@ struct ServiceActionTests {
         demo.beginUpdate()
         demo.pauseUpdate()
         var driver = driver(at: 4, demo.builder)
-        driver.type("Z<tab><enter>")
+        driver.type("Z<enter>")
         let service = try #require(demo.builder.store.service(demo.web))
         #expect(
             driver.takeCommands() == [
@@ -172,7 +172,7 @@ struct ServiceActionTests {
         driver.type("^d")
         #expect(driver.text.contains("this cannot be undone"))
         #expect(driver.text.contains("the service belongs to stack shop"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(driver.takeCommands() == [])
         driver.type("^dshop_web<enter>")
         #expect(driver.takeCommands() == [.removeService(demo.web)])

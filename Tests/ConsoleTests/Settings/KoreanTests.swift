@@ -79,7 +79,7 @@ struct KoreanTests {
         driver.command("language ko")
         driver.command("services")
         driver.type("N")
-        #expect(driver.text.contains("서비스 1/5 이름 ↑"))
+        #expect(driver.text.contains("서비스 [5] 이름 ↑"))
         driver.type("<shift-right>O")
         #expect(driver.text.contains("레플리카 ↑"))
     }
@@ -102,7 +102,7 @@ struct KoreanTests {
         driver.command("drain node4")
         #expect(driver.text.contains("노드 node4 드레인"))
         #expect(driver.text.contains("[ 취소 ]  [ 드레인 ]"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         #expect(driver.takeCommands().count == 1)
     }
 

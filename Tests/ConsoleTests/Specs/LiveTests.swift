@@ -27,7 +27,7 @@ struct LiveTests {
         #expect(driver.text.contains("-     \"Init\": true"))
         #expect(driver.text.contains("+     \"Init\": false"))
         #expect(driver.takeEffects() == [])
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         let version = try #require(demo.builder.store.service(demo.worker)?.meta.version)
         guard case .changeSpec(let reference, version, edit, _)? = driver.takeEffects().first else {
             Issue.record("it was not sent")
@@ -75,7 +75,7 @@ struct LiveTests {
         let before = try #require(demo.builder.store.service(id))
         var driver = ConsoleDriver(demo.builder)
         driver.command("hold \(before.name)")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         guard case .updateService(id, _, let held)? = driver.takeCommands().first else {
             Issue.record("nothing was held")
             return
@@ -90,7 +90,7 @@ struct LiveTests {
         #expect(driver.text.contains("update PAUSED"))
         #expect(driver.text.contains("resume or roll back"))
         driver.command("resume \(before.name)")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         guard case .updateService(id, _, let resumed)? = driver.takeCommands().first else {
             Issue.record("it was not resumed")
             return
@@ -170,7 +170,7 @@ struct LiveTests {
                 + "--secret-add source=shop_password-v2,target=password,uid=0,gid=0,mode=0444 "
                 + "shop_db"
         )
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         guard case .rotateData(let rotation, _)? = driver.takeEffects().first else {
             Issue.record("nothing was rotated")
             return

@@ -78,7 +78,7 @@ struct StackPageTests {
         driver.send(.stackPlan(OperationID(number: 2), .success(StackPlanText(lines: [line]))))
         driver.type("v")
         #expect(driver.text.contains("no config or secret has changed"))
-        driver.type("<enter><tab><enter>")
+        driver.type("<enter><enter>")
         #expect(driver.takeEffects().last == .deployStack(OperationID(number: 2)))
     }
 
@@ -88,7 +88,7 @@ struct StackPageTests {
         let id = OperationID(number: 1)
         let line = StackPlanText.Line(.added, LocalizedText(named: "service s_a"))
         driver.send(.stackPlan(id, .success(StackPlanText(lines: [line]))))
-        driver.type("<enter><tab><enter>")
+        driver.type("<enter><enter>")
         driver.type("u")
         #expect(driver.text.contains("there is no partial deployment to revert"))
         let error = EngineError(status: 400, message: "failed to create service s_a: no")

@@ -97,9 +97,9 @@ struct FilterTests {
         driver.send(.input(.paste(SafeText(sanitizing: filter))))
         driver.type("<enter>")
         #expect(names(driver).count == 5)
-        #expect(driver.text.contains("services 1/5 " + message))
+        #expect(driver.text.contains("services [5] " + message))
         driver.type("<esc>")
-        #expect(driver.text.contains("services 1/5 ──"))
+        #expect(driver.text.contains("services [5] ──"))
     }
 
     @Test func `highlights matches next to multibyte symbols and characters`() {

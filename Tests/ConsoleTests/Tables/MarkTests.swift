@@ -25,7 +25,7 @@ struct MarkTests {
         #expect(text.contains("service shop_api ·"))
         #expect(text.contains("service shop_web ·"))
         #expect(text.contains("docker service update --force shop_api && docker service update"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         let expected = try [demo.api, demo.web].map { id in
             let service = try #require(demo.builder.store.service(id))
             var spec = service.spec
@@ -105,7 +105,7 @@ struct MarkTests {
 
     @Test mutating func `drops a marked object from the dialog when it is removed`() {
         var driver = driver("services")
-        driver.type("jjj<space><space>r<tab>")
+        driver.type("jjj<space><space>r")
         #expect(driver.dialog?.parts.count == 2)
         demo.builder.remove(demo.worker)
         driver.show(demo.builder)

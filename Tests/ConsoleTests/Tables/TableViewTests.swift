@@ -212,7 +212,7 @@ struct TableViewTests {
         var driver = driver("services")
         driver.type("/shop_web<enter>c")
         #expect(driver.takeEffects() == [.copy("shop_web")])
-        driver.type("<esc><space><space>C")
+        driver.type("<esc><space><space>^y")
         guard case .copy(let text)? = driver.takeEffects().first else {
             Issue.record("nothing was copied")
             return
@@ -228,9 +228,9 @@ struct TableViewTests {
         #expect(picture.contains("shop_web"))
     }
 
-    @Test func `on nodes, c pauses and C copies`() {
+    @Test func `on nodes, c pauses and Ctrl-Y copies`() {
         var driver = driver("nodes")
-        driver.type("C")
+        driver.type("^y")
         #expect(driver.takeEffects() == [.copy("node1")])
         driver.type("c")
         #expect(driver.dialog != nil)

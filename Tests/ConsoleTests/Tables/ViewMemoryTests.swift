@@ -47,7 +47,7 @@ struct ViewMemoryTests {
         var driver = ConsoleDriver(size: Size(columns: 120, rows: 40))
         driver.type("N")
         let again = next(after: try #require(memory(&driver).last))
-        #expect(again.text.contains("services 1/5 by name"))
+        #expect(again.text.contains("services [5] by name"))
     }
 
     @Test func `persists selected columns unless the configuration sets others`() throws {

@@ -16,7 +16,9 @@ struct WideTableTests {
         guard let row = rows.first(where: { $0.contains("NAME") }) else {
             return ([], false, false)
         }
-        let fields = row.split { " │‹›↑↓".contains($0) }.map(String.init)
+        let fields = row.replacing("TOTAL MEM", with: "MEM").replacing("CPUS", with: "CPU").split {
+            " │‹›↑↓".contains($0)
+        }.map(String.init)
         return (fields, row.hasPrefix("‹"), row.hasSuffix("›"))
     }
 

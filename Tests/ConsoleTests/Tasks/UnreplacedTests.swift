@@ -40,7 +40,7 @@ struct UnreplacedTests {
         var (live, node) = try replica(scenario.policy, kills: scenario.kills)
         let web = try live.service("web").id
         let old = live.store.currentTask(of: web, in: .slot(1))?.id
-        live.command(line.replacing("NODE", with: node))
+        live.preview(line.replacing("NODE", with: node))
         let warning = "web: 1 task will not be replaced because of the restart policy"
         #expect(live.text.contains(warning) != scenario.isReplaced)
         let name = [node, "web.1"].first { live.text.contains("type \($0) to confirm") }

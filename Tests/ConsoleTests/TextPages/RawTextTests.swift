@@ -203,7 +203,7 @@ struct RawTextTests {
     @Test func `the operations log's raw view includes each request and its result`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("update worker")
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         driver.send(.outcome(OperationID(number: 1), .failure(.outOfSequence)))
         driver.type("<esc>")
         driver.command("ops")

@@ -151,7 +151,7 @@ struct PastTests {
         driver.pass(.seconds(300))
         driver.type("<lt><lt><lt>B")
         #expect(driver.text.contains("all changes in the last 5m"))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         guard case .branch(moment, let id)? = driver.takeEffects().first else {
             Issue.record("nothing was asked for")
             return
@@ -172,7 +172,7 @@ struct PastTests {
         var (driver, _) = scenario(settings: settings)
         driver.type("<f8><lt><lt>B")
         #expect(driver.text.contains("Both files are deleted when this cluster's console exits."))
-        driver.type("<tab><enter>")
+        driver.type("<enter>")
         guard case .branch(_, let id)? = driver.takeEffects().first else {
             Issue.record("nothing was asked for")
             return
@@ -212,7 +212,7 @@ struct PastTests {
         for (columns, rows) in Golden.sizes + [(100, 30)] {
             var (driver, _) = scenario(columns, rows)
             driver.type("<f8><lt>")
-            try Golden.check(driver.grid(), "past")
+            try Golden.check(driver.summaryGrid(), "past")
         }
     }
 

@@ -44,7 +44,32 @@ import Testing
         #expect(driver.takeEffects().contains { if case .stopAsking = $0 { true } else { false } })
     }
 
+    @Test(arguments: [(5, true), (50, false)])
+    func `samples a small cluster in the background`(nodes: Int, isSampled: Bool) {
+        var settings = ConsoleSettings()
+        settings.showsGauges = true
+        var driver = ConsoleDriver(nil, settings: settings)
+        driver.show(hugeCluster(nodes: nodes, tasksPerNode: 20))
+        #expect(driver.usageCall?.call.isBackground == (isSampled ? true : nil))
+    }
+
     // MARK: - Display
+
+    @Test func `the dashboard shows gauges once the nodes respond`() throws {
+        let demo = DemoCluster()
+        var settings = ConsoleSettings()
+        settings.showsGauges = true
+        var driver = ConsoleDriver(nil, settings: settings)
+        driver.show(demo.builder)
+        #expect(!driver.text.contains("CPU%"))
+        driver.measure(demo.builder.store) { _ in (0.5, 10 << 20) }
+        // node4 runs five tasks on four CPUs.
+        #expect(driver.line("node4  ● ready")?.contains("■■■·· 62.5%") == true)
+        #expect(driver.line("shop_api  ")?.contains("█  150%") == true)
+        driver.type("C")
+        driver.pass(.seconds(1))
+        #expect(driver.model.table?.visibleEntries(height: 9).last?.reference == .service(demo.db))
+    }
 
     @Test func `sums usage for services, stacks and nodes`() throws {
         let demo = DemoCluster()

@@ -244,6 +244,8 @@ extension ClusterEventBuilder {
 /// A task state change that is reported as an event.
 private enum TaskEvent: Int {
     case running, failed, rejected, complete, orphaned, stuck
+    /// The task is pending while the task that it replaces stops.
+    case queued
 
     init?(_ change: Difference<SwarmTask>) {
         guard let after = change.after else { return nil }
@@ -271,6 +273,7 @@ private enum TaskEvent: Int {
         case .failed, .rejected, .orphaned: .bad
         case .complete: .off
         case .stuck: .warn
+        case .queued: .progress
         }
     }
 
@@ -282,7 +285,7 @@ private enum TaskEvent: Int {
         case .rejected: "rejected"
         case .complete: "complete"
         case .orphaned: "orphaned"
-        case .stuck: "pending"
+        case .stuck, .queued: "pending"
         }
     }
 
@@ -294,6 +297,7 @@ private enum TaskEvent: Int {
         case .complete: "completed"
         case .orphaned: "were orphaned"
         case .stuck: "cannot be scheduled"
+        case .queued: "are pending while their old tasks stop"
         }
     }
 }
@@ -303,7 +307,8 @@ extension ClusterEventBuilder {
         var groups: [(service: ServiceID, event: TaskEvent, tasks: [SwarmTask], count: Int)] = []
         var slots: [ServiceID: [Int]] = [:]
         for change in changes {
-            guard let event = TaskEvent(change), let task = change.after else { continue }
+            guard var event = TaskEvent(change), let task = change.after else { continue }
+            if event == .stuck, cluster.waitsForOldTask(task) { event = .queued }
             if let index = slots[task.serviceID]?.first(where: { groups[$0].event == event }) {
                 groups[index].count += 1
                 if groups[index].tasks.count < Self.groupLimit { groups[index].tasks.append(task) }
@@ -364,6 +369,7 @@ extension ClusterEventBuilder {
         case .complete: return "\(name) completed\(location)"
         case .orphaned: return "\(name) orphaned\(location)"
         case .stuck: return "\(name) cannot be scheduled\(error)"
+        case .queued: return "\(name) is pending while its old task stops\(error)"
         }
     }
 }

@@ -22,7 +22,6 @@ struct ClusterState: Sendable {
     private var nodeIndices: [NodeID: Int] = [:]
     private(set) var usage = ReferenceIndex()
     private(set) var stacks = StackIndex()
-    private(set) var hues = VersionHues()
     private(set) var restarts = RestartLoops()
     /// Counts changes that leave the store version unchanged, as happens with a live cluster or a
     /// recording.
@@ -36,7 +35,6 @@ struct ClusterState: Sendable {
         orderNodes()
         orderServices()
         stacks = StackIndex(store: snapshot.store)
-        for id in serviceOrder { snapshot.store.service(id).map { hues.record($0) } }
         noteZones()
         restarts = RestartLoops(in: snapshot.store)
     }
@@ -62,7 +60,6 @@ struct ClusterState: Sendable {
         if differences.services.contains(where: { $0.changesNames }) { orderServices() }
         if differences.services.contains(where: { $0.changesUsage }) { rebuildUsage() }
         if differences.changesStacks { stacks = StackIndex(store: next.store) }
-        for change in differences.services { change.after.map { hues.record($0) } }
         restarts.record(differences, in: next.store)
         return differences
     }

@@ -95,6 +95,8 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case redraw
     /// Write a file and report its path with ``ConsoleMessage/saved(_:)``.
     case save(SavedText, destination: SaveDestination)
+    /// Like `save`, for a picture of the screen. See ``SaveDestination/chosen(_:forcedBy:)``.
+    case savePicture(SavedPicture, path: String, forcedBy: String?)
     /// Copy text to the terminal's clipboard.
     case copy(String)
     /// Open a URL in the user's browser, if one is available.

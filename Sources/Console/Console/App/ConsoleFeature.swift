@@ -40,6 +40,7 @@ extension ConsoleModel {
         DockerFeature.self, StackFeature.self, AccessFeature.self, ShellFeature.self,
         StorageFeature.self, UsageFeature.self, ForecastFeature.self, PostMortemFeature.self,
         ForwardFeature.self, NetworkFeature.self, PluginFeature.self, PromptFeature.self,
+        PresenterFeature.self, ReplayFeature.self, TypingFeature.self,
     ]
 
     /// Sends an event to every feature, and returns their effects.

@@ -7,7 +7,10 @@ extension ConsoleModel {
         switch event {
         case .key(let key):
             lastInput = now
-            return handle(key)
+            present(key)
+            // A solution's keys are meant for the console, however fast they come.
+            if lessons.isPressingKey { return handle(key) }
+            return handle(typed: key) { $0.handle(key) }
         case .mouse(let event): return handle(event)
         case .paste(let text):
             lastInput = now
@@ -93,6 +96,7 @@ extension ConsoleModel {
             if let cluster { dialog.refresh(in: cluster) }
             layer = .dialog(dialog)
         default:
+            if openPrompt(withDocker: text) { return }
             toast("cannot paste here: press : or / to open an input first", .warning)
         }
     }

@@ -64,6 +64,7 @@ extension ConsoleModel {
         guard button == .cancel || button == .field || dialog.isReady else { return [] }
         var dialog = dialog
         dialog.focus = button
+        dialog.keepFocus()
         layer = .dialog(dialog)
         return button == .field ? [] : handle(.key(.enter))
     }

@@ -23,7 +23,7 @@ extension Page {
     var surface: ScreenKind {
         switch body {
         case .table(let table): table.kind.surface
-        case .rollout: .rollout
+        case .rollout(let page): page.subject.service == nil ? .stackRollout : .rollout
         case .logs: .logs
         case .text(let text): text.content.surface
         case .dashboard(let dashboard):
@@ -43,7 +43,7 @@ extension ConsoleModel {
     var selection: ObjectReference? {
         switch pages.top.body {
         case .table, .dashboard: return table?.selection
-        case .rollout(let rollout): return .service(rollout.service)
+        case .rollout(let rollout): return rollout.subject
         case .logs(let page):
             return page.target.reference
         case .text(let text): return text.content.reference

@@ -95,7 +95,7 @@ extension ConsoleModel {
         switch pages.top.body {
         case .table(let table): ticks += ageTicks(table, in: cluster).map { $0 / clock.speed }
         case .rollout(let page):
-            if rollouts.tracker(of: page.service)?.state?.isActive == true {
+            if rollouts.trackers(of: page.subject).contains(where: { $0.state?.isActive == true }) {
                 ticks.append(.seconds(1))
             }
         case .dashboard: ticks += fadingFailure(in: cluster).map { $0 / clock.speed }

@@ -44,6 +44,8 @@ package struct ConsoleModel: Sendable {
     var hints: Hints
     var showsHeader = true
     var showsCrumbs = true
+    /// Whether dialogs show their details and the docker command.
+    var showsDialogDetails = false
     /// The key that started the current change, for the operation log.
     var origin = SafeText()
     var hasStarted = false
@@ -69,11 +71,14 @@ package struct ConsoleModel: Sendable {
     var networks = NetworkFeature()
     var plugins = PluginFeature()
     var postMortem = PostMortemFeature()
+    var presenter: PresenterFeature
     var promptHistory = PromptFeature()
     var rebalances = RebalanceFeature()
+    var replaying: ReplayFeature
     var shells = ShellFeature()
     var stacks = StackFeature()
     var storage = StorageFeature()
+    var typing = TypingFeature()
     var usage = UsageFeature()
     var warnings = WarningFeature()
 
@@ -81,6 +86,8 @@ package struct ConsoleModel: Sendable {
         self.settings = settings
         hints = Hints(areEnabled: settings.showsHints)
         memory = settings.memory
+        replaying = ReplayFeature(follows: settings.followsRecording)
+        presenter = PresenterFeature(isOn: settings.isPresenting)
         configured = settings
         columnChoices = Self.columnChoices(settings)
         pages = PageStack(root: .dashboard(dashboardPage()))

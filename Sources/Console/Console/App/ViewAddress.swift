@@ -80,8 +80,8 @@ extension ConsoleModel {
         switch pages.top.body {
         case .dashboard: ViewAddress("dashboard")
         case .table(let page): address(of: page)
-        case .rollout(let page): address(of: .service(page.service), .rollout)
-        case .logs(let page): address(of: page.target.reference, .logs)
+        case .rollout(let page): address(of: page.subject, .rollout)
+        case .logs(let page): page.target.reference.flatMap { address(of: $0, .logs) }
         case .text(let page): address(of: page.content)
         }
     }
@@ -203,7 +203,9 @@ extension ConsoleModel {
         case (.logs, .service(let id)): return openLogs(.service(id))
         case (.logs, .task(let id)): return openLogs(.task(id))
         case (.logs, .node(let id)): return openLogs(.node(id))
+        case (.logs, .stack): return openLogs(.merged([reference]))
         case (.rollout, .service(let id)): return openRollout(id)
+        case (.rollout, .stack): return openRollout(of: reference)
         case (.describe, _): return openText(.describe(reference))
         case (.json, _): return openText(.json(reference))
         case (.why, .service(let id)): return openText(.why(.next(id)))

@@ -15,6 +15,9 @@ struct Command: Sendable {
         case linkEnd
         /// A node or a service.
         case labelled
+        case serviceOrStack
+        /// A service, stack or node.
+        case logSource
         /// An object kind or an object name.
         case object
         /// The first argument of `fault`.
@@ -96,7 +99,8 @@ extension Command {
 /// All console commands.
 enum CommandRegistry {
     static let all: [Command] =
-        ViewCommands.all + AddressCommands.all + ServiceCommands.all + NodeCommands.all
+        ViewCommands.all + AddressCommands.all + PresenterCommands.all + [ReplayFeature.command]
+        + ServiceCommands.all + NodeCommands.all
         + LabelCommand.all
         + SwarmCommands.all
         + FaultCommands.all + NetworkCommands.all + ForecastCommands.all + RebalanceCommands.all

@@ -34,7 +34,7 @@ enum ConsoleCommands {
         Command("suspend", "suspend to the shell; resume with fg") { _, _ in [.suspend] },
         Command(
             "save [FILE]",
-            "save this view to a file; save! overwrites an existing file",
+            "save this view as text, or as a picture (.svg, .html); save! overwrites a file",
             arguments: [.text],
             counts: 0...1,
             takesForce: true

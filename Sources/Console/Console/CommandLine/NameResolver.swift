@@ -125,6 +125,26 @@ struct NameResolver {
         return first
     }
 
+    /// Returns the stack with exactly this name, unless a service has it too.
+    func stackIfAny(_ text: String) -> ObjectReference? {
+        cluster.store.service(named: text) == nil && cluster.stack(named: text) != nil
+            ? .stack(text) : nil
+    }
+
+    /// Finds a stack, service, node or task.
+    func logSource(_ text: String) throws(CommandRejection) -> ObjectReference {
+        if let stack = stackIfAny(text) { return stack }
+        if let service = try? service(text) { return .service(service.id) }
+        if let node = try nodeIfAny(text) { return .node(node.id) }
+        do {
+            return .task(try task(text).id)
+        } catch  where text.contains(where: ".@".contains) {
+            throw error
+        } catch {
+            throw CommandRejection("no service, stack, task or node matches \(text)")
+        }
+    }
+
     func stack(_ text: String) throws(CommandRejection) -> String {
         let names = cluster.stacks.names
         return try find(text, "stack", in: names, id: { _ in "" }, name: { $0 })

@@ -113,7 +113,7 @@ struct Completion: Sendable {
         let all =
             choices.count <= 1
             ? (CommandRegistry.all.map(\.name) + model.settings.aliases.map(\.name)).sorted()
-            : Self.arguments(choices, model: model)
+            : Self.candidates(after: choices, model: model)
         candidates = Array(all.filter { $0.hasPrefix(word) }.prefix(Self.limit))
     }
 
@@ -147,28 +147,28 @@ struct Completion: Sendable {
         )
     }
 
-    private static func arguments(_ choices: [String], model: ConsoleModel) -> [String] {
+    private static func candidates(after typed: [String], model: ConsoleModel) -> [String] {
         // The arguments of `whatif` are themselves a command.
-        if choices.count > 2, choices[0] == "whatif" {
-            return arguments(Array(choices.dropFirst()), model: model)
+        if typed.count > 2, typed[0] == "whatif" {
+            return candidates(after: Array(typed.dropFirst()), model: model)
         }
-        guard let command = try? CommandRegistry.command(choices[0]), !command.arguments.isEmpty
+        guard let command = try? CommandRegistry.command(typed[0]), !command.arguments.isEmpty
         else {
             return []
         }
-        if choices.last?.hasPrefix("-") == true, !command.flags.isEmpty {
-            return command.flags.filter { !choices.dropLast().contains($0) }
+        if typed.last?.hasPrefix("-") == true, !command.flags.isEmpty {
+            return command.flags.filter { !typed.dropLast().contains($0) }
         }
-        let choices = choices.filter { !command.flags.contains($0) }
-        let position = min(choices.count - 2, command.arguments.count - 1)
+        let typed = typed.filter { !command.flags.contains($0) }
+        let position = min(typed.count - 2, command.arguments.count - 1)
         var argument = command.arguments[position]
-        if position == 1, argument != .text, ViewCommands.kinds.contains(choices[1]) {
+        if position == 1, argument != .text, ViewCommands.kinds.contains(typed[1]) {
             switch command.arguments[0] {
-            case .arguments, .object: argument = kind(choices[1])
+            case .arguments, .object: argument = kind(typed[1])
             default: break
             }
         }
-        return names(argument, model: model, word: choices.last ?? "")
+        return names(argument, model: model, word: typed.last ?? "")
     }
 
     private static func kind(_ word: String) -> Command.Argument {
@@ -206,6 +206,9 @@ struct Completion: Sendable {
         return switch argument {
         case .node: cluster.nodeArguments
         case .service: cluster.serviceOrder.compactMap { store.service($0)?.name }
+        case .serviceOrStack, .logSource:
+            store.services.flatMap { [$0.name, $0.stack].compactMap(\.self) }.uniqued().sorted()
+                + (argument == .logSource ? cluster.nodeArguments : [])
         case .labelled:
             cluster.nodeArguments
                 + cluster.serviceOrder.compactMap { store.service($0)?.name }

@@ -53,30 +53,26 @@ enum ViewCommands {
             throw CommandRejection("no such service or node: \(name)")
         },
         Command(
-            "rollout SERVICE",
-            "show a service's update progress by slot",
+            "rollout SERVICE|STACK",
+            "show the update progress of a service or stack by slot",
             docker: "docker service inspect --pretty SERVICE",
-            arguments: [.service],
-            counts: 1...1
-        ) { model, call throws(CommandRejection) in
-            let service = try model.resolver().service(call.word(0))
-            return model.openRollout(service.id)
-        },
-        Command(
-            "logs SERVICE|TASK|NODE",
-            "show logs in time order",
-            docker: "docker service logs -f SERVICE",
-            arguments: [.labelled],
+            arguments: [.serviceOrStack],
             counts: 1...1
         ) { model, call throws(CommandRejection) in
             let resolver = try model.resolver()
-            if let service = try? resolver.service(call.word(0)) {
-                return model.openLogs(.service(service.id))
-            }
-            if let node = try resolver.nodeIfAny(call.word(0)) {
-                return model.openLogs(.node(node.id))
-            }
-            return model.openLogs(.task(try resolver.task(call.word(0)).id))
+            if let stack = resolver.stackIfAny(call.word(0)) { return model.openRollout(of: stack) }
+            let service = try resolver.service(call.word(0))
+            return model.openRollout(service.id)
+        },
+        Command(
+            "logs SERVICE|STACK|TASK|NODE …",
+            "show the merged logs in time order",
+            docker: "docker service logs -f SERVICE",
+            arguments: [.logSource],
+            counts: 1...20
+        ) { model, call throws(CommandRejection) in
+            let subjects = try call.arguments.map(try model.resolver().logSource)
+            return LogTarget(subjects).map { model.openLogs($0) } ?? []
         },
         Command(
             "describe [KIND] NAME",

@@ -5,50 +5,74 @@ import Cells
 /// A pane without a position is hidden.
 struct DashboardLayout: Hashable, Sendable {
     private var areas: [DashboardPage.Pane: Rect] = [:]
+    /// The rows for update progress and the latest events, if the events pane is hidden.
+    private(set) var ticker = Self.nowhere
+
+    private static let nowhere = Rect(row: 0, column: 0, rows: 0, columns: 0)
+    private static let least = PaneLayout.fewestFramedRows
 
     init(_ dashboard: DashboardPage, in content: Rect) {
         // Require 99 columns, not 100, so that each half of a split 200-column screen shows all
         // panes despite the divider.
         if content.columns >= 99, content.rows >= 18 {
-            spread(
-                content,
-                dashboard.split,
-                rows: max(dashboard.services.count, dashboard.nodes.count),
-                services: dashboard.services.count
-            )
-        } else if content.columns >= 50, content.rows >= 14 {
-            let (top, bottom) = content.splitTop((content.rows * 9 + 10) / 20)
-            areas[.services] = top
-            areas[dashboard.focus == .services ? .map : dashboard.focus] = bottom
+            spread(dashboard, in: content)
         } else {
-            areas[dashboard.focus] = content
+            stack(dashboard, in: content)
         }
     }
 
-    private mutating func spread(_ content: Rect, _ split: DashboardSplit, rows: Int, services: Int)
-    {
-        let requested = rows + 3
-        let height = split.upper.map { max(5, content.rows * $0 / 100) }
-        let (upper, rest) = content.splitTop(
-            height ?? min(max(6, requested), content.rows * 2 / 5)
-        )
-        // The map needs one row per service, a heading and a legend. The log gets the rest.
-        let mapRequest = max(rest.rows / 3, min(services + 4, rest.rows * 2 / 3))
-        // Keep enough rows for a frame, because the frame holds the pane's title.
-        let least = PaneLayout.fewestFramedRows
-        let mapRows = max(least, min(mapRequest, rest.rows - least))
-        let (middle, lower) = rest.splitTop(mapRows)
-        let left = content.columns * split.left / 100
-        let (services, nodes) = upper.splitLeft(left)
-        let (map, events) = middle.splitLeft(left)
-        areas.merge([.services: services, .nodes: nodes, .map: map, .events: events]) { $1 }
-        areas[.logs] = lower
+    /// Shows the services above the nodes, which give way to any other pane that has the focus.
+    private mutating func stack(_ dashboard: DashboardPage, in content: Rect) {
+        let second = dashboard.focus == .services ? .nodes : dashboard.focus
+        var panes = content
+        if content.rows >= 9, [.services, .nodes].contains(dashboard.focus) {
+            (panes, ticker) = content.splitBottom(content.rows >= 20 ? 3 : 2)
+        }
+        guard content.columns >= 50, content.rows >= 14 else {
+            areas[dashboard.focus] = panes
+            return
+        }
+        let lower =
+            second == .nodes
+            ? max(Self.least, min(dashboard.nodes.count + 3, panes.rows / 2))
+            : panes.rows * 11 / 20
+        set(.services, second, to: panes.splitBottom(lower))
     }
 
-    func rect(of pane: DashboardPage.Pane) -> Rect {
-        areas[pane] ?? Rect(row: 0, column: 0, rows: 0, columns: 0)
+    /// Shows the services at full width, the nodes next to the map, and then the events and logs.
+    private mutating func spread(_ dashboard: DashboardPage, in content: Rect) {
+        let (least, services) = (Self.least, dashboard.services.count)
+        let height = dashboard.split.upper.map { content.rows * $0 / 100 }
+        let fitting = min(max(6, services + 3), content.rows * 2 / 5)
+        let (upper, rest) = content.splitTop(
+            min(max(least, height ?? fitting), content.rows - 2 * least)
+        )
+        // The map needs one row per service, a heading and a legend.
+        let desired = max(dashboard.nodes.count + 3, services + 4)
+        let (middle, lower) = rest.splitTop(max(least, min(desired, rest.rows * 11 / 20)))
+        let left = content.columns * dashboard.split.left / 100
+        areas[.services] = upper
+        set(.nodes, .map, to: middle.splitLeft(left))
+        if lower.rows >= 2 * least {
+            set(.events, .logs, to: lower.splitTop(max(least, min(10, lower.rows / 2))))
+        } else {
+            set(.events, .logs, to: lower.splitLeft(left))
+        }
     }
+
+    private mutating func set(
+        _ one: DashboardPage.Pane,
+        _ other: DashboardPage.Pane,
+        to rects: (Rect, Rect)
+    ) {
+        areas[one] = rects.0
+        areas[other] = rects.1
+    }
+
+    func rect(of pane: DashboardPage.Pane) -> Rect { areas[pane] ?? Self.nowhere }
+
     func isVisible(_ pane: DashboardPage.Pane) -> Bool { areas[pane] != nil }
+
     /// Returns the number of table rows that fit in a pane.
     func height(of pane: DashboardPage.Pane) -> Int { PaneLayout(rect(of: pane)).tableBody.rows }
 }

@@ -8,8 +8,8 @@ struct DashboardSplit: Hashable, Sendable {
     }
 
     /// The width of the left panes.
-    var left = 55
-    /// The height of the upper panes, or `nil` to fit their contents.
+    var left = 52
+    /// The height of the services pane, or `nil` to fit its contents.
     var upper: Int?
 
     static let range = 20...80

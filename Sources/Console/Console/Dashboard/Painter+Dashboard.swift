@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import SwarmModel
 
 extension Painter {
@@ -32,6 +33,7 @@ extension Painter {
         if layout.isVisible(.map) { drawMap(dashboard, in: layout.rect(of: .map)) }
         if layout.isVisible(.events) { drawEvents(dashboard, in: layout.rect(of: .events)) }
         if layout.isVisible(.logs) { drawDashboardLogs(dashboard, in: layout.rect(of: .logs)) }
+        drawTicker(in: layout.ticker)
     }
 
     /// Registers the draggable borders, which exist only when all panes are visible.
@@ -41,21 +43,18 @@ extension Painter {
         }
         let services = layout.rect(of: .services)
         let nodes = layout.rect(of: .nodes)
-        let map = layout.rect(of: .map)
-        for upper in [services, map] {
-            let border = Rect(
-                row: upper.row + 1,
-                column: upper.endColumn - 1,
-                rows: upper.rows - 2,
-                columns: 2
-            )
-            hits.add(border, .split(.columns))
-        }
+        let between = Rect(
+            row: nodes.row + 1,
+            column: nodes.endColumn - 1,
+            rows: nodes.rows - 2,
+            columns: 2
+        )
+        hits.add(between, .split(.columns))
         let across = Rect(
             row: services.endRow - 1,
             column: services.column + 1,
             rows: 1,
-            columns: nodes.endColumn - services.column - 2
+            columns: services.columns - 2
         )
         hits.add(across, .split(.rows))
     }
@@ -66,7 +65,7 @@ extension Painter {
     private mutating func drawEvents(_ dashboard: DashboardPage, in rect: Rect) {
         let events = model.shownEvents
         let isFocused = dashboard.focus == .events
-        let title: Line = [Span("events", .title), Span(" \(events.count)", .text)]
+        let title: Line = [Span("events", .title), Span(" [\(events.count)]".safe, .text)]
         let pane = drawFrame(rect, title: title, isFocused: isFocused)
         let area = pane.inner
         if events.isEmpty {
@@ -78,23 +77,48 @@ extension Painter {
                 in: area
             )
         }
-        let top = max(0, min(dashboard.eventIndex - area.rows + 1, events.count - area.rows))
-        for (offset, event) in events.reversed().dropFirst(top).prefix(area.rows).enumerated() {
-            let row = area.row + offset
-            let wall = model.cluster?.snapshot.wallTime(of: event.moment).nanoseconds ?? 0
-            let line: Line = [
-                Span(Age.timeOfDay(nanoseconds: wall) + " ", .dim), Span(event.message, event.slot),
-            ]
-            grid.write(
-                line.truncated(toWidth: area.columns),
-                row: row,
-                column: area.column,
-                in: area
-            )
-            hits.add(area.rows(offset..<offset + 1), .event(top + offset))
-            if isFocused, top + offset == dashboard.eventIndex {
-                grid.restyle(area.rows(offset..<offset + 1), slot: .cursor)
-            }
+        // An event can take two rows, so only the second half of the pane is certain to fit.
+        let top = max(0, dashboard.eventIndex - max(0, area.rows / 2 - 1))
+        var rest = area
+        for (offset, event) in events.reversed().dropFirst(top).enumerated() {
+            guard rest.rows > 0 else { break }
+            let lines = lines(of: event, width: area.columns, atMost: min(2, rest.rows))
+            let rows = draw(lines, in: &rest)
+            hits.add(rows, .event(top + offset))
+            if isFocused, top + offset == dashboard.eventIndex { grid.restyle(rows, slot: .cursor) }
+        }
+    }
+
+    private func lines(of event: ClusterEvent, width: Int, atMost count: Int) -> [Line] {
+        let wall = model.cluster?.snapshot.wallTime(of: event.moment).nanoseconds ?? 0
+        let time = Span(Age.timeOfDay(nanoseconds: wall) + " ", .dim)
+        let line: Line = [time, Span(event.message, event.slot)]
+        guard count > 1 else { return [line.truncated(toWidth: width)] }
+        let rows = line.wrapped(toWidth: width, indent: time.text.width)
+        guard rows.count > count else { return rows }
+        return rows.prefix(count - 1) + [
+            (rows[count - 1] + Line("…".safe)).truncated(toWidth: width)
+        ]
+    }
+
+    /// Draws the progress of the unfinished updates above the latest events.
+    private mutating func drawTicker(in rect: Rect) {
+        guard !rect.isEmpty, let cluster = model.cluster else { return }
+        var rest = rect.inset(rows: 0, columns: 1)
+        let active = model.rollouts.trackers.values.filter { $0.state != nil && !$0.isOver }
+        for tracker in active.sorted(by: { $0.service.name < $1.service.name }).prefix(
+            rest.rows - 1
+        ) {
+            let progress = RolloutProgress(tracker: tracker, now: model.clusterNow, in: cluster)
+            let name = Line(tracker.service.name + " ", .accent)
+            let line = name + RolloutSummary(progress).headline(width: rest.columns - name.width)
+            draw([line], in: &rest)
+        }
+        let events = model.shownEvents
+        if events.isEmpty { draw([Line("no events yet", .dim)], in: &rest) }
+        for event in events.reversed() {
+            guard rest.rows > 0 else { break }
+            draw(lines(of: event, width: rest.columns, atMost: min(2, rest.rows)), in: &rest)
         }
     }
 

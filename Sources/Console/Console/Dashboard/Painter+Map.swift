@@ -53,7 +53,7 @@ extension Painter {
         let top = min(dashboard.mapTop, map.lastTop)
         var title: Line = [Span("replica map", .title), Span(Self.scaleText(map.scale), .dim)]
         if map.lastTop > 0 {
-            title += Span(" \(top + 1)-\(top + map.height)/\(map.rowCount)".safe, .text)
+            title += Span(" · rows \(top + 1)-\(top + map.height) of \(map.rowCount)", .dim)
         }
         _ = drawFrame(rect, title: title, isFocused: dashboard.focus == .map)
         switch map.scale {
@@ -186,9 +186,6 @@ extension Painter {
     }
 
     /// Draws a task.
-    ///
-    /// The symbol shows its state and the color shows its spec version, except that problems have
-    /// their own colors.
     private mutating func drawGlyph(
         _ task: SwarmTask,
         _ cluster: ClusterState,
@@ -196,15 +193,11 @@ extension Painter {
         column: Int,
         in area: Rect
     ) {
-        let look = TaskAppearance(task)
+        let look = TaskAppearance(task, in: cluster)
         // The last reported state is unreliable while the node is not ready.
         let isKnown = task.nodeID.flatMap { cluster.store.node($0) }?.status.state == .ready
-        let isUp = task.state == .running || look.slot == .progress
-        let slot =
-            !isKnown
-            ? .unknown
-            : isUp
-                ? cluster.hues.slot(service: task.serviceID, version: task.specVersion) : look.slot
+        var slot = isKnown ? look.slot : .unknown
+        if slot == .ok, cluster.isOutdated(task) { slot = .oldVersion }
         grid.write(look.symbol, row: row, column: column, slot: slot, in: area)
     }
 
@@ -263,10 +256,9 @@ extension Painter {
         switch scale {
         case .matrix, .strips:
             line = [
-                Span("● running ", .text), Span("◐ starting ", .progress),
-                Span("○ preparing ", .progress),
-                Span("· pending ", .warn), Span("◌ stopping ", .off), Span("✗ failed ", .bad),
-                Span("color = version", .dim),
+                Span("● running ", .ok), Span("● old version ", .oldVersion),
+                Span("◐ starting ", .progress), Span("✗ failed ", .bad), Span("◌ stopping ", .off),
+                Span("○ preparing ", .progress), Span("· pending ", .warn),
             ]
         case .nodes:
             line = [
@@ -275,7 +267,7 @@ extension Painter {
                 Span("✗ down ", .bad), Span("· empty", .dim),
             ]
         }
-        line = line.truncated(toWidth: rect.columns)
+        while line.width > rect.columns + 1 { line.spans.removeLast() }
         grid.write(line, row: rect.row, column: rect.column, in: rect)
     }
 }

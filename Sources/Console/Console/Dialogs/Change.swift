@@ -91,6 +91,17 @@ indirect enum Change: Hashable, Sendable {
         }
     }
 
+    /// Whether typing replaces the prefilled input.
+    ///
+    /// Labels are a list that users add to, and replacing it would remove them all.
+    var replacesInput: Bool {
+        switch self {
+        case .scale, .image: true
+        case .flagged(let change, _): change.replacesInput
+        default: false
+        }
+    }
+
     /// Whether the change requires a simulated cluster.
     var isSimulationOnly: Bool {
         switch self {
@@ -156,6 +167,9 @@ enum AlternativeAction: Hashable, Sendable {
         case .pullFirst: "Pull first"
         }
     }
+
+    /// Whether the alternative avoids downtime and data loss that the main action can cause.
+    var isSafer: Bool { if case .safeDrain = self { true } else { false } }
 
     /// The change that performs this alternative on its own, without the dialog's main action.
     var change: Change {

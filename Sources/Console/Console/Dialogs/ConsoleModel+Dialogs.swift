@@ -35,7 +35,11 @@ extension ConsoleModel {
 
     mutating func handle(_ key: Key, _ dialog: Dialog) -> [ConsoleEffect] {
         var dialog = dialog
+        dialog.awaitsForecast = false
         switch key {
+        case .control("o"):
+            showsDialogDetails.toggle()
+            dialog.scroll = 0
         case .escape:
             layer = nil
             return []
@@ -47,6 +51,7 @@ extension ConsoleModel {
         case .control("y") where !dialog.dockerLine.isEmpty: return copy(dialog.dockerLine)
         case .left where dialog.focus != .field, .right where dialog.focus != .field:
             dialog.moveFocus(by: key == .left ? -1 : 1)
+        case .character where dialog.focus != .field: dialog.rejectStrayText()
         default:
             guard dialog.focus == .field, dialog.field.handle(key) else { break }
             if let cluster { dialog.refresh(in: cluster) }
@@ -56,6 +61,14 @@ extension ConsoleModel {
     }
 
     private mutating func enter(_ dialog: Dialog) -> [ConsoleEffect] {
+        if prefersSafeButton(in: dialog), !dialog.skipsForecast, !dialog.isUnread,
+            shownForecast?.entry.isAsked == true
+        {
+            var dialog = dialog
+            (dialog.awaitsForecast, dialog.skipsForecast) = (true, isForecastLate)
+            layer = .dialog(dialog)
+            return []
+        }
         let lacksForecast = isForecastLate && dialog.isReady && !dialog.skipsForecast
         if dialog.isUnread || lacksForecast, dialog.focus != .cancel {
             var dialog = dialog
@@ -84,6 +97,34 @@ extension ConsoleModel {
                 return beginPull(order, origin: dialog.origin, then: dialog)
             }
         }
+    }
+
+    /// A lesson's solution must press the button that its author chose.
+    private func prefersSafeButton(in dialog: Dialog) -> Bool {
+        dialog.mayPreferAlternative && !lessons.isPressingKey
+            && lessons.run?.script.isActive != true
+    }
+
+    /// Focuses the safe alternative if the forecast shows that the main action does harm.
+    ///
+    /// Otherwise, an Enter that was waiting for the forecast now confirms the dialog.
+    mutating func chooseDefaultButton() -> [ConsoleEffect] {
+        guard case .dialog(var dialog) = layer, prefersSafeButton(in: dialog),
+            let entry = shownForecast?.entry, !entry.isAsked
+        else { return [] }
+        if let harm = DialogSummary.harm(of: entry.warnings) {
+            let harmed = entry.warnings.filter { [.downtime, .data].contains($0.kind) }.compactMap(
+                \.service
+            )
+            dialog.preferAlternative(
+                because: "\(harm) (\(Amount.list(harmed.uniqued(), limit: 3)))"
+            )
+        }
+        // A failed forecast is news to the user, who must then confirm again.
+        let isConfirmed = dialog.awaitsForecast && entry.error == nil && !dialog.isUnread
+        dialog.awaitsForecast = false
+        layer = .dialog(dialog)
+        return isConfirmed ? accept(dialog) : []
     }
 
     /// Performs a dialog's action, unless changes are currently blocked or its input is incomplete.

@@ -62,14 +62,18 @@ struct Dialog: Sendable {
     /// If so, the first Enter is ignored.
     private(set) var isUnread = false
     /// Whether the user has moved the focus.
-    ///
-    /// Enter confirms the dialog even if the focus was never moved.
     private(set) var hasMoved = false
     /// Messages shown at the top of the dialog, such as the fields that changed while it was open.
     private(set) var notice: [String] = []
     var scroll = 0
     /// Whether the user has already pressed Enter once while the forecast was late.
     var skipsForecast = false
+    /// Whether the user pressed Enter before the forecast could choose the safe button.
+    var awaitsForecast = false
+    /// Why the safe alternative got the focus, or `nil` if it did not.
+    private(set) var avoided: LocalizedText?
+    /// Whether the dialog received keys that look like text for another program.
+    private(set) var hasStrayText = false
     private(set) var contents: DialogContent
 
     /// Creates a dialog for at least one change.
@@ -84,7 +88,10 @@ struct Dialog: Sendable {
         self.originalInput = originalInput ?? reader.commonInput(for: changes)
         hasUserInput = input != nil
         reader.originalInput = self.originalInput
-        let field = LineEditor(input ?? self.originalInput)
+        let field = LineEditor(
+            input ?? self.originalInput,
+            isSelected: changes.allSatisfy(\.replacesInput)
+        )
         parts = changes.map {
             DialogItem($0, contents: reader.contents(of: $0, input: field.text), cluster: cluster)
         }
@@ -120,7 +127,9 @@ struct Dialog: Sendable {
         if field.text != originalInput { hasUserInput = true }
         if !hasUserInput {
             originalInput = reader.commonInput(for: parts.map(\.change))
-            if field.text != originalInput { field = LineEditor(originalInput) }
+            if field.text != originalInput {
+                field = LineEditor(originalInput, isSelected: field.isSelected)
+            }
         }
         reader.originalInput = originalInput
         for index in parts.indices {
@@ -178,10 +187,25 @@ struct Dialog: Sendable {
 
     mutating func show(_ message: [String]) { notice = message }
 
+    /// Moves the focus to Cancel, so that the Enter at the end of the text changes nothing.
+    mutating func rejectStrayText() {
+        (focus, hasMoved, hasStrayText) = (.cancel, true, true)
+    }
+
+    /// Whether the main action has the focus only by default, although a safer one exists.
+    var mayPreferAlternative: Bool {
+        !hasMoved && focus == .accept && contents.alternative?.isSafer == true
+    }
+
+    mutating func preferAlternative(because reason: LocalizedText) {
+        (focus, avoided, awaitsForecast) = (.alternative, reason, false)
+    }
+
+    mutating func keepFocus() { hasMoved = true }
+
     mutating func moveFocus(by step: Int) {
         defer { (hasMoved, isUnread) = (true, false) }
-        // The first Tab highlights the default button instead of moving past it.
-        if !hasMoved, focus == .accept, step > 0 { return }
+        hasStrayText = false
         var order: [Focus] = hasField ? [.field, .cancel] : [.cancel]
         if isReady { order.append(.accept) }
         if isReady, contents.alternative != nil { order.append(.alternative) }

@@ -53,7 +53,6 @@ private struct KeptPart: Sendable {
     let rect: Rect
     let cells: Grid
     let hits: ArraySlice<HitMap.Part>
-    let note: Int
 }
 
 extension Painter {
@@ -76,31 +75,28 @@ extension Painter {
     /// Draws a part, or copies it from the previous frame.
     ///
     /// `content` must include everything that the part depends on. Pass `nil` to always draw.
-    /// `draw` must stay inside `rect`. The number that `draw` returns is cached with the part and
-    /// returned.
+    /// `draw` must stay inside `rect`.
     mutating func drawKept(
         _ content: PartContent?,
         in rect: Rect,
-        _ draw: (inout Painter) -> Int
-    ) -> Int {
+        _ draw: (inout Painter) -> Void
+    ) {
         guard let content else { return draw(&self) }
         if let part = memory.part(content, in: rect) {
             grid.draw(part.cells, row: rect.row, column: rect.column)
             hits.add(part.hits)
             memory.keep(part)
-            return part.note
+            return
         }
         let before = hits.parts.count
-        let note = draw(&self)
+        draw(&self)
         memory.keep(
             KeptPart(
                 content: content,
                 rect: rect,
                 cells: grid.part(rect),
-                hits: hits.parts[before...],
-                note: note
+                hits: hits.parts[before...]
             )
         )
-        return note
     }
 }

@@ -11,6 +11,8 @@ struct ScreenLayout: Hashable, Sendable {
     let lesson: Rect
     /// The timeline, while history is shown.
     let timeline: Rect
+    /// The pressed keys and the caption, in presenter mode.
+    let presenter: Rect
     /// The key hints or the input line.
     let footer: Rect
 
@@ -19,16 +21,20 @@ struct ScreenLayout: Hashable, Sendable {
         showsHeader: Bool = true,
         showsCrumbs: Bool = true,
         showsTimeline: Bool = false,
-        lessonRows: Int = 0
+        lessonRows: Int = 0,
+        presenterRows: Int = 0
     ) {
-        var headerRows = size.rows >= 16 ? 2 : (size.rows >= 5 ? 1 : 0)
+        let isTall = size.rows >= (presenterRows > 0 ? 24 : 16)
+        var headerRows = isTall ? 2 : (size.rows >= 5 ? 1 : 0)
         if !showsHeader { headerRows = 0 }
-        let crumbRows = size.rows >= 16 && showsCrumbs ? 1 : 0
+        let crumbRows = isTall && presenterRows == 0 && showsCrumbs ? 1 : 0
         let footerRows = size.rows >= 5 ? 1 : 0
         let (header, afterHeader) = Rect(size).splitTop(headerRows)
         let (crumbs, afterCrumbs) = afterHeader.splitTop(crumbRows)
         let (lesson, afterLesson) = afterCrumbs.splitTop(lessonRows)
-        let (body, footer) = afterLesson.splitBottom(footerRows)
+        let (aboveFooter, footer) = afterLesson.splitBottom(footerRows)
+        let (body, presenter) = aboveFooter.splitBottom(presenterRows)
+        self.presenter = presenter
         self.lesson = lesson
         let (content, timeline) = body.splitBottom(showsTimeline && body.rows >= 3 ? 1 : 0)
         self.timeline = timeline
@@ -73,7 +79,8 @@ extension ConsoleModel {
             showsHeader: showsHeader,
             showsCrumbs: showsCrumbs,
             showsTimeline: history.past != nil || replay != nil,
-            lessonRows: lessonRows(of: size)
+            lessonRows: lessonRows(of: size),
+            presenterRows: presenterRows(of: size)
         )
     }
 }

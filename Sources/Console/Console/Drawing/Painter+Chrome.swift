@@ -31,10 +31,7 @@ extension Painter {
                     )
                 )
             } : nil
-        _ = drawKept(content, in: rect) { painter in
-            painter.redrawHeader(in: rect)
-            return 0
-        }
+        drawKept(content, in: rect) { $0.redrawHeader(in: rect) }
     }
 
     private mutating func redrawHeader(in rect: Rect) {
@@ -132,7 +129,9 @@ extension Painter {
         let total = cluster.nodeOrder.count
         let nodes: StyleRole = cluster.readyNodes == total ? .text : .bad
         let (running, desired) = (cluster.runningTasks, cluster.store.taskTally.desired)
-        let tasks: StyleRole = running < desired ? .warn : .text
+        let cause = missing(in: cluster)
+        let isExpected = cause.spans.allSatisfy { $0.slot == .progress }
+        let tasks: StyleRole = running < desired ? (isExpected ? .progress : .warn) : .text
         // Without a quorum, node and task status is not updated.
         let isBlind =
             model.connection == .connected && !cluster.isWithoutSwarm
@@ -141,7 +140,7 @@ extension Painter {
         let parts: [Line] = [
             [Span("nodes ", .dim), Span("\(cluster.readyNodes)/\(total) ready", nodes)],
             [Span("tasks ", .dim), Span("\(running)/\(desired) running", tasks)],
-            missing(in: cluster),
+            cause,
             [Span("services ", .dim), Span("\(cluster.serviceOrder.count)")],
         ]
         return caution + parts
@@ -162,6 +161,7 @@ extension Painter {
         }
         guard cluster.runningTasks < cluster.store.taskTally.desired else { return Line() }
         // Use only the precomputed task counts, because there may be thousands of services.
+        var updating = Line()
         for id in cluster.serviceOrder {
             let tally = cluster.store.tally(of: id)
             guard tally.running < tally.desired, let service = cluster.store.service(id) else {
@@ -174,9 +174,13 @@ extension Painter {
                 service.spec.mode.replicas.map(Int.init(clamping:)) ?? .max
             )
             guard tally.running < desired else { continue }
-            return [Span("\(service.name) ", .warn), Span("\(tally.running)/\(desired)", .warn)]
+            let text = "\(service.name) \(tally.running)/\(desired)"
+            guard tally.running > 0,
+                cluster.isUpdatingNormally(service, model.rollouts, model.clusterNow)
+            else { return Line(text, .warn) }
+            if updating.isEmpty { updating = Line("\(service.name) is updating", .progress) }
         }
-        return Line()
+        return updating
     }
 
     /// Notices for unusual conditions: stale data, a frozen display, a modified clock and read-only
@@ -278,9 +282,9 @@ extension Painter {
             }
             return "\(table.kind.noun.localized) \(localized("of \(scope)"))".safe
         case .rollout(let page):
-            return localized("rollout of \(name(of: .service(page.service)))").safe
+            return localized("rollout of \(name(of: page.subject))").safe
         case .logs(let page):
-            return localized("logs of \(name(of: page.target.reference))").safe
+            return localized("logs of \(name(ofLog: page.target))").safe
         case .text(let text): return title(of: text)
         }
     }

@@ -52,6 +52,7 @@ struct Painter {
         drawTimeline(in: layout.timeline)
         drawFooter()
         drawToasts()
+        drawPresenter(in: layout.presenter)
         drawLayer()
     }
 
@@ -88,6 +89,17 @@ struct Painter {
         let position = Position(row: row, column: min(column, grid.columns - 1))
         guard grid.bounds.contains(row: position.row, column: position.column) else { return }
         grid.cursor = position
+    }
+
+    /// Draws lines at the top of an area, removes their rows from the area, and returns those rows.
+    @discardableResult
+    mutating func draw(_ lines: some Collection<Line>, in area: inout Rect) -> Rect {
+        let (top, rest) = area.splitTop(lines.count)
+        for (row, line) in zip(top.rowRange, lines) {
+            grid.write(line.truncated(toWidth: top.columns), row: row, column: top.column, in: top)
+        }
+        area = rest
+        return top
     }
 
     /// Draws a titled frame if there is room, and returns the pane's layout.

@@ -30,7 +30,9 @@ struct ForecastFeature: ConsoleFeature {
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
-        case .received(.forecast(let id, let result)): model.handle(id, result)
+        case .received(.forecast(let id, let result)):
+            model.handle(id, result)
+            return model.chooseDefaultButton()
         case .received(.placement(let question, let response)): model.handle(question, response)
         case .sync: return model.syncForecasts()
         default: break

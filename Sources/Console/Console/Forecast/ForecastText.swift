@@ -63,7 +63,7 @@ struct ForecastText {
         return line
     }
 
-    private var problem: [Line] {
+    var problem: [Line] {
         entry.error.map { [Line("  ✗ " + $0.message, .bad)] } ?? []
     }
 
@@ -244,7 +244,7 @@ struct ForecastText {
         return line
     }
 
-    private func managerLines(_ forecast: Forecast) -> [Line] {
+    func managerLines(_ forecast: Forecast) -> [Line] {
         let before = forecast.managersBefore
         let after = forecast.managersAfter
         var lines: [Line] = []
@@ -288,7 +288,7 @@ struct ForecastText {
         )
     }
 
-    private func ending(_ forecast: Forecast) -> Line {
+    func ending(_ forecast: Forecast) -> Line {
         if forecast.isCut {
             return Line(
                 "  ▲ Only the first \(Self.length(span(forecast))) simulated: the change is too large",

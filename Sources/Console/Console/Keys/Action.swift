@@ -79,7 +79,8 @@ final class Action: Sendable {
     }
 
     private static let aboutObjects: [KeyGroup] = [
-        .nodes, .services, .service, .tasks, .stacks, .networks, .configs, .secrets, .volumes,
+        .nodes, .services, .service, .tasks, .stacks, .stack, .networks, .configs, .secrets,
+        .volumes,
         .images, .objects,
     ]
 

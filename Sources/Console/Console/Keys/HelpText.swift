@@ -91,6 +91,7 @@ extension KeyGroup {
         case .services, .service: "services"
         case .tasks: "tasks"
         case .stacks: "stacks"
+        case .stack: "stack"
         case .networks: "networks"
         case .configs: "configs"
         case .secrets: "secrets"

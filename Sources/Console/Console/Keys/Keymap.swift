@@ -19,10 +19,15 @@ package struct Keymap: Sendable {
     /// The actions for each screen that can appear in the bar of keys at the bottom.
     private let withHints: [ScreenKind: [Action]]
 
-    /// The IDs of actions whose default key was free in an earlier release.
+    /// The default keys that an earlier release let users bind, by action ID.
     ///
-    /// If the user has bound that key, the user's binding takes precedence.
-    private static let yielding = ["service.pause"]
+    /// If the user has bound such a key, the user's binding takes precedence.
+    private static let yielding: [String: Key] = [
+        "service.pause": .character("p"), "copy": .control("y"), "copy.text": .character("C"),
+        "sort.cpu": .character("C"), "sort.memory": .character("M"), "stack.logs": .character("l"),
+        "stack.rollout": .character("z"), "replay.back": .character(","),
+        "replay.forward": .character("."),
+    ]
 
     /// The default key bindings.
     package static let standard = Keymap()
@@ -34,9 +39,10 @@ package struct Keymap: Sendable {
         let all =
             ActionRegistry.all.map { action in
                 if let keys = overrides[action.id] { return action.rebound(to: keys) }
-                let yields =
-                    Self.yielding.contains(action.id) && !userKeys.isDisjoint(with: action.keys)
-                return yields ? action.rebound(to: []) : action
+                guard let key = Self.yielding[action.id], userKeys.contains(key) else {
+                    return action
+                }
+                return action.rebound(to: action.keys.filter { $0 != key })
             } + plugins.map(\.action)
         var byKey: [Key: [Action]] = [:]
         var byContext: [KeyGroup: [Int]] = [:]

@@ -3,7 +3,7 @@
 /// Each screen uses several groups.
 enum KeyGroup: String, Hashable, Sendable, CaseIterable {
     case global, list, table
-    case nodes, services, service, tasks, stacks, networks, configs, secrets, volumes, images
+    case nodes, services, service, tasks, stacks, stack, networks, configs, secrets, volumes, images
     case objects
     case deck, map, events, deckLogs
     case rollout, logs, text, json, describe, plan, requests, zones, swarm, whatIf, safeDrain
@@ -15,7 +15,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
     case nodes, managers, services, tasks, stacks, networks, configs, secrets, volumes, images
     case dashboardServices, dashboardNodes, dashboardMap, dashboardEvents, dashboardLogs
     case rollout, logs, help, operations, describe, json, plan, lookup, requests, zones, secretText
-    case swarm, eventPage, aliases, messages, output, lessons
+    case stackRollout, swarm, eventPage, aliases, messages, output, lessons
     case whatIf, why, safeDrain, deployed, docker, rebalance, checks, access, forwards, disks
 
     /// The key groups that are active on this screen.
@@ -24,7 +24,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .nodes, .managers: [.global, .list, .table, .objects, .nodes]
         case .services: [.global, .list, .table, .objects, .service, .services]
         case .tasks: [.global, .list, .table, .objects, .tasks]
-        case .stacks: [.global, .list, .table, .objects, .stacks]
+        case .stacks: [.global, .list, .table, .objects, .stacks, .stack]
         case .networks: [.global, .list, .table, .objects, .networks]
         case .configs: [.global, .list, .table, .objects, .configs]
         case .secrets: [.global, .list, .table, .objects, .secrets]
@@ -36,6 +36,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .dashboardEvents: [.global, .deck, .list, .events]
         case .dashboardLogs: [.global, .deck, .deckLogs]
         case .rollout: [.global, .list, .objects, .service, .rollout]
+        case .stackRollout: [.global, .list, .objects, .stack, .rollout]
         case .logs: [.global, .list, .logs]
         case .help, .lookup, .secretText, .messages, .why, .docker, .lessons, .checks, .access:
             [.global, .list, .text]
@@ -77,6 +78,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .dashboardEvents: "dashboard · events"
         case .dashboardLogs: "dashboard · logs"
         case .rollout: "rollout"
+        case .stackRollout: "stack rollout"
         case .logs: "logs"
         case .help: "help"
         case .operations: "operations"

@@ -23,6 +23,9 @@ extension ConsoleModel {
     /// there is none.
     package var lessonWrongTurn: Int? { lessons.run?.wrongTurn }
 
+    /// The index of the other way in which the learner reached the goal, or `nil` if there is none.
+    package var lessonOutcome: Int? { lessons.run?.outcome }
+
     /// The keys and commands that the solutions used.
     package var usedLessonCommands: [String] { lessons.usedCommands }
 
@@ -50,6 +53,7 @@ extension ConsoleModel {
         }
         dialog.markRead()
         dialog.focus = .accept
+        dialog.keepFocus()
         layer = .dialog(dialog)
         return update(.input(.key(.enter)))
     }

@@ -29,7 +29,8 @@ struct KeyScript: Sendable {
             switch line {
             case .keys(let keys): items += (Key.sequence(keys) ?? []).map { .key($0) }
             case .wait(let time): items.append(.pause(time))
-            case .shell, .console: break
+            case .shell(let text), .console(let text):
+                items += (":" + text).map { .key(.character($0)) } + [.key(.enter), .key(.enter)]
             }
         }
         wait(Self.thought, from: now)

@@ -1,5 +1,5 @@
 import Basics
-import Cells
+package import Cells
 package import Lessons
 import Localization
 
@@ -8,7 +8,7 @@ enum LessonActions {
     static let all: [Action] = [
         Action(
             "lesson.keys",
-            "More lesson keys: solution, undo, restart, text, quit",
+            "More lesson keys: solution, skip, undo, restart, text, quit",
             keys: [.function(2)],
             in: [.global]
         ) { $0.awaitLessonKey() },
@@ -17,7 +17,7 @@ enum LessonActions {
         },
         Action(
             "lesson.next",
-            "Go to the next step, solving this step if needed",
+            "Continue after you reach the goal",
             keys: [.function(4)],
             in: [.global]
         ) { $0.goOnInLesson() },
@@ -46,10 +46,10 @@ enum LessonCommands {
             return [.tab(.attach("lesson:\(entry.name)"))]
         },
         Command(
-            "lesson hint|solution|undo|again|next|from here [FILE]",
+            "lesson hint|solution|undo|again|next|skip|from here [FILE]",
             "run a lesson action, or save this cluster as the start of your own lesson",
             arguments: [
-                .arguments(["again", "from", "hint", "next", "solution", "undo"]),
+                .arguments(["again", "from", "hint", "next", "skip", "solution", "undo"]),
                 .arguments(["here"]),
             ],
             counts: 1...3
@@ -59,13 +59,14 @@ enum LessonCommands {
             case "solution": return model.showSolution()
             case "undo": return model.undoInLesson()
             case "again": return model.restartStep()
-            case "next": return model.goOnInLesson()
+            case "next" where model.lessonStatus != .working: return model.goOnInLesson()
+            case "next", "skip": return model.askToSkipStep()
             case "from here":
                 let path = call.arguments.count > 2 ? call.word(2) : "lesson.yml"
                 return [.lesson(.write(path))]
             default:
                 throw CommandRejection(
-                    "usage: lesson hint|solution|undo|again|next|from here [FILE]"
+                    "usage: lesson hint|solution|undo|again|next|skip|from here [FILE]"
                 )
             }
         },
@@ -82,12 +83,11 @@ package struct LessonEntry: Hashable, Sendable {
     package var steps: Int
     /// The number of completed steps.
     package var reached: Int
-    package var isFinished: Bool
     package var isProblem: Bool
     /// The best time among the attempts in which the timer was shown.
     package var best: Duration?
 
-    package init(_ lesson: Lesson, reached: Int, isFinished: Bool, best: Duration? = nil) {
+    package init(_ lesson: Lesson, reached: Int, best: Duration? = nil) {
         self.best = best
         name = lesson.name
         number = lesson.number
@@ -97,7 +97,11 @@ package struct LessonEntry: Hashable, Sendable {
         steps = lesson.steps.count
         isProblem = lesson.kind == .trouble
         self.reached = reached
-        self.isFinished = isFinished
+    }
+
+    /// The progress mark, which follows from the counts.
+    package var mark: (symbol: String, slot: StyleRole) {
+        reached >= steps ? ("✔", .ok) : reached > 0 ? ("◐", .progress) : ("·", .dim)
     }
 }
 
@@ -121,8 +125,7 @@ package enum LessonListText {
         if lessons.isEmpty { return [Line("no lessons are available here: run skep learn", .dim)] }
         let firstProblem = lessons.first { $0.isProblem }?.name
         return lessons.flatMap { entry in
-            let (symbol, slot): (String, StyleRole) =
-                entry.isFinished ? ("✔", .ok) : entry.reached > 0 ? ("◐", .progress) : ("·", .dim)
+            let (symbol, slot) = entry.mark
             let number = entry.number.map { "\($0)" } ?? "-"
             let head: Line = [
                 Span("\(symbol) ", slot),

@@ -12,6 +12,8 @@ struct LessonFeature: ConsoleFeature {
     fileprivate(set) var usedCommands: [String] = []
     /// Whether the last error changed since the goal was checked.
     fileprivate(set) var hasNewError = false
+    /// Whether the key that is being handled comes from a solution.
+    fileprivate(set) var isPressingKey = false
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -146,16 +148,23 @@ extension ConsoleModel {
             speed: speed
         )
         if let key { effects += press(lessonKey: key) }
-        let lines = lessons.run.map { LessonStripText($0, in: self).lines }
-        lessons.run?.lines = lines ?? []
+        let text = lessons.run.map { LessonStripText($0, in: self) }
+        lessons.run?.lines = text?.lines ?? []
+        lessons.run?.feedback = text?.feedback ?? []
         return effects
     }
 
     private mutating func press(lessonKey key: Key) -> [ConsoleEffect] {
         if case .dialog(var dialog) = layer {
             dialog.markRead()
+            // In a lesson file, the first Tab or Right stays on the main button.
+            let stays = [.tab, .right].contains(key) && dialog.focus == .accept && !dialog.hasMoved
+            if stays { dialog.keepFocus() }
             layer = .dialog(dialog)
+            if stays { return [] }
         }
+        lessons.isPressingKey = true
+        defer { lessons.isPressingKey = false }
         noteLessonWord(for: key)
         acceptedAt = nil
         return handle(.key(key))
@@ -225,10 +234,10 @@ extension ConsoleModel {
 
     /// Makes the next key a lesson key.
     mutating func awaitLessonKey() -> [ConsoleEffect] {
-        withLesson { model, _ in
-            model.lessons.run?.isListening = true
-            return []
-        }
+        // This works while the lesson is busy, so that the learner can always quit.
+        guard lessons.run != nil else { return withLesson { _, _ in [] } }
+        lessons.run?.isListening = true
+        return []
     }
 
     mutating func showHint() -> [ConsoleEffect] {
@@ -238,7 +247,6 @@ extension ConsoleModel {
                 return []
             }
             model.lessons.run?.hints = run.hints % run.step.hints.count + 1
-            model.lessons.run?.top = 0
             model.lessons.run?.isSmall = false
             return []
         }
@@ -249,6 +257,10 @@ extension ConsoleModel {
         withLesson { model, run in
             guard run.phase == .working || run.phase == .reached else {
                 model.remark("no solution to show: the steps are finished")
+                return []
+            }
+            guard !run.step.solution.isEmpty else {
+                model.remark("this step has no solution")
                 return []
             }
             model.lessons.run?.playsSolution = true
@@ -264,7 +276,11 @@ extension ConsoleModel {
         layer = nil
         pages = PageStack(root: .dashboard(dashboardPage()))
         arrive()
-        lessons.run?.script = KeyScript(run.step.solution.keys, at: now)
+        let solution = run.step.solution
+        lessons.run?.script = KeyScript(
+            solution.keys.isEmpty ? solution.docker : solution.keys,
+            at: now
+        )
     }
 
     mutating func undoInLesson() -> [ConsoleEffect] {
@@ -278,16 +294,36 @@ extension ConsoleModel {
         }
     }
 
-    /// Advances to the next step.
-    ///
-    /// If the goal is not reached, the solution is applied first.
-    mutating func goOnInLesson() -> [ConsoleEffect] {
+    mutating func askToSkipStep() -> [ConsoleEffect] {
         withLesson { model, run in
+            guard run.phase == .working else { return model.goOnInLesson() }
+            model.lessons.run?.asksToSkip = true
+            return []
+        }
+    }
+
+    /// Applies the step's solution, if it has one, and advances to the next step.
+    private mutating func skipStep() -> [ConsoleEffect] {
+        withLesson { model, run in
+            model.lessons.run?.clock.isHelped = true
+            guard run.step.solution.docker.isEmpty else {
+                return model.submit(.skip(step: run.index, from: run.began))
+            }
+            return model.lessonContext.map { model.goOn(from: $0) } ?? []
+        }
+    }
+
+    /// Advances to the next step after the goal is reached.
+    mutating func goOnInLesson() -> [ConsoleEffect] {
+        // The learner need not watch the final scenario to its end.
+        if case .happen? = lessons.run?.pending { lessons.run?.pending = nil }
+        return withLesson { model, run in
             guard let snapshot = model.lessonContext else { return [] }
             switch run.phase {
             case .working:
-                model.lessons.run?.clock.isHelped = true
-                return model.submit(.skip(step: run.index, from: run.began))
+                let key = model.settings.keymap.text(for: "lesson.keys")
+                model.remark("the goal is not reached yet; to skip the step, press \(key), then k")
+                return []
             case .reached: return model.goOn(from: snapshot)
             case .question:
                 model.remark("press the number of an answer")
@@ -338,10 +374,15 @@ extension ConsoleModel {
     /// Handles a lesson key, or returns `nil` if the console should handle the key.
     mutating func handle(lessonKey key: Key) -> [ConsoleEffect]? {
         guard let run = lessons.run else { return nil }
+        if run.asksToSkip {
+            lessons.run?.asksToSkip = false
+            return key == .character("y") ? skipStep() : []
+        }
         if run.isListening {
             lessons.run?.isListening = false
             switch key {
             case .character("s"): return showSolution()
+            case .character("k"): return askToSkipStep()
             case .character("u"): return undoInLesson()
             case .character("a"): return restartStep()
             case .character("q"): return [.tab(.close)]
@@ -372,7 +413,7 @@ extension ConsoleModel {
 
     private mutating func turnLessonPage() {
         guard let run = lessons.run else { return }
-        let height = max(1, layout.lesson.rows - LessonStripText.fixedRows)
+        let height = max(1, lessonTextRows(of: size).text)
         let next = run.top + height
         lessons.run?.top = next < run.lines.count ? next : 0
     }

@@ -52,7 +52,11 @@ struct LessonRun: Sendable {
     /// The index in the step's `wrongTurns` of the anticipated mistake that the learner has made,
     /// if any.
     private(set) var wrongTurn: Int?
+    /// The index in the step's `outcomes` of the way in which the learner reached the goal, if any.
+    private(set) var outcome: Int?
     var hints = 0
+    /// Whether the next key confirms or cancels skipping the step.
+    var asksToSkip = false
     /// Whether F2 was just pressed, so that the next key is a lesson key.
     var isListening = false
     /// Whether the lesson text is collapsed.
@@ -71,6 +75,8 @@ struct LessonRun: Sendable {
     var due: WallTime?
     /// The text, wrapped to the width of the lesson panel.
     var lines: [Line] = []
+    /// The feedback on a mistake and the latest hint, which appear below the text.
+    var feedback: [Line] = []
     /// The error from the learner's last command, or `nil` if the command succeeded.
     var rejection: String?
     var clock: LessonClock
@@ -107,7 +113,12 @@ struct LessonRun: Sendable {
         case .working:
             verdict = judge.judge(step.goal, in: snapshot, rejection: rejection)
             wrongTurn = nil
+            // Judge every outcome each time, so that `once` does not miss a brief match.
+            let step = step
+            let outcomes = step.outcomes.map { judge.judge($0.conditions, in: snapshot).holds }
             if verdict.holds {
+                outcome = outcomes.firstIndex(of: true)
+                asksToSkip = false
                 phase = .reached
                 if isLast { clock.stop(at: now) }
                 (hints, top) = (0, 0)

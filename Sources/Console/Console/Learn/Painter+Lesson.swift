@@ -20,17 +20,21 @@ struct LessonStripText {
         keymap = model.settings.keymap
     }
 
-    /// The text for the current phase, with the newest content first.
+    /// The feedback on the learner's mistake, and the latest hint.
+    var feedback: [Line] {
+        guard run.phase == .working else { return [] }
+        let mistake = run.wrongTurn.map { text(run.step.wrongTurns[$0].answer, .warn) } ?? []
+        guard run.hints > 0 else { return mistake }
+        return text(run.step.hints[run.hints - 1], .ok, head: "hint \(run.hints)") + mistake
+    }
+
+    /// The text for the current phase.
     var lines: [Line] {
         switch run.phase {
-        case .working:
-            var lines: [Line] = []
-            if let turn = run.wrongTurn { lines += text(run.step.wrongTurns[turn].answer, .warn) }
-            for (index, hint) in run.step.hints.prefix(run.hints).enumerated().reversed() {
-                lines += text(hint, .ok, head: "hint \(index + 1)")
-            }
-            return lines + text(run.step.text)
-        case .reached: return text(run.step.explanation) + deeds
+        case .working: return text(run.step.text)
+        case .reached:
+            let outcome = run.outcome.map { run.step.outcomes[$0].answer }
+            return text(outcome ?? run.step.explanation) + deeds
         case .question:
             guard let question = run.lesson.question else { return [] }
             let answers = question.answers.enumerated().flatMap { number, answer in
@@ -61,7 +65,8 @@ struct LessonStripText {
         }
         // Omit the keys if they only type the same Docker commands at the prompt and confirm them.
         let isSame = keys.allSatisfy { $0.hasPrefix(":docker ") || $0 == "<enter>" }
-        return docker.flatMap { wrapped([Span("docker  ", .dim), Span($0, .accent)]) }
+        let title = run.step.solution.isEmpty ? [] : [Line("One solution:", .dim)]
+        return title + docker.flatMap { wrapped([Span("docker  ", .dim), Span($0, .accent)]) }
             + (isSame
                 ? [] : wrapped([Span("keys  ", .dim), Span(keys.joined(separator: " "), .key)]))
     }
@@ -93,22 +98,38 @@ struct LessonStripText {
 extension ConsoleModel {
     /// Returns the height of the lesson panel for a screen size.
     func lessonRows(of size: Size) -> Int {
-        guard let lesson = lessons.run, size.rows >= 12 else { return 0 }
-        let most = max(1, (size.rows - 4) / 2 - LessonStripText.fixedRows)
-        return LessonStripText.fixedRows + (lesson.isSmall ? 0 : min(lesson.lines.count, most))
+        guard lessons.run != nil, size.rows >= 12 else { return 0 }
+        let (text, feedback) = lessonTextRows(of: size)
+        return LessonStripText.fixedRows + text + feedback
+    }
+
+    /// Returns the rows for the text and the feedback.
+    ///
+    /// Feedback takes its rows from the console below, never from the text.
+    func lessonTextRows(of size: Size) -> (text: Int, feedback: Int) {
+        guard let lesson = lessons.run, !lesson.isSmall else { return (0, 0) }
+        let text = min(lesson.lines.count, max(1, (size.rows - 4) / 2 - LessonStripText.fixedRows))
+        return (
+            text,
+            min(lesson.feedback.count, max(2, size.rows - 10 - LessonStripText.fixedRows - text))
+        )
     }
 }
 
 extension Painter {
     mutating func drawLesson(in rect: Rect) {
         guard let run = model.lessons.run, rect.rows >= LessonStripText.fixedRows else { return }
-        grid.write(heading(of: run), row: rect.row, column: rect.column, in: rect)
-        let room = rect.rows - LessonStripText.fixedRows
-        for (offset, line) in run.lines.dropFirst(run.top).prefix(room).enumerated() {
-            grid.write(line, row: rect.row + 1 + offset, column: rect.column + 1, in: rect)
+        var area = rect
+        draw([heading(of: run)], in: &area)
+        area = area.splitLeft(1).rest
+        let (room, feedback) = model.lessonTextRows(of: grid.size)
+        draw(run.lines.dropFirst(run.top).prefix(room), in: &area)
+        draw(run.feedback.prefix(feedback), in: &area)
+        let goal = draw([state(of: run)], in: &area)
+        if run.phase == .working, run.pending == nil, !run.script.isActive {
+            let bar = Rect(row: goal.row, column: rect.column, rows: 1, columns: rect.columns)
+            grid.restyle(bar, slot: .match, attributes: .bold)
         }
-        let state = state(of: run).truncated(toWidth: rect.columns - 1)
-        grid.write(state, row: rect.endRow - 2, column: rect.column + 1, in: rect)
         grid.write(
             keys(of: run, room: room, columns: rect.columns - 1),
             row: rect.endRow - 1,
@@ -140,6 +161,12 @@ extension Painter {
         case .happen?: return Line("running the scenario …", .progress)
         default: return Line("preparing the cluster …", .progress)
         }
+        if run.asksToSkip {
+            return Line(
+                "Skip this step? It will not count as done. y: skip · any other key: stay",
+                .key
+            )
+        }
         if run.script.isActive {
             return Line("playing the solution; press any key to stop", .progress)
         }
@@ -149,7 +176,7 @@ extension Painter {
         case .finished: return Line()
         case .working, .answered:
             let language = model.settings.language.rawValue
-            var line = Line()
+            var line = run.phase == .working ? Line("GOAL  ", .key) : Line()
             // List unmet conditions first because the line may be truncated.
             for finding in run.verdict.findings.sorted(by: { !$0.holds && $1.holds }) {
                 let message = message(of: finding, in: language)
@@ -185,26 +212,23 @@ extension Painter {
                         "hint \(run.hints)/\(run.step.hints.count)"
                     )
             }
-            if run.phase != .question {
-                line =
-                    line
-                    + pair(
-                        keymap.text(for: "lesson.next"),
-                        run.phase == .working ? "skip" : "next"
-                    )
+            if ![.working, .question].contains(run.phase) {
+                line = line + pair(keymap.text(for: "lesson.next"), "continue")
             }
             line += Span(keymap.text(for: "lesson.keys") + " ", .key)
         }
         var others: [(String, LocalizedText)] = [
             ("s", "solution"), ("u", "undo"), ("a", "restart"), ("t", "text"), ("q", "quit"),
         ]
+        if run.phase == .working { others.insert(("k", "skip"), at: 1) }
         if run.lesson.kind == .trouble { others.insert(("c", "timer"), at: 3) }
         if run.lines.count > room, !run.isSmall { others.insert(("F2", "more"), at: 0) }
         func width(_ others: [(String, LocalizedText)]) -> Int {
             others.reduce(line.width) { $0 + $1.0.count + $1.1.safe.width + 3 }
         }
-        // The `c` (timer) and `t` (text) keys can be left out, because pressing F2 lists all keys.
-        for key in ["c", "t"] where !run.isListening && width(others) - others.count - 1 > columns {
+        // Some keys can be left out, because pressing F2 lists all keys.
+        for key in ["c", "t", "a"]
+        where !run.isListening && width(others) - others.count - 1 > columns {
             others.removeAll { $0.0 == key }
         }
         var wide = width(others)

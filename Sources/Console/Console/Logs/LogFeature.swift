@@ -8,7 +8,9 @@ import SwarmStore
 /// The open log streams and their lines.
 struct LogFeature: ConsoleFeature {
     fileprivate(set) var buffers: [LogStreamID: LogBuffer] = [:]
-    fileprivate(set) var nodeLogs = NodeLogs()
+    fileprivate(set) var merged = MergedLogs()
+    /// The streams of the rollout screen.
+    fileprivate(set) var rollout: RolloutStreams?
     /// The stream and service of the dashboard's log pane.
     fileprivate(set) var dashboardStream: (id: LogStreamID, service: ServiceID)?
     /// The fields to show from JSON log lines.
@@ -18,7 +20,7 @@ struct LogFeature: ConsoleFeature {
         switch event {
         case .received(.logLines(let stream, let lines, let ended)):
             let (names, now) = (model.logNames, model.now)
-            let merged = model.logs.nodeLogs.buffer(of: stream)
+            let merged = model.logs.merged.buffer(of: stream)
             model.logs.buffers[merged ?? stream]?.add(
                 lines,
                 ended: ended && merged == nil,
@@ -51,6 +53,15 @@ struct LogFeature: ConsoleFeature {
     mutating func show(fields: [String]) { self.fields = fields }
 }
 
+/// The logs that the rollout screen shows.
+struct RolloutStreams: Sendable {
+    let subject: ObjectReference
+    /// The start of the rollout, because the next rollout starts with an empty log.
+    let start: Moment?
+    let newTasks: LogStreamID
+    var failure: (task: TaskID, stream: LogStreamID)?
+}
+
 extension ConsoleModel {
     /// The time that a service must stay selected before the dashboard loads its log.
     private static let dashboardLogRest = Duration.milliseconds(300)
@@ -64,9 +75,7 @@ extension ConsoleModel {
             guard case .logs(var page) = pages.path[index].body else { continue }
             if let stream = page.stream, logs.buffers[stream] != nil {
                 desired.insert(stream)
-                if case .node(let id) = page.target {
-                    effects += followTasks(on: id, into: stream, page.span)
-                }
+                effects += follow(page.target, into: stream, page.span)
                 continue
             }
             let (stream, opened) = openStream(page.target, page.span)
@@ -80,10 +89,13 @@ extension ConsoleModel {
             desired.insert(stream)
             effects += opened
         }
-        effects += syncDashboardStream(&desired)
+        effects += syncDashboardStream(&desired) + syncRolloutStreams()
+        desired.formUnion(
+            [logs.rollout?.newTasks, logs.rollout?.failure?.stream].compactMap(\.self)
+        )
         for id in logs.buffers.keys.sorted() where !desired.contains(id) {
             logs.buffers[id] = nil
-            effects += logs.nodeLogs.close(id) ?? [.closeLogs(id)]
+            effects += logs.merged.close(id) ?? [.closeLogs(id)]
         }
         return effects
     }
@@ -101,10 +113,10 @@ extension ConsoleModel {
         case .service(let service):
             logs.buffers[id] = LogBuffer(merges: true)
             return (id, [.openLogs(request(.service(service), span, tail: tail), id)])
-        case .node(let node):
+        case .node, .merged:
             logs.buffers[id] = LogBuffer(merges: true)
-            logs.nodeLogs.begin(id)
-            return (id, followTasks(on: node, into: id, span))
+            logs.merged.begin(id)
+            return (id, follow(target, into: id, span, tail: tail))
         }
     }
 
@@ -121,33 +133,54 @@ extension ConsoleModel {
         )
     }
 
-    /// Returns the number of followed tasks in a node's log, and the total number of tasks.
-    func followedTasks(of page: LogsPage) -> (followed: Int, all: Int)? {
-        guard case .node(let node) = page.target, let stream = page.stream,
-            let present = history.past?.present ?? cluster
+    /// Returns the number of followed sources of a merged log, and the total number of sources.
+    func followedSources(of page: LogsPage) -> (followed: Int, all: Int)? {
+        guard let stream = page.stream, let present = history.past?.present ?? cluster,
+            case let count = logs.merged.count(in: stream), count == MergedLogs.limit
         else { return nil }
-        let all = present.store.tasks(on: node).count { $0.state >= .starting }
-        return (logs.nodeLogs.count(in: stream), all)
+        return (count, page.target.sources(in: present.store).count)
     }
 
-    /// Opens a stream for each task on a node that does not have one yet.
-    ///
-    /// The Engine API has logs only for tasks and services, so a node's log merges its tasks' logs.
-    private mutating func followTasks(
-        on node: NodeID,
+    /// Opens a stream for each source of a merged log that does not have one yet.
+    private mutating func follow(
+        _ target: LogTarget,
         into buffer: LogStreamID,
-        _ span: LogSpan
+        _ span: LogSpan,
+        tail: Int? = nil
     ) -> [ConsoleEffect] {
         guard let present = history.past?.present ?? cluster else { return [] }
-        let tasks = present.store.tasks(on: node).filter { $0.state >= .starting }
-            .sorted { ($0.isDead ? 1 : 0, $0.id) < ($1.isDead ? 1 : 0, $1.id) }
         var effects: [ConsoleEffect] = []
-        for task in tasks where logs.nodeLogs.wants(task.id, in: buffer) {
+        for source in target.sources(in: present.store) where logs.merged.wants(source, in: buffer)
+        {
             let stream = takeStreamID()
-            logs.nodeLogs.add(stream, of: task.id, to: buffer)
-            effects.append(.openLogs(request(.task(task.id), span), stream))
+            logs.merged.add(stream, of: source, to: buffer)
+            effects.append(.openLogs(request(source, span, tail: tail), stream))
         }
         return effects
+    }
+
+    /// Streams the logs of the new tasks and of the failed task that the rollout screen shows.
+    private mutating func syncRolloutStreams() -> [ConsoleEffect] {
+        guard case .rollout(let page) = pages.top.body, let view = rolloutView(of: page) else {
+            logs.rollout = nil
+            return []
+        }
+        var effects: [ConsoleEffect] = []
+        if logs.rollout?.subject != page.subject || logs.rollout?.start != view.start {
+            let (id, _) = openStream(.merged([]), .tail)
+            logs.rollout = RolloutStreams(subject: page.subject, start: view.start, newTasks: id)
+        }
+        if logs.rollout?.failure?.task != view.failure?.task.id {
+            logs.rollout?.failure = nil
+            if let task = view.failure?.task.id {
+                let (id, opened) = openStream(.task(task), .tail, tail: RolloutView.failureLines)
+                logs.rollout?.failure = (task, id)
+                effects += opened
+            }
+        }
+        guard let buffer = logs.rollout?.newTasks, !view.layout.logs.isEmpty else { return effects }
+        effects += follow(.merged(view.newTasks.map { .task($0) }), into: buffer, .tail, tail: 20)
+        return effects + logs.merged.trim(buffer, to: RolloutView.followedTasks)
     }
 
     /// Streams the selected service's log to the dashboard pane after the selection stops moving.
@@ -287,9 +320,9 @@ extension ConsoleModel {
     }
 
     mutating func openLogsOfSelection() -> [ConsoleEffect] {
-        if let service = situation.service { return openLogs(.service(service.id)) }
-        if let node = situation.node { return openLogs(.node(node.id)) }
-        return situation.task.map { openLogs(.task($0.id)) } ?? []
+        let marked = table?.markedInOrder ?? []
+        let subjects = marked.isEmpty ? [selection].compactMap(\.self) : marked
+        return LogTarget(subjects).map { openLogs($0) } ?? []
     }
 
     mutating func openPreviousLogs() -> [ConsoleEffect] {

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import SwarmModel
 
 /// Computes the visible rows of a log from the scroll position and the available width.
 ///
@@ -191,9 +192,23 @@ extension LogBuffer {
 /// The layout of the timestamp and task name before each log line.
 struct LogPrefix: Hashable, Sendable {
     /// The width of the task name, or 0 if all lines come from one task.
-    let nameWidth: Int
-    /// Whether all lines come from one node, in which case global tasks are labeled by service.
-    var isOfNode = false
+    var nameWidth: Int
+    var naming = Naming.inService
+
+    /// How much of a task's name distinguishes it from the other tasks in the log.
+    enum Naming: Hashable, Sendable {
+        case inService, onNode, inStack, full
+    }
+
+    func name(of task: SwarmTask, in cluster: ClusterState) -> SafeText {
+        switch (naming, task.slotKey) {
+        case (.inService, _), (.inStack, .slot): cluster.shortSlotName(of: task)
+        case (.onNode, _): cluster.nameOnNode(of: task)
+        case (.inStack, .node(let node)):
+            cluster.nameOnNode(of: task) + "@" + cluster.nodeName(node)
+        case (.full, _): cluster.slotName(of: task)
+        }
+    }
 
     func width(_ times: LogTimes) -> Int {
         times.width + (nameWidth > 0 ? nameWidth + 1 : 0) + 1

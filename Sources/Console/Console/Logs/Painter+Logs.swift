@@ -20,6 +20,7 @@ extension ConsoleModel {
 
     func logPrefix(of target: LogTarget) -> LogPrefix {
         if case .node(let id) = target { return logPrefix(ofTasksOn: id) }
+        if case .merged = target { return logPrefix(merging: target) }
         guard case .service(let id) = target, let service = cluster?.store.service(id) else {
             return LogPrefix(nameWidth: 0)
         }
@@ -33,12 +34,26 @@ extension ConsoleModel {
 }
 
 extension ConsoleModel {
+    private func logPrefix(merging target: LogTarget) -> LogPrefix {
+        guard let cluster else { return LogPrefix(nameWidth: 0) }
+        let isStack = target.reference != nil
+        let tasks = target.sources(in: cluster.store).prefix(MergedLogs.limit).flatMap { source in
+            switch source {
+            case .task(let id): [cluster.store.task(id)].compactMap(\.self)
+            case .service(let id): Array(cluster.store.tasks(of: id).suffix(8))
+            }
+        }
+        var prefix = LogPrefix(nameWidth: 0, naming: isStack ? .inStack : .full)
+        prefix.nameWidth = min(32, tasks.map { prefix.name(of: $0, in: cluster).width }.max() ?? 1)
+        return prefix
+    }
+
     private func logPrefix(ofTasksOn node: NodeID) -> LogPrefix {
         let widths = cluster?.store.tasks(on: node).prefix(Self.logNameLimit * 8).map {
             cluster?.nameOnNode(of: $0).width ?? 0
         }
         let width = max(1, min(Self.logNameLimit, widths?.max() ?? 0))
-        return LogPrefix(nameWidth: width, isOfNode: true)
+        return LogPrefix(nameWidth: width, naming: .onNode)
     }
 }
 
@@ -138,8 +153,11 @@ extension Painter {
             case .slot(let slot): slot
             case .node(let node): node.description.utf8.reduce(0) { $0 &+ Int($1) }
             }
-        let name = prefix.isOfNode ? cluster.nameOnNode(of: task) : cluster.shortSlotName(of: task)
-        return (name, StyleRole.logHues[abs(hue) % StyleRole.logHues.count])
+        // In a log of several services, `web.1` and `db.1` need different colors.
+        let offset =
+            prefix.naming == .inService ? 0 : task.serviceName.utf8.reduce(0) { $0 + Int($1) }
+        let role = StyleRole.logHues[abs(hue &+ offset) % StyleRole.logHues.count]
+        return (prefix.name(of: task, in: cluster), role)
     }
 
     private mutating func highlight(
@@ -159,17 +177,21 @@ extension Painter {
         }
     }
 
+    func name(ofLog target: LogTarget) -> SafeText {
+        Amount.list(target.references.map { name(of: $0).string }, limit: 3).safe
+    }
+
     private func title(of page: LogsPage, _ buffer: LogBuffer) -> Line {
         var line: Line = [
-            Span("logs ", .title), Span(name(of: page.target.reference), .accent),
+            Span("logs ", .title), Span(name(ofLog: page.target), .accent),
         ]
         let count = Amount.count(buffer.count, "line")
         line += Span(
             buffer.scan.filter.isEmpty ? " \(count)" : " \(buffer.indices.count) of \(count)",
             .text
         )
-        if let (followed, all) = model.followedTasks(of: page), followed < all {
-            line += Span(" · \(followed) of \(all) tasks", .warn)
+        if let (followed, all) = model.followedSources(of: page), followed < all {
+            line += Span(" · \(followed) of \(all) sources", .warn)
         }
         if !buffer.scan.filter.text.isEmpty {
             line += Span(" filter: \(buffer.scan.filter.text)", .match)

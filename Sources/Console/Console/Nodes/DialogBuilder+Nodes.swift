@@ -49,14 +49,10 @@ extension DialogBuilder {
             contents.addLine("A drain stops tasks without waiting for their replacements to start.")
             if let manager = node.manager {
                 let role: LocalizedText = manager.isLeader ? "leader" : "manager"
-                contents.addLine("The node keeps its \(role) role and its vote.", .manager)
+                contents.addLine("The node keeps its \(role) role and its vote.", .dim)
             }
             if leaving.count == 1 {
                 contents.alternative = .safeDrain(node.id, docker: safeDrainDocker(node))
-                contents.addLine(
-                    "Select Safe drain to see the result if replacements start first.",
-                    .dim
-                )
             }
         }
         return contents

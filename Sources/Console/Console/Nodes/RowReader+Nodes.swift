@@ -81,14 +81,14 @@ extension TableKind {
     private static let nodeStateColumns = [
         Column(.name, "NAME", rank: 0),
         Column(.status, "STATUS", rank: 0),
-        Column(.availability, "AVAILABILITY", rank: 1),
+        Column(.availability, "AVAILABILITY", rank: 1, usualValue: "active"),
         Column(.manager, "MANAGER", rank: 1),
         Column(.tasks, "TASKS", alignment: .trailing, rank: 2),
     ]
 
     private static let nodeFactColumns = [
-        Column(.cpus, "CPU", alignment: .trailing, rank: 6),
-        Column(.memory, "MEM", alignment: .trailing, rank: 6),
+        Column(.cpus, "CPU", alignment: .trailing, rank: 6, label: "CPUS"),
+        Column(.memory, "MEM", alignment: .trailing, rank: 6, label: "TOTAL MEM"),
         labels,
         Column(.zone, "ZONE", maximum: 16, rank: 7, isWide: true),
         Column(.address, "ADDRESS", rank: 7, isWide: true),

@@ -26,12 +26,28 @@ enum ObjectActions {
             "Show the stack's services",
             hint: "services",
             keys: [.enter],
-            in: [.stacks],
+            in: [.stack],
             docker: "docker stack services STACK"
         ) { model in
             guard case .stack(let name)? = model.situation.selection else { return [] }
             return model.openTable(.services(.stack(name)))
         },
+        Action(
+            "stack.rollout",
+            "Show the rollout of all services by slot",
+            hint: "rollout",
+            keys: [.character("z")],
+            in: [.stacks],
+            docker: "docker stack ps STACK"
+        ) { model in model.selection.map { model.openRollout(of: $0) } ?? [] },
+        Action(
+            "stack.logs",
+            "Merged logs of all services",
+            hint: "logs",
+            keys: [.character("l")],
+            in: [.stack],
+            docker: "docker service logs -f SERVICE"
+        ) { $0.openLogsOfSelection() },
         Action(
             "stack.remove",
             "Remove the stack and its resources",

@@ -13,13 +13,10 @@ extension ConsoleModel {
     }
 
     mutating func moveInRollout(_ movement: Movement) {
-        let height = RolloutLayout(layout.content).rows.rows
-        guard case .rollout(let page) = pages.top.body else { return }
-        let reading = rollouts.tracker(of: page.service).map {
-            RolloutProgress(tracker: $0, now: clusterNow, in: cluster)
+        guard case .rollout(let page) = pages.top.body, let view = rolloutView(of: page) else {
+            return
         }
-        let count = reading?.total ?? 0
-        let first = reading.map { page.firstRow($0, height: height) } ?? 0
+        let (count, first, height) = (view.total, view.first, view.height)
         changeRollout { page in
             let last = max(0, count - height)
             let target =
@@ -31,18 +28,20 @@ extension ConsoleModel {
     }
 }
 
-extension RolloutPage {
-    /// Returns the index of the first visible row.
-    ///
-    /// It follows the active slot unless the user scrolled.
-    func firstRow(_ reading: RolloutProgress, height: Int) -> Int {
-        let last = max(0, reading.total - height)
-        guard follows, let active = reading.firstActiveIndex else { return min(top, last) }
-        return min(max(0, active - height / 3), last)
-    }
-}
-
 extension ConsoleModel {
+    /// Returns the contents of a rollout page, or `nil` if its service or stack no longer exists.
+    func rolloutView(of page: RolloutPage, in content: Rect? = nil) -> RolloutView? {
+        shownCluster.flatMap { cluster in
+            RolloutView(
+                page,
+                rollouts: shownRollouts,
+                cluster: cluster,
+                now: clusterNow,
+                in: content ?? layout.content
+            )
+        }
+    }
+
     /// Opens a service's rollout screen.
     ///
     /// Jobs have no rolling updates, so their task list opens instead.
@@ -51,9 +50,19 @@ extension ConsoleModel {
             toast("jobs have no rollout; showing the tasks instead", .information)
             return openTable(.tasks(.service(id)))
         }
-        if let present = history.past?.present ?? cluster { rollouts.open(id, in: present) }
-        history.openRollout(id, shown: cluster)
-        return open(.rollout(RolloutPage(service: id)))
+        return openRollout(of: .service(id))
+    }
+
+    mutating func openRollout(of subject: ObjectReference) -> [ConsoleEffect] {
+        var services = [subject.service].compactMap(\.self)
+        if case .stack(let name) = subject {
+            services = cluster?.stack(named: name)?.members.services ?? []
+        }
+        for id in services {
+            if let present = history.past?.present ?? cluster { rollouts.open(id, in: present) }
+            history.openRollout(id, shown: cluster)
+        }
+        return open(.rollout(RolloutPage(subject: subject)))
     }
 
     mutating func openRolloutOfSelection() -> [ConsoleEffect] {

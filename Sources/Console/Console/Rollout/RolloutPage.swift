@@ -1,8 +1,10 @@
 import Basics
+import SwarmModel
 
-/// The page that shows a service's update slot by slot.
+/// The page that shows the update of a service or stack slot by slot.
 struct RolloutPage: Sendable {
-    let service: ServiceID
+    /// A service or a stack.
+    let subject: ObjectReference
     var top = 0
     /// Whether the view follows the slots in progress.
     ///

@@ -29,7 +29,7 @@ struct RolloutRow: Sendable {
         case untouched
         /// The task is pending, with the scheduler's reason.
         case blocked(String)
-        /// The task is ready and waits for the old task to stop or for the restart delay to pass.
+        /// The task waits for the old task to stop or for the restart delay to pass.
         case held
         case working(Phase)
         case watched(left: Duration)
@@ -60,7 +60,9 @@ struct RolloutRow: Sendable {
         }
         switch new.state {
         case .new, .pending:
-            return new.error.isEmpty ? .working(.assign) : .blocked(new.error)
+            if new.error.isEmpty { return .working(.assign) }
+            // The old task is about to free the port or capacity that the new one needs.
+            return slot.stage == .working ? .held : .blocked(new.error)
         case .assigned, .accepted: return .working(.assign)
         case .preparing: return .working(.prepare)
         case .ready: return new.desired == .ready ? .held : .working(.prepare)

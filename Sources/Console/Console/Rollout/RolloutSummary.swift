@@ -22,11 +22,16 @@ struct RolloutSummary {
 
     /// Returns the lines in order of importance.
     func lines(width: Int) -> [Line] {
+        [headline(width: width), aftermath, watch, fixes, images, summary, configuration].filter {
+            !$0.isEmpty
+        }
+    }
+
+    /// Returns the status and the progress bar.
+    func headline(width: Int) -> Line {
         // The bar shrinks so that the counts after it stay visible.
         let free = width - verdict.width - progress(width: 0).width
-        let bar = progress(width: max(8, min(40, width / 4, free)))
-        return [verdict + bar, aftermath, watch, fixes, images, summary, configuration]
-            .filter { !$0.isEmpty }
+        return verdict + progress(width: max(8, min(40, width / 4, free)))
     }
 
     /// The type and status of the rollout.
@@ -159,8 +164,8 @@ struct RolloutSummary {
     }
 
     private var summary: Line {
-        // Swarm reports an update that an operator has paused as in progress.
-        if reading.isHeld, tracker.state == .updating { return Line() }
+        // The message would repeat the headline, or contradict it if an operator paused the update.
+        if tracker.state == .updating { return Line() }
         return Line(message, tracker.state?.isPaused == true ? .bad : .dim)
     }
 

@@ -7,8 +7,18 @@ import SwarmStore
 /// The rollouts in progress, and the last rollout of each service.
 struct RolloutTrackers: Sendable {
     private(set) var trackers: [ServiceID: RolloutTracker] = [:]
+    private(set) var histories: [ServiceID: ReadyHistory] = [:]
 
     func tracker(of service: ServiceID) -> RolloutTracker? { trackers[service] }
+
+    /// Returns the tracker of a service, or those of a stack's services by name.
+    func trackers(of subject: ObjectReference) -> [RolloutTracker] {
+        guard case .stack(let name) = subject else {
+            return [subject.service.flatMap(tracker)].compactMap(\.self)
+        }
+        return trackers.values.filter { $0.service.stack == name && !$0.service.spec.mode.isJob }
+            .sorted { NaturalOrder.isLess($0.service.name, $1.service.name) }
+    }
 
     /// Returns the progress of a service's rollout, or `nil` if none is in progress.
     func glance(at service: Service, in cluster: ClusterState, now: Moment) -> RolloutGlance? {
@@ -63,6 +73,13 @@ struct RolloutTrackers: Sendable {
             }
         }
         for change in differences.services { noteStatus(change, in: cluster) }
+        let tracked = differences.tasks.filter {
+            $0.after.map { histories[$0.serviceID] != nil } ?? false
+        }
+        let tasks = Dictionary(grouping: tracked, by: \.after?.serviceID)
+        for (id, tracker) in trackers {
+            histories[id]?.record(tasks[id] ?? [], tracker, at: cluster.snapshot.now)
+        }
     }
 
     /// Rechecks the slot of a stopping task.
@@ -80,7 +97,9 @@ struct RolloutTrackers: Sendable {
 
     private mutating func noteTarget(_ change: Difference<Service>, in cluster: ClusterState) {
         guard let after = change.after else {
-            if let before = change.before { trackers[before.id] = nil }
+            guard let id = change.before?.id else { return }
+            trackers[id] = nil
+            histories[id] = nil
             return
         }
         guard let before = change.before, change.hasNewTarget else { return }
@@ -100,13 +119,15 @@ struct RolloutTrackers: Sendable {
         in cluster: ClusterState,
         after failed: RolloutTracker.Failure? = nil
     ) {
-        trackers[service.id] = RolloutTracker(
+        let tracker = RolloutTracker(
             service: service,
             in: cluster.store,
             nodeNames: cluster.nodeNames,
             isSampled: !cluster.snapshot.source.isEmbedded,
             after: failed
         )
+        trackers[service.id] = tracker
+        histories[service.id] = ReadyHistory(of: tracker, at: cluster.snapshot.now)
     }
 
     /// Returns the failed update if the new spec comes from an automatic rollback.

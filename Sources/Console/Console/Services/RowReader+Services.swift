@@ -31,8 +31,8 @@ extension RowReader {
 
     private func replicas(of service: Service) -> CellText {
         let reading = ReplicaCounts(of: service, in: cluster.store)
-        let slot: StyleRole =
-            reading.isMissing ? (reading.running == 0 ? .bad : .warn) : .text
+        var slot: StyleRole = reading.isMissing ? (reading.running == 0 ? .bad : .warn) : .text
+        if slot == .warn, cluster.isUpdatingNormally(service, rollouts, now) { slot = .progress }
         // Completed tasks are counted only for jobs. This is cheap because jobs are rare and have
         // few tasks.
         if service.spec.mode.isJob {
@@ -40,7 +40,11 @@ extension RowReader {
             return CellText(CommandLineText.replicas(counts, of: service.spec), slot)
         }
         let most = service.spec.task.placement.maxReplicas
-        return CellText(reading.replicas + (most > 0 ? " (max \(most))" : ""), slot)
+        var text = reading.replicas
+        if reading.present > reading.desired, reading.lost == 0 {
+            text = "\(reading.desired)/\(reading.desired) +\(reading.present - reading.desired)"
+        }
+        return CellText(text + (most > 0 ? " (max \(most))" : ""), slot)
     }
 
     func diagnosis(of service: Service) -> ServiceDiagnosis {

@@ -12,7 +12,7 @@ enum ServiceActions {
             "Show the service's tasks",
             hint: "tasks",
             keys: [.enter],
-            in: [.services, .rollout],
+            in: [.services, .service],
             docker: "docker service ps SERVICE"
         ) { $0.openTasksOfService() },
         Action(

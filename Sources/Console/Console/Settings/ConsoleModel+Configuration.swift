@@ -11,6 +11,7 @@ extension ConsoleModel {
         settings.aliases = new.aliases
         settings.keymap = new.keymap
         settings.isReadOnly = new.isReadOnly
+        settings.showsGauges = new.showsGauges
         settings.themeNames = new.themeNames
         if new.showsHints != old.showsHints { hints = Hints(areEnabled: new.showsHints) }
         if new.columns != old.columns {

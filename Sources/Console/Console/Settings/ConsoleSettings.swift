@@ -40,6 +40,14 @@ package struct ConsoleSettings: Hashable, Sendable {
     /// The available lessons and the user's progress, or `nil` if they are not loaded yet.
     package var lessons: [LessonEntry]?
 
+    /// Whether the nodes are polled for CPU and memory usage without being asked.
+    package var showsGauges = false
+    /// Keys that follow each other within this time can be text that was not meant for the console.
+    package var typingInterval = Duration.zero
+    /// Whether presenter mode is on at the start.
+    package var isPresenting = false
+    /// Whether a replay opens the screens that were recorded.
+    package var followsRecording = true
     /// Whether the console may write to the clipboard through the terminal.
     package var usesClipboard = true
 

@@ -38,7 +38,14 @@ struct Column: Sendable {
     /// Changes in such a column are not highlighted, and filters ignore it.
     var isAge = false
 
-    var heading: SafeText { title.localized }
+    /// A value that needs no attention.
+    ///
+    /// The column is optional while all visible cells have this value.
+    var usualValue: SafeText?
+    /// The heading, if it differs from the title that configurations and exports use.
+    var label: SafeText?
+
+    var heading: SafeText { (label ?? title).localized }
 
     init(
         _ id: ColumnID,
@@ -48,7 +55,9 @@ struct Column: Sendable {
         rank: Int = 1,
         isFlexible: Bool = false,
         isWide: Bool = false,
-        isAge: Bool = false
+        isAge: Bool = false,
+        usualValue: SafeText? = nil,
+        label: SafeText? = nil
     ) {
         self.id = id
         self.title = title
@@ -58,6 +67,8 @@ struct Column: Sendable {
         self.isFlexible = isFlexible
         self.isWide = isWide
         self.isAge = isAge
+        self.usualValue = usualValue
+        self.label = label
     }
 }
 
@@ -65,6 +76,8 @@ struct Column: Sendable {
 struct CellText: Hashable, Sendable {
     var text: SafeText
     var slot: StyleRole
+    /// A gauge or sparkline before the text, which exports and filters ignore.
+    var graph = SafeText()
 
     init(_ text: SafeText, _ slot: StyleRole = .text) {
         self.text = text

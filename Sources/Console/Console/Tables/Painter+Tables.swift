@@ -62,7 +62,7 @@ extension Painter {
         guard let look = clusterLook else { return }
         let body = pane.tableBody
         let entries = Array(table.visibleEntries(height: body.rows))
-        let columns = table.columns.filter { showsAges || !$0.isAge }
+        let columns = table.columns.filter { showsAges || $0.id != .age }
         let content = TableContent(
             look: look,
             table,
@@ -74,16 +74,21 @@ extension Painter {
             rollouts: glances(at: entries),
             at: model.now
         )
-        let nameWidth = drawKept(entries.isEmpty ? nil : .table(content), in: rect) { painter in
+        drawKept(entries.isEmpty ? nil : .table(content), in: rect) { painter in
             if pane.isFramed { painter.grid.box(rect, focused: isFocused) }
-            return painter.drawRows(entries, columns, of: table, in: pane)
+            painter.drawRows(entries, columns, of: table, in: pane)
         }
         if pane.isFramed { drawTitle(title(of: table), on: rect) }
+        if pane.isFramed, isFocused { drawPosition(of: table, on: rect) }
         for (index, entry) in entries.enumerated() {
             let row = body.rows(index..<index + 1)
-            if table.marks.contains(entry.reference) { grid.restyle(row, slot: .mark) }
-            if entry.reference == table.selection {
-                drawCursor(on: row, nameWidth: nameWidth, in: pane, isFocused: isFocused)
+            let isMarked = table.marks.contains(entry.reference)
+            if isMarked { grid.restyle(row, slot: .mark) }
+            guard entry.reference == table.selection else { continue }
+            if isFocused {
+                drawCursor(on: row, isMarked: isMarked, in: pane)
+            } else {
+                grid.restyle(row, slot: nil, attributes: .bold)
             }
         }
     }
@@ -97,34 +102,31 @@ extension Painter {
         }
     }
 
-    /// Draws the cursor by highlighting the row's name and adding a marker on the border.
-    ///
-    /// The other cells keep their colors. A full-width bar would hide the status colors and require
-    /// rewriting two whole rows for each cursor move.
-    private mutating func drawCursor(
-        on row: Rect,
-        nameWidth: Int,
-        in pane: PaneLayout,
-        isFocused: Bool
-    ) {
-        let cell = row.splitLeft(nameWidth).left
-        let text = grid.row(row.row).dropFirst(row.column).prefix(cell.columns)
-        let end = text.lastIndex { $0.glyph != .space }.map { $0 - text.startIndex + 1 } ?? 1
-        let name = row.splitLeft(end).left
-        guard isFocused else { return grid.restyle(name, slot: nil, attributes: .bold) }
-        grid.restyle(name, slot: .cursor)
+    /// Highlights the selected row, except for the filter's matches.
+    private mutating func drawCursor(on row: Rect, isMarked: Bool, in pane: PaneLayout) {
+        for column in row.columnRange where grid[row.row, column].slot != .match {
+            let cell = Rect(row: row.row, column: column, rows: 1, columns: 1)
+            grid.restyle(cell, slot: .cursor, attributes: isMarked ? [.bold, .underline] : [])
+        }
         guard pane.isFramed else { return }
         grid.write("▌", row: row.row, column: row.column - 1, slot: .cursor)
     }
 
-    /// Draws the column titles and rows, and returns the width of the first column.
+    /// Draws the cursor's position in the bottom border.
+    private mutating func drawPosition(of table: TablePage, on rect: Rect) {
+        guard table.count > 0 else { return }
+        let text = Line(" row \(table.index + 1) of \(table.count) ", .dim)
+        let border = rect.splitBottom(1).bottom.inset(rows: 0, columns: 2)
+        grid.write(text, row: border.row, column: border.endColumn - text.width, in: border)
+    }
+
     private mutating func drawRows(
         _ entries: [RowEntry],
         _ columns: [Column],
         of table: TablePage,
         in pane: PaneLayout
-    ) -> Int {
-        guard let cluster = model.cluster else { return 0 }
+    ) {
+        guard let cluster = model.cluster else { return }
         let reader = RowReader(
             cluster: cluster,
             rollouts: model.rollouts,
@@ -155,7 +157,6 @@ extension Painter {
             ).safe
             grid.write(text, row: body.row, column: body.column + 1, slot: .dim, in: body)
         }
-        return layout.locations.first?.place.width ?? 0
     }
 
     private func cells(of entry: RowEntry, columns: [Column], reader: RowReader) -> [CellText] {
@@ -229,8 +230,15 @@ extension Painter {
                 attributes: isNew ? .bold : [],
                 in: rect
             )
+            drawGraph(of: cell, row: row, column: rect.column + location.start, in: rect)
             highlight(text, table.filter, row: row, column: rect.column + location.start, in: rect)
         }
+    }
+
+    private mutating func drawGraph(of cell: CellText, row: Int, column: Int, in rect: Rect) {
+        guard !cell.graph.isEmpty else { return }
+        let slot = cell.slot == .text ? .progress : cell.slot
+        grid.write(cell.graph, row: row, column: column, slot: slot, in: rect)
     }
 
     /// Highlights the filter's matches in a cell.
@@ -256,11 +264,10 @@ extension Painter {
             line += Span(" of ", .dim)
             line += Span(scope, .accent)
         }
-        let position = table.count == 0 ? 0 : table.index + 1
         let of =
             table.count == table.list.total
             ? "\(table.count)" : localized("\(table.count) of \(table.list.total)")
-        line += Span(" \(position)/\(of)", .text)
+        line += Span(" [\(of)]".safe, .text)
         if let problem = table.filter.problem {
             line += Span(" /" + table.filter.text, .dim)
             line += Span(" not in effect: \(problem)", .warn)
@@ -283,104 +290,5 @@ extension Painter {
             line += Span(" · " + text.safe, .dim)
         }
         return line
-    }
-}
-
-/// The columns that fit on the screen, and their positions.
-struct ColumnLayout {
-    struct Location {
-        /// The column's index among all columns of the row.
-        let index: Int
-        let start: Int
-        let width: Int
-    }
-
-    private(set) var locations: [(column: Column, place: Location)] = []
-    /// Whether columns are scrolled out of view on that side.
-    private(set) var hasLeft = false
-    private(set) var hasRight = false
-
-    private static let gap = 2
-    /// The minimum width of the name column when important columns need space.
-    private static let leastName = 24
-
-    /// Sizes the columns to fit the visible cells.
-    ///
-    /// If they do not all fit, the least important columns are dropped, except those that the user
-    /// chose.
-    ///
-    /// If `shift` is set, the table is scrolled horizontally, and that many columns after the first
-    /// are skipped instead. Columns that still do not fit are dropped from the right, so the
-    /// remaining ones are contiguous.
-    init(
-        columns: [Column],
-        rows: [[CellText]],
-        width: Int,
-        keeping chosen: [ColumnID] = [],
-        shift: Int? = nil
-    ) {
-        let rank = { (index: Int) in
-            chosen.contains(columns[index].id) ? 0 : columns[index].rank
-        }
-        let contents = columns.indices.map { index in
-            rows.reduce(0) { max($0, $1[index].text.width) }
-        }
-        var widths = zip(columns, contents).map { column, content in
-            // Reserve one cell after the title for the sort indicator.
-            max(column.heading.width + 1, min(column.maximum, content))
-        }
-        var kept = Array(columns.indices)
-        func total() -> Int {
-            kept.reduce(0) { $0 + minimum($1) } + Self.gap * max(0, kept.count - 1)
-        }
-        func minimum(_ index: Int) -> Int {
-            columns[index].isFlexible
-                ? min(widths[index], columns[index].heading.width + 6) : widths[index]
-        }
-        // Limit a long name to half the width, to leave room for the other columns.
-        let nameRequest = widths.first ?? 0
-        if !kept.isEmpty, total() > width {
-            widths[0] = min(nameRequest, max(Self.leastName, width / 2))
-        }
-        if let shift {
-            kept = [0] + (min(1 + shift, columns.count)..<columns.count)
-            while total() > width, kept.count > 2 { kept.removeLast() }
-            hasLeft = shift > 0
-            hasRight = (kept.last ?? 0) < columns.count - 1
-        }
-        while shift == nil, total() > width, kept.count > 1,
-            let victim = kept.dropFirst().max(by: { rank($0) <= rank($1) })
-        {
-            // Truncate a long name rather than drop an important column.
-            let spare = widths[0] - Self.leastName
-            if rank(victim) <= 1, spare > 0 {
-                widths[0] -= min(spare, total() - width)
-                continue
-            }
-            if rank(victim) == 0 { break }
-            kept.removeAll { $0 == victim }
-        }
-        if !kept.isEmpty { widths[0] += min(nameRequest - widths[0], max(0, width - total())) }
-        let spare = width - total()
-        let flexible = kept.filter { columns[$0].isFlexible }
-        for index in flexible {
-            let requested = widths[index] - minimum(index)
-            widths[index] = minimum(index) + min(requested, max(0, spare / flexible.count))
-        }
-        // Give the remaining width to columns that would be truncated.
-        let used = kept.reduce(Self.gap * max(0, kept.count - 1)) { $0 + widths[$1] }
-        var room = max(0, width - used)
-        for index in kept where contents[index] > widths[index] {
-            let more = min(contents[index] - widths[index], room)
-            widths[index] += more
-            room -= more
-        }
-        var start = 0
-        for index in kept {
-            locations.append(
-                (columns[index], Location(index: index, start: start, width: widths[index]))
-            )
-            start += widths[index] + Self.gap
-        }
     }
 }

@@ -14,6 +14,8 @@ struct TablePage: Sendable {
     var showsFinished: Bool
     var showsOnlyFaulty = false
     var isWide = false
+    /// Whether the default columns include CPU and memory usage.
+    var showsGauges = false
     /// The number of columns after the first that are scrolled out of view to the left.
     private(set) var columnShift = 0
     /// The columns that the user chose instead of the defaults.
@@ -183,13 +185,17 @@ struct TablePage: Sendable {
     /// Narrow screens drop some of them.
     var columns: [Column] {
         let all = kind.columns
-        // Usage columns require polling the nodes, so they are shown only on request.
         guard let columnChoice, !isWide else {
-            let isDesired = columnChoice?.contains(where: \.isUsage) == true
-            return all.filter { (isWide || !$0.isWide) && (isDesired || !$0.id.isUsage) }
+            return all.filter { column in
+                guard column.id.isUsage else { return isWide || !column.isWide }
+                return asksForUsage || showsGauges && [.cpuUsed, .memoryUsed].contains(column.id)
+            }
         }
         return columnChoice.compactMap { id in all.first { $0.id == id } }
     }
+
+    /// Whether the user has chosen a usage column.
+    var asksForUsage: Bool { columnChoice?.contains(where: \.isUsage) == true }
 }
 
 /// The recently changed columns of a row, which are highlighted briefly.

@@ -16,7 +16,7 @@ enum ViewStateActions {
         Action(
             "copy",
             "Copy the marked or selected names, or the text (OSC 52)",
-            keys: [.character("C")],
+            keys: [.control("y")],
             in: [.table, .text, .logs]
         ) { $0.copyEffect() },
         Action(
@@ -27,7 +27,12 @@ enum ViewStateActions {
                 .services, .tasks, .stacks, .networks, .configs, .secrets, .volumes, .images,
             ]
         ) { $0.copyEffect() },
-        Action("copy.text", "Copy the text", keys: [.character("c")], in: [.text, .logs]) {
+        Action(
+            "copy.text",
+            "Copy the text",
+            keys: [.character("c"), .character("C")],
+            in: [.text, .logs]
+        ) {
             $0.copyEffect()
         },
     ]

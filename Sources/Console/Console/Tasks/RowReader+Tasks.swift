@@ -11,7 +11,7 @@ extension RowReader {
             isHistory
                 ? CellText(" \\_ " + cluster.slotName(of: task), .dim)
                 : CellText(cluster.slotName(of: task))
-        case .state: Self.state(of: task)
+        case .state: Self.state(TaskAppearance(task, in: cluster))
         case .since: age(since: task.status.timestamp)
         case .desired: CellText(task.desiredState.word, .dim)
         case .node: node(of: task)
@@ -21,7 +21,9 @@ extension RowReader {
         case .error:
             CellText(
                 WaitReason.reason(task, in: cluster.store) ?? task.status.error,
-                task.isDead ? .bad : .warn
+                task.isDead
+                    ? .bad
+                    : (task.state == .pending && cluster.waitsForOldTask(task) ? .dim : .warn)
             )
         case .id: CellText(task.id.short, .dim)
         case .age: age(since: task.meta.createdAt)
@@ -41,9 +43,10 @@ extension RowReader {
         }
     }
 
-    static func state(of task: SwarmTask) -> CellText {
-        let look = TaskAppearance(task)
-        return CellText(look.symbol + " " + look.word.safe, look.slot)
+    static func state(of task: SwarmTask) -> CellText { state(TaskAppearance(task)) }
+
+    private static func state(_ look: TaskAppearance) -> CellText {
+        CellText(look.symbol + " " + look.word.safe, look.slot)
     }
 
     private func node(of task: SwarmTask) -> CellText {
@@ -53,7 +56,7 @@ extension RowReader {
     }
 
     private func image(of task: SwarmTask) -> StyleRole {
-        task.isDead ? .dim : cluster.hues.slot(service: task.serviceID, version: task.specVersion)
+        task.isDead ? .dim : (cluster.isOutdated(task) ? .oldVersion : .text)
     }
 }
 
@@ -68,7 +71,7 @@ extension TableKind {
         ]
         columns += usageColumns
         columns += [
-            Column(.image, "IMAGE", rank: 4),
+            Column(.image, "IMAGE", rank: 2, isFlexible: true),
             Column(.address, "ADDRESS", maximum: 48, rank: 7, isWide: true),
             Column(.ports, "PORTS", maximum: 30, rank: 8, isWide: true),
             Column(.error, "ERROR", maximum: 200, rank: 3, isFlexible: true),

@@ -14,6 +14,13 @@ struct TaskAppearance: Sendable {
         (symbol, slot) = Self.look(of: task)
     }
 
+    /// Shows a task that waits for the task it replaces as in progress, not as a problem.
+    init(_ task: SwarmTask, in cluster: ClusterState) {
+        word = Self.word(of: task)
+        let isQueued = task.state == .pending && task.isDesired && cluster.waitsForOldTask(task)
+        (symbol, slot) = isQueued ? ("○", .progress) : Self.look(of: task)
+    }
+
     private static func word(of task: SwarmTask) -> String {
         if task.isLive, !task.isDesired { return "stopping" }
         if task.state == .ready, task.desiredState == .ready { return "held" }
@@ -23,7 +30,7 @@ struct TaskAppearance: Sendable {
     private static func look(of task: SwarmTask) -> (SafeText, StyleRole) {
         if task.isLive, !task.isDesired { return ("◌", .off) }
         return switch task.state {
-        case .new, .pending: ("·", .warn)
+        case .new, .pending: task.status.error.isEmpty ? ("○", .progress) : ("·", .warn)
         case .assigned, .accepted, .preparing, .ready: ("○", .progress)
         case .starting: ("◐", .progress)
         case .running: ("●", .ok)

@@ -12,7 +12,11 @@ struct LineEditor: Hashable, Sendable {
     /// Longer pastes are truncated.
     private let lengthLimit: Int
 
-    init(_ text: String = "") {
+    /// Whether the next character replaces the whole text.
+    private(set) var isSelected: Bool
+
+    init(_ text: String = "", isSelected: Bool = false) {
+        self.isSelected = isSelected && !text.isEmpty
         characters = Array(text)
         cursor = characters.count
         lengthLimit = characters.count + 4_096
@@ -41,12 +45,14 @@ struct LineEditor: Hashable, Sendable {
         case .control("w"): deleteWord()
         default: return false
         }
+        isSelected = false
         return true
     }
 
     mutating func insert(_ pasted: SafeText) { insert(Array(pasted.string)) }
 
     private mutating func insert(_ new: [Character]) {
+        if isSelected { (characters, cursor, isSelected) = ([], 0, false) }
         let room = max(0, lengthLimit - characters.count)
         characters.insert(contentsOf: new.prefix(room), at: cursor)
         cursor += min(new.count, room)

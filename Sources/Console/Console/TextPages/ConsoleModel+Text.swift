@@ -261,6 +261,15 @@ extension ConsoleModel {
 
     /// Writes the screen's content to a file, and shows a toast if that will take a while.
     mutating func save(to destination: SaveDestination? = nil) -> [ConsoleEffect] {
+        if case .chosen(let path, let line)? = destination, SavedPicture.isPicture(path) {
+            return [
+                .savePicture(
+                    SavedPicture(grid: view(self, size: size)),
+                    path: path,
+                    forcedBy: line
+                )
+            ]
+        }
         if let count = logBuffer?.count, count >= Self.manyLines {
             toast("saving \(count) lines …", .information)
         }

@@ -27,11 +27,19 @@ extension Painter {
     /// Draws the recording's progress bar with its events and the playback position.
     mutating func drawReplayLine(_ replay: ReplayStatus, in rect: Rect) {
         grid.fill(rect)
-        var keys: Line = [
-            Span(" F8", .key), Span(replay.isPlaying ? " pause " : " play ", .keyText),
-            Span("< >", .key), Span(" step ", .keyText), Span("{ }", .key),
-            Span(" event ", .keyText), Span("F9", .key), Span(" speed ", .keyText),
+        var hints: [([String], LocalizedText)] = [
+            (["past"], replay.isPlaying ? " pause " : " play "),
+            (["replay.back", "replay.forward"], " seek "),
+            (["past.older", "past.newer"], " step "),
+            (["past.event", "past.nextEvent"], " event "),
+            (["training"], " speed "),
         ]
+        if rect.columns < 80 { hints.removeLast(3) }
+        var keys = Line(" ".safe)
+        for (ids, text) in hints {
+            keys += Span(ids.map(model.settings.keymap.text).joined(separator: " "), .key)
+            keys += Span(text, .keyText)
+        }
         if !replay.typed.isEmpty, rect.columns >= 100 {
             let message = replay.typed.suffix(20)
             keys = [Span(" typed ", .dim), Span(String(message), .match), Span(" ")] + keys

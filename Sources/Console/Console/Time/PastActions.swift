@@ -1,4 +1,5 @@
 import Cells
+import ClusterSession
 import Localization
 
 /// Key bindings for browsing the history.
@@ -36,6 +37,8 @@ enum PastActions {
         ) {
             $0.stepToEvent(forward: true)
         },
+        seek("replay.back", "Go back 10 seconds in a recording", ",", by: -10),
+        seek("replay.forward", "Go forward 10 seconds in a recording", ".", by: 10),
         Action(
             "past.branch",
             "Branch: continue the simulation from the displayed time",
@@ -49,6 +52,17 @@ enum PastActions {
             return model.askToBranch()
         },
     ]
+
+    private static func seek(
+        _ id: String,
+        _ title: LocalizedText,
+        _ key: Character,
+        by seconds: Int
+    ) -> Action {
+        Action(id, title, keys: [.character(key)], in: [.global]) { model in
+            model.replay == nil ? [] : [.seek(.by(.seconds(seconds)))]
+        }
+    }
 
     private static let isThere: @Sendable (ActionContext) -> LocalizedText? = {
         $0.isPast ? nil : "you are already viewing the present"

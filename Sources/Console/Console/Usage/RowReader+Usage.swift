@@ -21,10 +21,18 @@ extension TableKind {
     private static func usageColumns(_ processors: SafeText, _ memory: SafeText) -> [Column] {
         [
             Column(.cpuUsed, processors, alignment: .trailing, rank: 2, isAge: true),
-            Column(.memoryUsed, memory, alignment: .trailing, rank: 2, isAge: true),
+            Column(.memoryUsed, memory, alignment: .trailing, rank: 3, isAge: true),
             Column(.traffic, "NET", alignment: .trailing, rank: 3, isAge: true),
             Column(.disk, "I/O", alignment: .trailing, rank: 4, isAge: true),
         ]
+    }
+
+    /// Whether the table shows CPU and memory usage without being asked.
+    var hasGauges: Bool {
+        switch self {
+        case .nodes, .services: true
+        default: false
+        }
     }
 
     var hasUsage: Bool { columns.contains { $0.id.isUsage } }
@@ -90,8 +98,20 @@ extension RowReader {
     private func processors(_ usage: Usage, of reference: ObjectReference) -> CellText {
         let share = share(usage, of: reference)
         let text = least(usage, of: reference) + Self.percent(share)
-        if case .node = reference { return CellText(text, Self.slot(share)) }
-        return CellText(text)
+        if case .node = reference { return Self.gauged(text, share) }
+        var cell = CellText(text)
+        if case .service(let id) = reference, let trend = self.usage.trends[id] {
+            // The minimum scale keeps an idle service's noise flat.
+            cell.graph = Graphs.sparkline(trend, least: 0.1).safe
+                .padded(toWidth: UsageBook.trendLength, alignment: .trailing)
+        }
+        return cell
+    }
+
+    private static func gauged(_ text: String, _ share: Double) -> CellText {
+        var cell = CellText(text, slot(share))
+        cell.graph = Graphs.gauge(share, width: 5)
+        return cell
     }
 
     private func memory(_ usage: Usage, of reference: ObjectReference) -> CellText {
@@ -100,12 +120,20 @@ extension RowReader {
             let all = cluster.store.node(id)?.description.resources.memoryBytes ?? 0
             guard all > 0 else { return CellText(Amount.bytes(usage.memory)) }
             let share = Double(usage.memory) / Double(all)
-            return CellText(least(usage, of: reference) + Self.percent(share), Self.slot(share))
+            return Self.gauged(least(usage, of: reference) + Self.percent(share), share)
         case .task(let id):
             let limit = cluster.store.task(id)?.spec.value.resources.limits.memoryBytes ?? 0
             guard limit > 0 else { return CellText(Amount.bytes(usage.memory)) }
             let text = "\(Amount.bytes(usage.memory))/\(Amount.bytes(limit))"
             return CellText(text, Self.slot(Double(usage.memory) / Double(limit)))
+        case .service(let id):
+            let text = least(usage, of: reference) + Amount.bytes(usage.memory)
+            let limit = cluster.store.service(id)?.spec.task.resources.limits.memoryBytes ?? 0
+            guard limit > 0 else { return CellText(text) }
+            return Self.gauged(
+                text,
+                Double(usage.memory) / Double(limit) / Double(usage.containers)
+            )
         default:
             return CellText(least(usage, of: reference) + Amount.bytes(usage.memory))
         }

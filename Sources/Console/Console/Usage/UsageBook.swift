@@ -33,6 +33,11 @@ package struct UsageBook: Sendable {
     private(set) var rejections: [NodeID: EngineError] = [:]
     private var services: [ServiceID: Usage] = [:]
     private var nodes: [NodeID: Usage] = [:]
+    /// The recent CPU usage of each service, oldest first.
+    private(set) var trends: [ServiceID: [Double]] = [:]
+    private var trendedAt: WallTime?
+    static let trendLength = 6
+    private static let trendInterval = Duration.seconds(5)
     /// A counter that increases whenever the displayed usage may have changed, for use as a cache
     /// key.
     private(set) var generation = 0
@@ -52,6 +57,7 @@ package struct UsageBook: Sendable {
             now - entry.heardAt < Self.timeout && store.task(id)?.state == .running
         }
         addUp()
+        extendTrends(at: now)
         generation += 1
     }
 
@@ -80,6 +86,21 @@ package struct UsageBook: Sendable {
         }
         entry.reading = measured.reading
         entries[measured.task] = entry
+    }
+
+    /// Whether any container has been measured.
+    var hasData: Bool { !nodes.isEmpty }
+
+    /// Starts a new point at fixed intervals, and otherwise corrects the last one.
+    private mutating func extendTrends(at now: WallTime) {
+        let isDue = trendedAt.map { now - $0 >= Self.trendInterval } ?? true
+        if isDue { trendedAt = now }
+        let old = trends
+        trends = [:]
+        for (id, usage) in services {
+            let earlier = (old[id] ?? []).dropLast(isDue ? 0 : 1)
+            trends[id] = earlier.suffix(Self.trendLength - 1) + [usage.processors]
+        }
     }
 
     private mutating func addUp() {

@@ -39,9 +39,24 @@ enum UsageActions {
     static let all: [Action] = [
         Action(
             "usage",
-            "Show or hide CPU, memory, network and disk usage",
+            "Show or hide all usage columns: CPU, memory, network and disk",
             keys: [.character("U")],
             in: [.table]
-        ) { $0.toggleUsage() }
+        ) { $0.toggleUsage() },
+        Action(
+            "sort.cpu",
+            "Sort by CPU usage",
+            keys: [.character("C")],
+            in: [.nodes, .services, .tasks, .stacks],
+            isAboutSelection: false
+        ) { $0.sortByUsage(.cpuUsed) },
+        // On nodes, the key changes the role, which lesson files rely on.
+        Action(
+            "sort.memory",
+            "Sort by memory usage",
+            keys: [.character("M")],
+            in: [.services, .tasks, .stacks],
+            isAboutSelection: false
+        ) { $0.sortByUsage(.memoryUsed) },
     ]
 }

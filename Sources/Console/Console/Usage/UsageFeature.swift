@@ -28,6 +28,10 @@ extension ConsoleModel {
     /// Requests usage data for the visible objects only.
     mutating func syncUsage() -> [ConsoleEffect] {
         let request = usageRequest
+        let showsGauges = usage.book.hasData && request?.isBackground == true
+        if ofVisibleTables({ $0.showsGauges != showsGauges }).contains(true) {
+            forEachVisibleTable { table, _ in table.showsGauges = showsGauges }
+        }
         guard request != usage.watch.asked?.call else {
             usage.watch.next = nil
             return []
@@ -61,7 +65,9 @@ extension ConsoleModel {
         else { return nil }
         switch pages.top.body {
         case .table(let table):
-            guard table.columns.contains(where: \.id.isUsage) else { return nil }
+            guard table.asksForUsage else {
+                return table.kind.hasGauges && table.columnChoice == nil ? gaugeRequest : nil
+            }
             let rows = table.visibleEntries(height: layout.tableHeight)
             let subjects = rows.filter { !$0.isHistory }.map(\.reference)
             guard table.order?.column.isUsage == true else {
@@ -77,8 +83,23 @@ extension ConsoleModel {
             default: return nil
             }
             return UsageCall([reference])
-        case .dashboard, .rollout, .logs: return nil
+        case .dashboard(let dashboard):
+            let tables = [dashboard.services, dashboard.nodes]
+            return tables.contains { $0.columnChoice == nil || $0.asksForUsage }
+                ? gaugeRequest : nil
+        case .rollout, .logs: return nil
         }
+    }
+
+    /// The request for the gauges, or `nil` if the cluster is too large to sample without being
+    /// asked.
+    private var gaugeRequest: UsageCall? {
+        guard settings.showsGauges, let running = cluster?.store.taskTally.running,
+            (1...UsageCall.mostInBackground).contains(running)
+        else { return nil }
+        var call = UsageCall([], surroundings: .everything)
+        call.isBackground = true
+        return call
     }
 
     /// Returns a request that finds the objects with the highest usage.
@@ -103,7 +124,7 @@ extension ConsoleModel {
     fileprivate mutating func handle(_ id: NodeCallID, _ reply: UsageReply) -> [ConsoleEffect] {
         guard usage.watch.asked?.id == id, let store = cluster?.store else { return [] }
         usage.book.add(reply, in: store, at: now)
-        report(reply.rejections)
+        if usage.watch.asked?.call.isBackground != true { report(reply.rejections) }
         usage.watch.reported.subtract(reply.measured.map(\.node))
         let tasks = reply.measured.compactMap { store.task($0.task) }
         forEachVisibleTable { table, _ in table.recordUse(of: tasks) }
@@ -156,10 +177,10 @@ extension ConsoleModel {
         }
         if case .dashboard = pages.top.body {
             let effects = openTable(table.kind)
-            if self.table?.columns.contains(where: \.id.isUsage) == false { showUsage(true) }
+            if self.table?.asksForUsage == false { showUsage(true) }
             return effects
         }
-        showUsage(!table.columns.contains(where: \.id.isUsage))
+        showUsage(!table.asksForUsage)
         return []
     }
 
@@ -183,6 +204,19 @@ extension ConsoleModel {
             table.columnChoice = choice
             if !isShown, table.order?.column.isUsage == true { table.order = nil }
         }
+    }
+
+    /// Sorts by a usage column, highest first, and shows the usage columns if necessary.
+    mutating func sortByUsage(_ column: ColumnID) -> [ConsoleEffect] {
+        let isShown = table?.columns.contains { $0.id == column } == true
+        if !isShown, table?.asksForUsage == true { showUsage(true) }
+        let effects = isShown || table?.asksForUsage == true ? [] : toggleUsage()
+        changeTable { table in
+            let isAscending = table.order == SortOrder(column: column, isAscending: false)
+            table.chosenColumn = column
+            table.order = SortOrder(column: column, isAscending: isAscending)
+        }
+        return effects
     }
 
     /// Opens a table sorted by usage, highest first.

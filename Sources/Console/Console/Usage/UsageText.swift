@@ -143,14 +143,8 @@ struct UsageText {
 
     /// Formats values as a sparkline, scaled from zero to the highest value.
     static func line(_ values: [Double]) -> String {
-        guard values.count > 1, let highest = values.max(), highest > 0 else { return "" }
-        let blocks = Array("▁▂▃▄▅▆▇█")
-        return "  "
-            + String(
-                values.suffix(40).map { value in
-                    blocks[min(blocks.count - 1, Int(value / highest * Double(blocks.count)))]
-                }
-            )
+        let line = values.count > 1 ? Graphs.sparkline(values.suffix(40)) : ""
+        return line.isEmpty ? "" : "  " + line
     }
 }
 

@@ -26,7 +26,7 @@ package struct RolloutTracker: Sendable {
     /// Each start resets the failure count (UPD-67).
     package private(set) var startedAt: Moment?
     /// The time at which Swarm first started this update.
-    private var beganAt: Moment?
+    package private(set) var beganAt: Moment?
     /// The image before the rollout, if known.
     package private(set) var oldImage: String?
     /// The progress of each slot.
@@ -40,6 +40,8 @@ package struct RolloutTracker: Sendable {
         repeating: 0,
         count: SlotProgress.Stage.allCases.count
     )
+    /// The number of slots whose old task is still running.
+    package private(set) var runningOld = 0
     /// The tasks of this rollout that failed early.
     ///
     /// Only the first per slot counts (UPD-32).
@@ -268,6 +270,7 @@ package struct RolloutTracker: Sendable {
     package mutating func leave(_ slotKey: TaskSlot) {
         guard let slot = slots.removeValue(forKey: slotKey) else { return }
         stages[slot.stage.rawValue] -= 1
+        if slot.runsOld { runningOld -= 1 }
         sortSlots()
     }
 
@@ -300,6 +303,7 @@ package struct RolloutTracker: Sendable {
         let before = slots.updateValue(slot, forKey: slot.slot)
         if let before { stages[before.stage.rawValue] -= 1 }
         stages[slot.stage.rawValue] += 1
+        runningOld += (slot.runsOld ? 1 : 0) - (before?.runsOld == true ? 1 : 0)
     }
 
     /// Whether a task is the up-to-date task of its slot.

@@ -51,6 +51,11 @@ package struct SlotProgress: Hashable, Sendable {
         self.new = new
     }
 
+    /// Whether the old task is running on a node that is up.
+    package var runsOld: Bool {
+        old.map { $0.state == .running && !$0.isCutOff && $0.id != new?.id } ?? false
+    }
+
     /// The progress of a slot, independent of timing.
     package enum Stage: Int, Hashable, Sendable, CaseIterable {
         /// `blocked` means that no node accepts the new task and the old task is not freeing

@@ -390,9 +390,7 @@ package actor EngineHost: EngineAtWork {
     private func repairSlots(in store: Store) async {
         for container in engine.containers.values where container.isRunning {
             for endpoint in container.endpoints {
-                guard let attachment = endpoint.attachment, store.task(attachment) == nil else {
-                    continue
-                }
+                guard let task = endpoint.attachment, store.task(task) == nil else { continue }
                 try? await disconnect(container.id, from: endpoint.network)
                 try? await connect(container.id, to: endpoint.network, endpoint.wishes.value)
             }

@@ -70,5 +70,9 @@ extension KoreanTexts {
             %@: 접수됨
         i accepted in %@
             i %@ 만에 접수
+        are pending while their old tasks stop
+            이전 태스크가 멈추는 동안 대기 중
+        %@ is pending while its old task stops%@
+            %@ 이전 태스크가 멈추는 동안 대기 중%@
         """#
 }

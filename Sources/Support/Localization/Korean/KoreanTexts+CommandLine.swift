@@ -56,8 +56,6 @@ extension KoreanTexts {
             터미널 화면 다시 그리기
         suspend to the shell; resume with fg
             셸로 잠시 나가기, fg로 복귀
-        save this view to a file; save! overwrites an existing file
-            보이는 내용을 파일로 저장, save!는 덮어쓰기
         %@ does not support !
             %@에는 !를 붙일 수 없습니다
         show the cluster overview
@@ -68,10 +66,6 @@ extension KoreanTexts {
             전체 또는 한 서비스나 노드의 태스크
         no such service or node: %@
             %@{이라}는 서비스나 노드가 없습니다
-        show a service's update progress by slot
-            업데이트를 슬롯별로 보기
-        show logs in time order
-            시간순 로그
         show an object's details
             객체 상세 정보
         show requested operations and their results
@@ -132,5 +126,7 @@ extension KoreanTexts {
             %@{이라}는 객체가 없습니다
         node %@ is ambiguous; use an ID: %@
             이름이 %@인 노드가 여럿입니다. ID를 사용하세요: %@
+        save this view as text, or as a picture (.svg, .html); save! overwrites a file
+            이 화면을 글이나 그림(.svg, .html)으로 저장. save!는 파일을 덮어씁니다
         """#
 }

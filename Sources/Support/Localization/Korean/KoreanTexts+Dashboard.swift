@@ -36,8 +36,6 @@ extension KoreanTexts {
             =
         ◌ stopping
             =
-        color = version
-            색 = 버전
         ● all running
             ● 모두 실행
         ◐ partly running
@@ -46,5 +44,9 @@ extension KoreanTexts {
             - active 아님
         · empty
             · 비어 있음
+        · rows %@-%@ of %@
+            · %@-%@번째 줄, 전체 %@
+        ● old version
+            ● 이전 버전
         """#
 }

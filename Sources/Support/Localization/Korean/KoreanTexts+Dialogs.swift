@@ -40,8 +40,6 @@ extension KoreanTexts {
             ✗ 거부: %@
         to confirm:
             입력:
-        [ Cancel ]
-            [ 취소 ]
         Enter: %@ · Esc: cancel
             Enter: %@ · Esc: 취소
         Esc: cancel
@@ -60,9 +58,21 @@ extension KoreanTexts {
             Enter 두 번: %@ · Esc: 취소
         Enter or Esc: cancel · Tab: next
             Enter/Esc: 취소 · Tab: 다음
-        ^y: copy
-            ^y 복사
         Press Enter again to continue without the forecast.
             예측 없이 계속하려면 Enter를 한 번 더 누르세요.
+        Cancel
+            취소
+        summary
+            요약
+        details
+            자세히
+        copy docker command
+            docker 명령 복사
+        … %@ more in the details (^o)
+            … %@줄 더 있음, 자세히 보기 (^o)
+        Typed text does not confirm a dialog. Press Tab to choose a button.
+            입력한 글자로는 확인되지 않습니다. Tab으로 버튼을 고르세요.
+        %@ is selected, because %@ %@.
+            %@ 버튼을 선택했습니다. %@: %@.
         """#
 }

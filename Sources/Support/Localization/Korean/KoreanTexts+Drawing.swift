@@ -60,5 +60,7 @@ extension KoreanTexts {
             %@ 외 %@개: ready 아님
         docker
             =
+        %@ is updating
+            %@ 업데이트 중
         """#
 }

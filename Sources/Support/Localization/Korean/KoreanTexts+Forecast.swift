@@ -360,5 +360,51 @@ extension KoreanTexts {
             조건에 맞는 노드를 추가하거나 제약 조건을 제거합니다: %@
         %@ will have no eligible node
             실행할 수 있는 노드 없음: %@
+        causes downtime and leaves data behind
+            서비스가 중단되고 데이터가 노드에 남습니다
+        causes downtime
+            서비스가 중단됩니다
+        can leave data behind
+            데이터가 노드에 남을 수 있습니다
+        ✗ This change does not complete.
+            ✗ 이 변경은 끝까지 진행되지 않습니다.
+        ✗ This change breaks the quorum.
+            ✗ 이 변경으로 쿼럼을 잃습니다.
+        ✗ This change %@.
+            ✗ 이 변경으로 %@.
+        ▲ This change cannot be undone.
+            ▲ 이 변경은 되돌릴 수 없습니다.
+        ✓ No tasks are affected.
+            ✓ 영향을 받는 태스크가 없습니다.
+        ✓ No downtime.
+            ✓ 서비스 중단이 없습니다.
+        (estimate)
+            (추정)
+        SERVICE
+            서비스
+        NOW
+            현재
+        LOWEST
+            최저
+        AFTER
+            이후
+        %@ not running
+            %@개 실행 안 됨
+        %@ added
+            %@개 추가
+        %@ replaced in place
+            %@개 같은 노드에서 교체
+        %@ stopped
+            %@개 중지
+        %@ completed
+            %@개 완료
+        %@ moved to %@
+            %@개 %@{으로} 이동
+        ▲ No downtime, but %@:
+            ▲ 서비스 중단은 없지만 %@{이} 있습니다:
+        . Also affected: %@
+            . 같은 문제: %@
+        ✗ This change stops all replicas of a service.
+            ✗ 이 변경으로 한 서비스의 레플리카가 모두 멈춥니다.
         """#
 }

@@ -1,11 +1,7 @@
 extension KoreanTexts {
     static let learn = #"""
-        More lesson keys: solution, undo, restart, text, quit
-            수업의 다른 키: 풀이, 되돌리기, 다시, 글, 나가기
         Show the next hint
             힌트, 누를수록 더 자세히
-        Go to the next step, solving this step if needed
-            수업의 다음 단계, 아직 못 한 것은 대신 해 둠
         open a lesson in a new tab by number or name, or list all lessons
             번호나 이름으로 새 탭에서 수업 열기, 생략하면 전체 목록
         run a lesson action, or save this cluster as the start of your own lesson
@@ -426,5 +422,37 @@ extension KoreanTexts {
             %@에서 응답해야 함
         %@ must not respond to requests
             %@에서 응답하지 않아야 함
+        More lesson keys: solution, skip, undo, restart, text, quit
+            수업 키 더 보기: 풀이, 건너뛰기, 되돌리기, 다시 시작, 설명, 끝내기
+        Continue after you reach the goal
+            목표를 이룬 뒤 계속하기
+        usage: lesson hint|solution|undo|again|next|skip|from here [FILE]
+            사용법: lesson hint|solution|undo|again|next|skip|from here [FILE]
+        this step has no solution
+            이 단계에는 풀이가 없습니다
+        the goal is not reached yet; to skip the step, press %@, then k
+            아직 목표를 이루지 못했습니다. 건너뛰려면 %@ 다음에 k를 누르세요
+        One solution:
+            풀이의 한 예:
+        Skip this step? It will not count as done. y: skip · any other key: stay
+            이 단계를 건너뛸까요? 완료로 치지 않습니다. y: 건너뛰기 · 다른 키: 계속
+        GOAL
+            목표
+        continue
+            계속
+        Lessons
+            수업
+        new to Swarm? Start here (skep learn)
+            스웜이 처음이라면 여기서 시작 (skep learn)
+        %@ min
+            %@분
+        to join on this machine, run:
+            이 컴퓨터에서 참가하려면 실행하세요:
+        to join from any machine, copy %@ to it and run:
+            다른 컴퓨터에서 참가하려면 %@ 파일을 복사한 뒤 실행하세요:
+        turn presenter mode on or off: pressed keys, captions and a compact layout
+            발표 모드 켜기/끄기: 누른 키, 자막, 간결한 화면
+        show a caption in presenter mode; no text removes it
+            발표 모드에서 자막 보이기. 글이 없으면 지웁니다
         """#
 }

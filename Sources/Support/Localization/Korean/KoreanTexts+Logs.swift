@@ -86,9 +86,17 @@ extension KoreanTexts {
             찾지 못했습니다
         · HISTORY: lines until %@
             · 과거: %@까지의 로그
-        · %@ of %@ tasks
-            · 태스크 %2$@개 중 %1$@개
         no lines recorded yet: a recording has only the lines that were displayed
             지금까지 기록된 로그가 없습니다. 콘솔에 표시된 로그만 기록됩니다
+        · %@ of %@ sources
+            · 로그 %@/%@개
+        show the merged logs in time order
+            로그를 합쳐 시간순으로 보기
+        Merged logs of all services
+            모든 서비스의 로그 합쳐 보기
+        no service, stack, task or node matches %@
+            %@에 해당하는 서비스, 스택, 태스크, 노드가 없습니다
+        invalid --grep pattern: %@
+            잘못된 --grep 패턴: %@
         """#
 }

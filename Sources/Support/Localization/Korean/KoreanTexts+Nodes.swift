@@ -94,8 +94,6 @@ extension KoreanTexts {
             %@: %@ 중지 중
         The node keeps its %@ role and its vote.
             %@ 역할과 투표권은 그대로입니다.
-        Select Safe drain to see the result if replacements start first.
-            대체 태스크를 먼저 시작할 때의 결과를 보려면 안전 드레인을 선택하세요.
         Replacements start first, %@ at a time per service, except for services that write data.
             데이터를 쓰는 서비스를 제외하고 대체 태스크를 서비스마다 %@개씩 먼저 시작합니다.
         """#

@@ -72,8 +72,6 @@ extension KoreanTexts {
             이전
         NEW
             신규
-        PROGRESS
-            진행
         ASSIGN
             배정
         PREPARE
@@ -210,5 +208,31 @@ extension KoreanTexts {
             이전 정상 릴리스 또는 지정한 번호의 릴리스로 롤백
         ▲ %@ running, %@
             ▲ %@ 실행 중, %@
+        show the update progress of a service or stack by slot
+            서비스나 스택의 업데이트를 슬롯별로 보기
+        Show the rollout of all services by slot
+            모든 서비스의 롤아웃을 슬롯별로 보기
+        stack rollout
+            스택 롤아웃
+        TIMELINE
+            타임라인
+        %@ of %@ updates finished, %@ unchanged
+            업데이트 %@/%@개 완료, %@ 변경 없음
+        ✗ %@ on %@: %@
+            ✗ %@ (%@): %@
+        logs of the new tasks
+            새 태스크의 로그
+        ▒ %@ old
+            ▒ 이전 %@
+        █ %@ new ready
+            █ 새 버전 %@ 준비됨
+        lowest: %@ of %@ ready
+            최저: %@/%@ 준비됨
+        ░ prepare
+            ░ 준비
+        ▒ start
+            ▒ 시작
+        █ monitor
+            █ 감시
         """#
 }

@@ -213,8 +213,6 @@ extension KoreanTexts {
             =
         ✗ down
             =
-        the service no longer exists
-            서비스가 사라졌습니다
         preparing
             준비 중
         this cluster does not support forecasts

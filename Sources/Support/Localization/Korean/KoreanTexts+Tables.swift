@@ -298,5 +298,11 @@ extension KoreanTexts {
             녹화의 이 시점에는 없습니다
         not copied because the configuration sets clipboard: false
             복사하지 않았습니다. 설정이 clipboard: false입니다
+        row %@ of %@
+            %@/%@번째 줄
+        CPUS
+            CPU 수
+        TOTAL MEM
+            전체 메모리
         """#
 }

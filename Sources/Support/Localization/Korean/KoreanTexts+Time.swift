@@ -56,5 +56,19 @@ extension KoreanTexts {
             녹화 재생 중이 아닙니다: skep replay FILE
         invalid time; use 90s, 1:30, +10s, -1m, 50%, 12:03:05, start or end
             시점을 입력하세요: 90s, 1:30, +10s, -1m, 50%, 12:03:05, start 또는 end
+        follow the recorded screens in a replay, or stop following them
+            재생할 때 녹화된 화면을 따라가거나 그만 따라가기
+        following the recorded screens
+            녹화된 화면을 따라갑니다
+        not following the recorded screens
+            녹화된 화면을 따라가지 않습니다
+        Go back 10 seconds in a recording
+            녹화에서 10초 뒤로
+        Go forward 10 seconds in a recording
+            녹화에서 10초 앞으로
+        seek
+            이동
+        not following the recorded screens; type :follow to resume
+            녹화된 화면을 따라가지 않습니다. 다시 따라가려면 :follow를 입력하세요
         """#
 }

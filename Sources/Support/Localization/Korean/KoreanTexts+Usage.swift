@@ -1,7 +1,5 @@
 extension KoreanTexts {
     static let usage = #"""
-        Show or hide CPU, memory, network and disk usage
-            CPU, 메모리, 네트워크, 디스크 사용량 열 보이기 또는 숨기기
         show live resource usage, highest first
             가장 많이 쓰는 것, 실시간으로
         usage: top [tasks|services|stacks|nodes] [cpu|mem|net|io]
@@ -46,5 +44,11 @@ extension KoreanTexts {
             1분 동안 지켜본 뒤에 나옵니다
         simulated values; no real containers are running
             시뮬레이션: 여기서는 기계어가 실행되지 않습니다
+        Sort by CPU usage
+            CPU 사용량으로 정렬
+        Sort by memory usage
+            메모리 사용량으로 정렬
+        Show or hide all usage columns: CPU, memory, network and disk
+            사용량 열 모두 보이기/숨기기: CPU, 메모리, 네트워크, 디스크
         """#
 }

@@ -91,17 +91,19 @@ package struct LessonStep: Hashable, Sendable {
     package var solution = LessonSolution()
     /// The explanation shown after the goal is reached.
     package var explanation = LessonText()
+    /// Other ways to reach the goal, each with the explanation that replaces `explanation`.
+    package var outcomes: [WrongTurn] = []
     /// The line number of the goal in the lesson file.
     package var goalLineInFile = 1
 
     package init() {}
 }
 
-/// A common mistake and the feedback for it.
+/// A common mistake or another way to reach the goal, and the feedback for it.
 package struct WrongTurn: Hashable, Sendable {
     package var conditions: [LessonCondition] = []
     package var answer = LessonText()
-    /// The actions that reproduce the mistake.
+    /// The actions that make the conditions true.
     package var lines: [LessonLine] = []
     package var lineInFile = 1
 
@@ -116,6 +118,8 @@ package struct LessonSolution: Hashable, Sendable {
     package var keysLineInFile = 1
 
     package init() {}
+
+    package var isEmpty: Bool { docker.isEmpty && keys.isEmpty }
 }
 
 /// The final question, in which the learner predicts an outcome before seeing it.

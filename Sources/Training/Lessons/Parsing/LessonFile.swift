@@ -35,6 +35,7 @@ package struct LessonFile {
         let reader = LessonFile(problems: problems, contents: contents)
         var lesson = reader.lesson(LessonField(node: root, path: "", problems: problems))
         (lesson.number, lesson.name) = name(of: file)
+        if lesson.title.isEmpty { lesson.title = LessonText(["en": lesson.name]) }
         // Progress files, tab names and the class protocol use spaces and colons as separators
         // around the lesson name.
         if lesson.name.contains(where: { $0.isWhitespace || $0 == ":" }) {
@@ -76,7 +77,7 @@ package struct LessonFile {
     private func lesson(_ root: LessonField) -> Lesson {
         let keys = root.table(
             ["title", "about", "kind", "minutes", "knows", "start", "steps", "question"],
-            needed: ["title", "about", "start", "steps"]
+            needed: ["steps"]
         )
         var lesson = Lesson()
         // Every other text must be provided in the same languages as the title.
@@ -91,10 +92,10 @@ package struct LessonFile {
         }
         lesson.minutes = keys["minutes"]?.number(1...600)
         lesson.knows = keys["knows"]?.items.map(\.text) ?? []
-        lesson.start =
-            keys["start"].map { StartReader(contents: contents).start($0) } ?? LessonStart()
+        lesson.start.nodes = NewNode.row(of: 3, managers: nil)
+        if let start = keys["start"] { lesson.start = StartReader(contents: contents).start(start) }
         for field in keys["steps"]?.items ?? [] {
-            let step = reader.step(field, isHelped: lesson.kind == .course)
+            let step = reader.step(field, number: lesson.steps.count + 1)
             if lesson.steps.contains(where: { $0.name == step.name }) {
                 field.complain("duplicate step name \(step.name)")
             }

@@ -4,17 +4,14 @@ struct StepReader {
         field.map { $0.localized(in: $0.problems.languages) } ?? LessonText()
     }
 
-    /// Parses a step.
-    ///
-    /// `isHelped` requires the step to have hints, as tutorial lessons do.
-    func step(_ field: LessonField, isHelped: Bool) -> LessonStep {
+    /// Parses the step at a position, counted from 1.
+    func step(_ field: LessonField, number: Int) -> LessonStep {
         let keys = field.table(
-            ["name", "text", "goal", "wrong", "hints", "solution", "explanation"],
-            needed: ["name", "text", "goal", "solution", "explanation"]
-                + (isHelped ? ["hints"] : [])
+            ["name", "text", "goal", "wrong", "hints", "solution", "explanation", "outcomes"],
+            needed: ["text", "goal"]
         )
         var step = LessonStep()
-        step.name = keys["name"]?.text ?? ""
+        step.name = keys["name"]?.text ?? "step-\(number)"
         if step.name.contains(where: { !($0.isLetter || $0.isNumber || $0 == "-") }) {
             keys["name"]?.complain("a step name can contain only letters, digits and hyphens")
         }
@@ -26,12 +23,10 @@ struct StepReader {
         }
         step.wrongTurns = keys["wrong"]?.items.map(wrongTurn) ?? []
         step.hints = keys["hints"]?.items.map { text($0) } ?? []
-        if isHelped, let hints = keys["hints"], step.hints.count != 3 {
-            hints.complain("must have three hints, but has \(step.hints.count)")
-        }
+        step.outcomes = keys["outcomes"]?.items.map(wrongTurn) ?? []
         step.explanation = text(keys["explanation"])
         if let solution = keys["solution"] {
-            let solutions = solution.table(["docker", "keys"], needed: ["docker", "keys"])
+            let solutions = solution.table(["docker", "keys"])
             step.solution.docker = LessonFile.lines(solutions["docker"])
             step.solution.keys = LessonFile.lines(solutions["keys"], asKeys: true)
             step.solution.dockerLineInFile = (solutions["docker"] ?? solution).line

@@ -5,22 +5,18 @@ package import Theming
 ///
 /// Only the cells that differ from the previous grid are written.
 package struct ANSIWriter: Sendable {
-    private var styles: [ResolvedStyle]
+    private var theme: Theme
     private var shown: Grid?
 
     /// - Parameter theme: the theme that maps style roles to colors. Colors are written as true
     ///   color.
-    package init(theme: Theme) { styles = Self.styles(of: theme) }
-
-    private static func styles(of theme: Theme) -> [ResolvedStyle] {
-        StyleRole.allCases.map { theme.style(for: $0, depth: .trueColor) }
-    }
+    package init(theme: Theme) { self.theme = theme }
 
     /// Switches the theme.
     ///
     /// The next grid is written in full.
     package mutating func use(_ theme: Theme) {
-        styles = Self.styles(of: theme)
+        self.theme = theme
         shown = nil
     }
 
@@ -57,10 +53,7 @@ package struct ANSIWriter: Sendable {
     }
 
     private func pen(for cell: Cell) -> String {
-        var style = styles[Int(cell.slot.rawValue)]
-        style.attributes.formUnion(cell.attributes)
-        if let index = cell.foreground { style.foreground = .palette(index) }
-        if let index = cell.background { style.background = .palette(index) }
+        let style = theme.style(of: cell)
         var codes = ["0"]
         if style.attributes.contains(.bold) { codes.append("1") }
         if style.attributes.contains(.dim) { codes.append("2") }

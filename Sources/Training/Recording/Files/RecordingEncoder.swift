@@ -14,6 +14,7 @@ package struct RecordingEncoder: RecordEncoder {
     package enum Item: Sendable {
         case snapshot(ClusterSnapshot)
         case typed(String)
+        case view(String)
         case lines([LogLine])
     }
 
@@ -52,6 +53,7 @@ package struct RecordingEncoder: RecordEncoder {
             let bytes = try writer.write(snapshot, at: time)
             return try start + bytes + writer.write(describer.events(of: snapshot), at: time)
         case .typed(let message): return try start + writer.write(typed: message, at: time)
+        case .view(let address): return try start + writer.write(view: address, at: time)
         case .lines(let lines): return try start + writer.write(lines, at: time)
         }
     }

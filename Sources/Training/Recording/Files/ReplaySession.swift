@@ -130,7 +130,8 @@ package actor ReplaySession: ClusterSession {
             speed: speed,
             isPlaying: isPlaying,
             events: events,
-            typed: playback.index.typed(before: position, within: Self.typedSpan)
+            typed: playback.index.typed(before: position, within: Self.typedSpan),
+            view: playback.index.view(at: position)
         )
     }
 

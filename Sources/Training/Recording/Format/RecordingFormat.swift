@@ -5,14 +5,16 @@ import SwarmStore
 
 /// The file format of a recording.
 ///
-///     "skep recording 1\n"  record*
+///     "skep recording 2\n"  record*
 ///     record = kind (1)  time (8)  length (4)  checksum (4)  payload
 ///
 /// Numbers are little-endian, and the time is in nanoseconds since the start. The CRC-32 checksum
 /// covers the kind, time, length and payload, so a truncated or damaged file is usable up to the
 /// damage. Payloads are encoded with ``BinaryCoder``.
 enum RecordingFormat {
-    static let magic = Array("skep recording 1\n".utf8)
+    static let magic = Array("skep recording 2\n".utf8)
+    /// Version 1 differs only in having no ``RecordKind/view`` records.
+    static let readable = [magic, Array("skep recording 1\n".utf8)]
     /// The prefix that all format versions share.
     static let family = Array("skep recording ".utf8)
     static let headSize = 17
@@ -52,6 +54,8 @@ enum RecordKind: UInt8 {
     case lines = 6
     /// Marks a recording that was closed cleanly.
     case end = 7
+    /// The address of the screen that the user opened.
+    case view = 8
 }
 
 /// The program that made a recording, and when it started.

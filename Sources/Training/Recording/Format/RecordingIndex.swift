@@ -28,7 +28,7 @@ package enum RecordingFailure: Error, Hashable, Sendable, CustomStringConvertibl
         case .otherVersion(let version):
             """
             this recording has format \"\(version)\", but this version of skep supports only \
-            format 1
+            formats 1 and 2
             """
         case .empty: "this recording is truncated and contains nothing to replay"
         case .unreadable(let why): why
@@ -47,7 +47,7 @@ package struct RecordingIndex: Sendable {
         let payload: Range<Int>
     }
 
-    /// The keys that the user typed, and when.
+    /// The keys that the user typed or the screen that the user opened, and when.
     struct Typed: Hashable {
         let time: Duration
         let text: String
@@ -66,14 +66,19 @@ package struct RecordingIndex: Sendable {
     /// The times of all snapshots, in order.
     package var times: [Duration] { locations.map(\.time) }
     private(set) var lines: [Location] = []
+    /// The times at which log lines were recorded, in order.
+    package var lineTimes: [Duration] { lines.map(\.time) }
     private(set) var typed: [Typed] = []
+    private var views: [Typed] = []
+    /// The times at which the user opened another screen, in order.
+    package var viewTimes: [Duration] { views.map(\.time) }
 
     /// Builds the index by reading the entire recording.
     ///
     /// - Throws: ``RecordingFailure`` if there is nothing to replay.
     package init(_ source: some RecordedBytes) throws {
         let start = try source.bytes(in: 0..<RecordingFormat.magic.count)
-        guard start == RecordingFormat.magic else {
+        guard RecordingFormat.readable.contains(start) else {
             guard start.starts(with: RecordingFormat.family) else {
                 throw RecordingFailure.noRecording
             }
@@ -95,7 +100,7 @@ package struct RecordingIndex: Sendable {
             case .key, .change: locations.append(location)
             case .lines: lines.append(location)
             case .end: hasEnded = true
-            case .header, .events, .typed:
+            case .header, .events, .typed, .view:
                 do {
                     try record(kind, at: time, try source.bytes(in: payload))
                 } catch is DecodingError {
@@ -153,6 +158,10 @@ package struct RecordingIndex: Sendable {
         case .typed:
             let words = try BinaryCoder.decode([String].self, from: payload)
             typed += words.map { Typed(time: time, text: $0) }
+        case .view:
+            views.append(
+                Typed(time: time, text: try BinaryCoder.decode(String.self, from: payload))
+            )
         case .key, .change, .lines, .end: break
         }
     }
@@ -167,6 +176,11 @@ package struct RecordingIndex: Sendable {
         let end = Self.count(in: typed, upTo: time, \.time)
         let start = Self.count(in: typed, upTo: time - span, \.time)
         return typed[start..<end].map(\.text).joined()
+    }
+
+    /// Returns the address of the screen that was open at a time, or an empty string.
+    package func view(at time: Duration) -> String {
+        views.prefix(Self.count(in: views, upTo: time, \.time)).last?.text ?? ""
     }
 
     /// Returns the time of the next or previous event.

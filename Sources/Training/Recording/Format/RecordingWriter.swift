@@ -77,6 +77,10 @@ package struct RecordingWriter: Sendable {
         RecordingFormat.record(.typed, at: time, try BinaryCoder.encode([message]))
     }
 
+    package func write(view address: String, at time: Duration) throws -> [UInt8] {
+        RecordingFormat.record(.view, at: time, try BinaryCoder.encode(address))
+    }
+
     /// Encodes log lines.
     ///
     /// Lines that were already written, for example when a log is reopened, are skipped.

@@ -1,0 +1,86 @@
+import Basics
+import ClusterSession
+import Console
+import POSIX
+
+/// Reads several log streams at once and delivers their lines in time order.
+struct LogMerger: Sendable {
+    let session: any ClusterSession
+    let follows: Bool
+    let request: @Sendable (LogRequest.Target) -> LogRequest
+
+    private enum Event: Sendable {
+        case lines([LogLine])
+        case ended
+        case snapshot(ClusterSnapshot)
+        case tick
+        case unread
+    }
+
+    private static let tick = Duration.milliseconds(400)
+    /// The ticks without a new line after which an unfinished log is printed.
+    ///
+    /// An engine does not end a service's log while one of its nodes is unreachable.
+    private static let quietTicks = 8
+
+    /// Runs until all streams end, the task is canceled or `deliver` returns false.
+    func run(_ feed: LogFeed, progress: ProgressLine, deliver: ([LogFeed.Entry]) throws -> Bool)
+        async throws -> CommandEnd
+    {
+        let (events, sink) = AsyncStream<Event>.makeStream()
+        var feed = feed
+        var (waiting, open, quiet, end) = ([LogFeed.Entry](), 0, 0, CommandEnd.done)
+        func flush() throws -> Bool {
+            defer { waiting = [] }
+            // The sort is stable, so the lines of a task keep their order.
+            return try waiting.isEmpty || deliver(waiting.sorted { $0.time < $1.time })
+        }
+        sink.yield(.snapshot(await session.snapshot()))
+        try await withThrowingDiscardingTaskGroup { group in
+            defer { group.cancelAll() }
+            group.addTask {
+                while (try? await Task.sleep(for: Self.tick)) != nil { sink.yield(.tick) }
+            }
+            group.addTask {
+                await StandardOutput.untilUnread()
+                sink.yield(.unread)
+            }
+            if follows {
+                group.addTask {
+                    for await next in await session.snapshots() { sink.yield(.snapshot(next)) }
+                }
+            }
+            for await event in events {
+                switch event {
+                case .snapshot(let snapshot):
+                    for source in feed.newSources(in: snapshot, at: .now) {
+                        open += 1
+                        group.addTask {
+                            for await lines in await session.logs(request(source)) {
+                                sink.yield(.lines(lines))
+                            }
+                            sink.yield(.ended)
+                        }
+                    }
+                case .lines(let lines):
+                    quiet = 0
+                    for line in lines where feed.isEngineError(line) {
+                        progress.warn("skep: \(line.text)")
+                        end = .failed
+                    }
+                    for line in lines where !feed.isEngineError(line) {
+                        waiting += [feed.entry(for: line)].compactMap(\.self)
+                    }
+                case .ended: open -= 1
+                case .tick:
+                    quiet += 1
+                    if follows || quiet == Self.quietTicks, try !flush() { return }
+                case .unread: return
+                }
+                if open == 0, !follows { return }
+            }
+        }
+        _ = try flush()
+        return end
+    }
+}

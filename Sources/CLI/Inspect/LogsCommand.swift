@@ -1,0 +1,130 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import Console
+import POSIX
+import SwarmModel
+
+/// `skep logs`: prints the merged logs of stacks, services, nodes or tasks.
+struct LogsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "logs",
+        abstract: "Print the merged logs of a stack, service or node.",
+        discussion: """
+            Prints the lines of all tasks in time order, each after the name of its task and node. \
+            Lines from stderr also go to stdout. Times are in UTC. JSON output has one object per \
+            line.
+
+            Examples:
+              skep logs shop --since 10m --grep 'error|timeout'
+              skep logs shop_web shop_api --follow
+              skep logs node3 --tail 20 --timestamps
+            """
+    )
+
+    @Argument(help: ArgumentHelp("Stacks, services, nodes or tasks.", valueName: "name"))
+    var names: [String]
+
+    @Flag(name: .shortAndLong, help: "Keep printing new lines, including those of new tasks.")
+    var follow = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Print only lines since a duration ago, such as 10m, or an RFC 3339 time.",
+            valueName: "time"
+        )
+    )
+    var since: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Print only lines that match a regular expression.",
+            valueName: "pattern"
+        )
+    )
+    var grep: String?
+
+    @Option(
+        name: [.customShort("n"), .long],
+        help: ArgumentHelp(
+            "Number of existing lines to read from each task. (default: all)",
+            valueName: "lines"
+        )
+    )
+    var tail: Int?
+
+    @Flag(name: .shortAndLong, help: "Print the time of each line.")
+    var timestamps = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Stop after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
+    var timeout: TimeLimit?
+
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func validate() throws {
+        if let tail, tail < 0 { throw ValidationError("--tail must be 0 or more, not \(tail)") }
+        if let since, TimeLimit(argument: since) == nil, WallTime(rfc3339: since) == nil {
+            throw ValidationError(
+                "invalid --since \(since): use a duration such as 10m, or a time such as 2026-01-31T09:30:00Z"
+            )
+        }
+    }
+
+    func run() async throws {
+        let progress = output.progress
+        var run = ScriptRun(target: target, progress: progress, timeout: timeout)
+        run.onlyReads = true
+        try await run.run { session in
+            let snapshot = await session.snapshot()
+            let feed = try LogFeed(names, pattern: grep, in: snapshot, at: .now)
+            let request =
+                { [start = start(in: snapshot)] (source: LogRequest.Target) in
+                    LogRequest(target: source, follow: follow, tail: tail, since: start)
+                } as @Sendable (LogRequest.Target) -> LogRequest
+            let merger = LogMerger(session: session, follows: follow, request: request)
+            return try await merger.run(feed, progress: progress) { try print($0, progress) }
+        }
+    }
+
+    private func start(in snapshot: ClusterSnapshot) -> Moment? {
+        guard let since else { return nil }
+        if let time = WallTime(rfc3339: since) { return .zero + (time - snapshot.epoch) }
+        return TimeLimit(argument: since).map { snapshot.now - $0.duration }
+    }
+
+    /// Prints lines, and returns false if the reader has closed the pipe.
+    private func print(_ entries: [LogFeed.Entry], _ progress: ProgressLine) throws -> Bool {
+        var output = output
+        if output.format == "table" {
+            progress.end()
+            let lines = entries.map { entry in
+                let source =
+                    entry.node.isEmpty || entry.task.contains("@")
+                    ? entry.task : "\(entry.task)@\(entry.node)"
+                return (timestamps ? entry.time.rfc3339 + " " : "")
+                    + (output.quiet ? "" : source + " | ") + entry.text.string + "\n"
+            }
+            return try StandardOutput.write(TerminalText(lines.joined()))
+        }
+        // A stream never closes a JSON array, so use JSON Lines.
+        if output.format == "json" { output.format = "jsonl" }
+        var report = CommandReport(schema: "skep.logs/1", list: nil, titles: [])
+        report.rows = entries.map { entry in
+            let json: KeyValuePairs<String, JSONValue> = [
+                "Time": .string(entry.time.rfc3339), "Service": .string(entry.service),
+                "Task": .string(entry.task),
+                "Node": .string(entry.node),
+                "Stream": .string(entry.isStandardError ? "stderr" : "stdout"),
+                "Message": .string(entry.text.string),
+            ]
+            return CommandReport.Row(name: entry.task, json: json, cells: [])
+        }
+        return try output.print(report, after: progress)
+    }
+}

@@ -1,0 +1,118 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+
+/// The text of a dialog: a verdict, the risks, and then either the impact or the details.
+struct DialogText {
+    private let dialog: Dialog
+    private let model: ConsoleModel
+    private let width: Int
+    private let forecast: ForecastText?
+
+    init(_ dialog: Dialog, in model: ConsoleModel, width: Int) {
+        (self.dialog, self.model, self.width) = (dialog, model, width)
+        forecast = model.shownForecast.flatMap { shown in
+            model.cluster.map { ForecastText(cluster: $0, entry: shown.entry, width: width) }
+        }
+    }
+
+    /// Returns the wrapped lines.
+    ///
+    /// The summary fits in `rows`, unless its risks alone need more. Risks are never omitted.
+    func lines(rows: Int) -> [Line] {
+        // The description of a rejected change would be false.
+        let contents = forecast?.entry.forecast?.isRejected == true ? nil : chosenContents
+        let summary = forecast.map { DialogSummary($0, contents: contents) }
+        let warnings = model.showsDialogDetails ? forecast?.warningLines : summary?.risks
+        let risks = (warnings ?? []) + (contents?.dangers ?? [])
+        let head = wrapped(notices + [summary?.verdict].compactMap(\.self) + risks + reminders)
+        let description = contents?.lines ?? []
+        if model.showsDialogDetails { return head + wrapped(command + description + details) }
+        let impact = summary?.impact ?? []
+        var body = wrapped(description.filter { !isDetail($0) } + unknownResult)
+        if head.isEmpty, body.isEmpty { body = wrapped(description) }
+        let room = max(1, rows - head.count)
+        body = Self.cut(body, to: max(room / 2, room - impact.count - 1))
+        let table = room - body.count > 3 && !impact.isEmpty ? [Line()] + impact : []
+        return head + body + Self.cut(table, to: room - body.count)
+    }
+
+    private func isDetail(_ line: Line) -> Bool {
+        line.spans.count == 1 && line.spans[0].slot == .dim
+    }
+
+    private static func cut(_ lines: [Line], to rows: Int) -> [Line] {
+        guard lines.count > max(1, rows) else { return lines }
+        let shown = max(0, rows - 1)
+        return lines.prefix(shown) + [
+            Line("… \(lines.count - shown) more in the details (^o)", .dim)
+        ]
+    }
+
+    private func wrapped(_ lines: [Line]) -> [Line] { lines.flatMap { $0.wrapped(toWidth: width) } }
+
+    private var notices: [Line] {
+        var lines: [Line] = []
+        if dialog.hasStrayText {
+            lines.append(
+                Line(
+                    "Typed text does not confirm a dialog. Press Tab to choose a button.",
+                    .warn,
+                    .bold
+                )
+            )
+        }
+        if !dialog.notice.isEmpty {
+            lines.append(Line("Changed since this dialog opened:", .bad, .bold))
+            lines += dialog.notice.map { Line("  " + $0, .bad) }
+        }
+        if let rejection = dialog.contents.rejection {
+            lines.append(Line("✗ rejected: \(rejection)", .bad, .bold))
+        }
+        return lines
+    }
+
+    private var reminders: [Line] {
+        var lines: [Line] = []
+        if let harm = dialog.avoided, let alternative = dialog.chosenAlternative {
+            lines.append(
+                Line(
+                    "\(alternative.verb) is selected, because \(dialog.contents.verb) \(harm).",
+                    .accent
+                )
+            )
+        }
+        if dialog.skipsForecast, model.isForecastLate {
+            lines.append(Line("Press Enter again to continue without the forecast.", .warn, .bold))
+        }
+        return lines
+    }
+
+    private var unknownResult: [Line] { model.whyNoForecast.map { [Line($0, .dim)] } ?? [] }
+
+    private var details: [Line] {
+        let lines = dialog.parts.compactMap { part -> Line? in
+            guard let subject = part.change.subject else { return nil }
+            var text = "\(ClusterState.kindWord(of: subject).localized) \(part.name)"
+            if subject.shortID != part.name { text += " · \(subject.shortID)" }
+            if part.version > 0 { text += localized(" · version \(part.version)") }
+            return Line(text, .dim)
+        }
+        let isRefreshing = model.shownForecast?.isRefreshing == true
+        return lines + (forecast?.dialogLines(isRefreshing: isRefreshing) ?? unknownResult)
+    }
+
+    private var command: [Line] {
+        dialog.dockerLine.isEmpty ? [] : [Line("$ " + dialog.dockerLine, .accent)]
+    }
+
+    /// The contents that describe the action of the focused button.
+    private var chosenContents: DialogContent {
+        // Pulling first leads to the dialog's own action, but a safe drain replaces it.
+        guard let change = dialog.chosenAlternative?.change, case .safeDrain = change,
+            let cluster = model.cluster
+        else { return dialog.contents }
+        return DialogBuilder(cluster: cluster, changes: [change]).contents(of: change, input: "")
+    }
+}

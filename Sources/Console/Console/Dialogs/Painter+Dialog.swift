@@ -1,0 +1,122 @@
+import Basics
+import Cells
+import Localization
+
+extension Painter {
+    /// A dialog's text and the positions of its parts.
+    struct DialogLayout {
+        let lines: [Line]
+        let frame: Rect
+        let text: Rect
+        let field: Rect
+        let buttons: Rect
+
+        /// The maximum scroll offset.
+        var lastTop: Int { max(0, lines.count - text.rows) }
+    }
+
+    func layout(of dialog: Dialog) -> DialogLayout {
+        let width = min(84, max(20, overlayArea.columns - 4))
+        let fixed = 3 + (dialog.hasField ? 2 : 0)
+        let room = overlayArea.rows - fixed - 1
+        let lines = DialogText(dialog, in: model, width: width - 4).lines(rows: room)
+        let frame = overlayArea.centered(rows: lines.count + fixed + 1, columns: width)
+        let (upper, buttons) = frame.inset(rows: 1, columns: 2).splitBottom(1)
+        let (text, field) = upper.splitBottom(dialog.hasField ? min(2, upper.rows) : 0)
+        return DialogLayout(lines: lines, frame: frame, text: text, field: field, buttons: buttons)
+    }
+
+    mutating func drawDialog(_ dialog: Dialog) {
+        let box = layout(of: dialog)
+        hits.cover()
+        dimBackground()
+        grid.fill(box.frame)
+        grid.box(box.frame, title: dialog.contents.title.safe, focused: true)
+        let top = min(dialog.scroll, box.lastTop)
+        for (index, line) in box.lines.dropFirst(top).prefix(box.text.rows).enumerated() {
+            grid.write(line, row: box.text.row + index, column: box.text.column, in: box.text)
+        }
+        drawMore(top: top, count: box.lines.count, in: box.text, of: box.frame)
+        if dialog.hasField { drawField(dialog, in: box.field) }
+        drawButtons(dialog, in: box.buttons)
+        drawKeys(of: dialog, on: box.frame)
+    }
+
+    private mutating func drawField(_ dialog: Dialog, in rect: Rect) {
+        guard rect.rows > 0 else { return }
+        let label: Line
+        if let name = dialog.contents.confirmName {
+            label = [Span("type ", .dim), Span(name.safe, .bad), Span(" to confirm: ", .dim)]
+        } else {
+            label = Line((dialog.contents.fieldLabel?.localized ?? "") + ": ", .dim)
+        }
+        let row = rect.row
+        let start = grid.write(label, row: row, column: rect.column, in: rect)
+        let field = Rect(row: row, column: start, rows: 1, columns: rect.endColumn - start)
+        hits.add(field.intersection(rect), .button(.field))
+        grid.fill(field.intersection(rect), slot: .input)
+        let (text, cursor) = dialog.field.window(width: field.columns)
+        let isSelected = dialog.field.isSelected && dialog.focus == .field
+        grid.write(text, row: row, column: start, slot: isSelected ? .cursor : .input, in: field)
+        if dialog.focus == .field {
+            placeCursor(row: row, column: min(start + cursor, max(0, rect.endColumn - 1)))
+        }
+        if let error = dialog.contents.fieldError, rect.rows > 1 {
+            grid.write("✗ " + error.safe, row: row + 1, column: rect.column, slot: .bad, in: rect)
+        }
+    }
+
+    private mutating func drawButtons(_ dialog: Dialog, in rect: Rect) {
+        let ready: StyleRole = dialog.contents.isDestructive ? .bad : .ok
+        var buttons: [(Dialog.Focus, LocalizedText)] = [
+            (.cancel, "Cancel"), (.accept, dialog.contents.verb),
+        ]
+        if let alternative = dialog.contents.alternative {
+            buttons.append((.alternative, alternative.verb))
+        }
+        // While the field has the focus, Enter presses the main button.
+        let focus = dialog.focus == .field && dialog.isReady ? .accept : dialog.focus
+        var column = rect.column
+        for (button, verb) in buttons {
+            let usual: StyleRole = button == .cancel ? .text : (dialog.isReady ? ready : .off)
+            let line = Line(
+                "[ \(verb.localized) ]".safe,
+                button == focus ? .cursor : usual,
+                button == focus ? .bold : []
+            )
+            let area = Rect(row: rect.row, column: column, rows: 1, columns: line.width)
+            hits.add(area.intersection(rect), .button(button))
+            column = grid.write(line, row: rect.row, column: column, in: rect) + 2
+        }
+        let hint = advice(dialog).safe
+        guard column + hint.width <= rect.endColumn else { return }
+        grid.write(hint, row: rect.row, column: rect.endColumn - hint.width, slot: .dim, in: rect)
+    }
+
+    /// Draws the keys for the details and the docker command in the bottom border.
+    private mutating func drawKeys(of dialog: Dialog, on frame: Rect) {
+        var line: Line = [
+            Span(" ^o".safe, .key),
+            Span(model.showsDialogDetails ? " summary " : " details ", .keyText),
+        ]
+        if !dialog.dockerLine.isEmpty {
+            line = line + [Span(" ^y".safe, .key), Span(" copy docker command ", .keyText)]
+        }
+        let border = frame.splitBottom(1).bottom.inset(rows: 0, columns: 2)
+        grid.write(line, row: border.row, column: border.column, in: border)
+    }
+
+    /// Returns the key hint for the dialog's current state and focus.
+    private func advice(_ dialog: Dialog) -> LocalizedText {
+        guard dialog.isReady else {
+            return dialog.contents.confirmName != nil && dialog.contents.rejection == nil
+                ? "Type the name, then Enter · Esc: cancel" : "Esc: cancel"
+        }
+        let verb = (dialog.chosenAlternative?.verb ?? dialog.contents.verb).localized.lowercased()
+        if dialog.isUnread, dialog.focus != .cancel { return "Enter twice: \(verb) · Esc: cancel" }
+        return switch dialog.focus {
+        case .cancel: "Enter or Esc: cancel · Tab: next"
+        case .field, .accept, .alternative: "Enter: \(verb) · Esc: cancel"
+        }
+    }
+}

@@ -1,0 +1,154 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+
+/// The short form of a forecast in a dialog: one verdict, the risks and a table of the impact.
+struct DialogSummary {
+    private let text: ForecastText
+    /// The dialog's own contents, or `nil` if the change is rejected.
+    private let contents: DialogContent?
+
+    init(_ text: ForecastText, contents: DialogContent?) {
+        self.text = text
+        self.contents = contents
+    }
+
+    private var warnings: [ForecastWarning] { text.entry.warnings }
+
+    /// Returns the harm that a safe drain would avoid, as the end of a sentence.
+    static func harm(of warnings: [ForecastWarning]) -> LocalizedText? {
+        let kinds = Set(warnings.map(\.kind))
+        return switch (kinds.contains(.downtime), kinds.contains(.data)) {
+        case (true, true): "causes downtime and leaves data behind"
+        case (true, false): "causes downtime"
+        case (false, true): "can leave data behind"
+        case (false, false): nil
+        }
+    }
+
+    /// The worst outcome in one line, or `nil` if the first risk already states it.
+    var verdict: Line? {
+        guard let forecast = text.entry.forecast, let contents else { return nil }
+        let (message, slot): (LocalizedText, StyleRole)
+        let risks = warnings.count + contents.dangers.count
+        if warnings.contains(where: { [.rejected, .blocked].contains($0.kind) }) {
+            (message, slot) = ("✗ This change does not complete.", .bad)
+        } else if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
+            (message, slot) = ("✗ This change breaks the quorum.", .bad)
+        } else if let harm = Self.harm(of: warnings) {
+            (message, slot) = ("✗ This change \(harm).", .bad)
+        } else if contents.isDestructive {
+            (message, slot) = ("▲ This change cannot be undone.", .warn)
+        } else if forecast.isCut {
+            return nil
+        } else if forecast.services.contains(where: { $0.before > 0 && $0.lowest == 0 }) {
+            // A removed service and a stopped job get no warning.
+            (message, slot) = ("✗ This change stops all replicas of a service.", .bad)
+        } else if risks > 0 {
+            (message, slot) = ("▲ No downtime, but \(Amount.count(risks, "warning")):", .warn)
+        } else if text.ending(forecast).spans.first?.slot != .ok {
+            return unindented(text.ending(forecast))
+        } else if forecast.replicas.isEmpty {
+            (message, slot) = ("✓ No tasks are affected.", .ok)
+        } else {
+            (message, slot) = ("✓ No downtime.", .ok)
+        }
+        var line = Line(message, slot, .bold)
+        if slot == .ok, !forecast.replicas.isEmpty || forecast.endsPaused {
+            line = line + Line(" ".safe) + unindented(text.ending(forecast))
+        }
+        if forecast.basis == .estimate { line += Span(" (estimate)", .dim) }
+        return line
+    }
+
+    private func unindented(_ line: Line) -> Line {
+        Line(line.spans.map { Span($0.text.string.drop { $0 == " " }, $0.slot, $0.attributes) })
+    }
+
+    /// Beyond this number, the warnings of one kind share a line.
+    private static let mostAlike = 2
+
+    /// The warnings, each with the error of the affected tasks.
+    var risks: [Line] {
+        let lines = text.warningLines
+        guard text.entry.forecast != nil else { return lines + text.problem }
+        let byKind = Dictionary(grouping: warnings.indices) { warnings[$0].kind }
+        return warnings.indices.compactMap { index in
+            let (warning, alike) = (warnings[index], byKind[warnings[index].kind] ?? [])
+            var line = lines[index] + Line(warning.reason.map { ": " + $0 } ?? "", .warn)
+            guard warning.service != nil, alike.count > Self.mostAlike else { return line }
+            guard index == alike.first else { return nil }
+            let others = alike.dropFirst().compactMap { warnings[$0].service }.uniqued()
+            line += Span(". Also affected: \(Amount.list(others, limit: 4))", .warn)
+            return line
+        }
+    }
+
+    /// A table of the affected services, followed by any change to the quorum.
+    var impact: [Line] {
+        guard let forecast = text.entry.forecast, !forecast.isRejected else { return [] }
+        let replicas = Dictionary(grouping: forecast.replicas, by: \.service)
+        let affected = forecast.services.filter {
+            replicas[$0.service] != nil || $0.before != $0.after
+        }
+        .sorted { (Self.severity($1), $0.name) < (Self.severity($0), $1.name) }
+        let rows = affected.map { cells(of: $0, replicas[$0.service] ?? []) }
+        let titles: [SafeText] = ["SERVICE", "NOW", "LOWEST", "AFTER", "TASKS"]
+        let table = rows.isEmpty ? [] : [titles.map { Span($0.localized, .heading) }] + rows
+        let widths = titles.indices.map { column in
+            min(text.width / 3, table.map { $0[column].text.width }.max() ?? 0)
+        }
+        let lines = table.map { row in
+            let padded = zip(row.dropLast(), widths).enumerated().map { column, cell in
+                Span(
+                    cell.0.text.padded(
+                        toWidth: cell.1,
+                        alignment: column == 0 ? .leading : .trailing
+                    ) + "  ",
+                    cell.0.slot
+                )
+            }
+            return Line(padded + row.suffix(1)).truncated(toWidth: text.width)
+        }
+        let (before, after) = (forecast.managersBefore, forecast.managersAfter)
+        let isSame =
+            (before.total, before.reachable, before.leader) == (
+                after.total, after.reachable, after.leader
+            )
+        guard !isSame else { return lines }
+        return text.managerLines(forecast).flatMap { $0.wrapped(toWidth: text.width) } + lines
+    }
+
+    private static func severity(_ outlook: Forecast.Outlook) -> Int {
+        outlook.isShort ? (outlook.lowest == 0 ? 2 : 1) : 0
+    }
+
+    private func cells(of outlook: Forecast.Outlook, _ replicas: [Forecast.Replica]) -> [Span] {
+        [
+            Span(outlook.name, .accent), Span(SafeText(outlook.before)),
+            Span(SafeText(outlook.lowest), [.text, .warn, .bad][Self.severity(outlook)]),
+            Span(SafeText(outlook.after), outlook.after < outlook.before ? .warn : .text),
+            Span(
+                changes(to: replicas),
+                replicas.contains(where: \.outcome.isProblem) ? .warn : .text
+            ),
+        ]
+    }
+
+    /// Counts what happens to a service's tasks, such as `2 moved to node1, node3`.
+    private func changes(to replicas: [Forecast.Replica]) -> String {
+        let running = replicas.filter { $0.outcome == .running }
+        let moved = running.filter { $0.from != nil && $0.from != $0.to }
+        let nodes = moved.compactMap(\.to).uniqued().map { text.cluster.nodeName($0).string }
+        let counts: [(Int, (Int) -> LocalizedText)] = [
+            (replicas.count(where: \.outcome.isProblem), { "\($0) not running" }),
+            (running.count { $0.from == nil }, { "\($0) added" }),
+            (running.count { $0.from != nil && $0.from == $0.to }, { "\($0) replaced in place" }),
+            (replicas.count { $0.outcome == .stopped }, { "\($0) stopped" }),
+            (replicas.count { $0.outcome == .complete }, { "\($0) completed" }),
+            (moved.count, { "\($0) moved to \(Amount.list(nodes, limit: 3))" }),
+        ]
+        return counts.filter { $0.0 > 0 }.map { $0.1($0.0).localized }.joined(separator: ", ")
+    }
+}

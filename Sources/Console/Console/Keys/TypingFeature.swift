@@ -1,0 +1,64 @@
+import Basics
+import Cells
+
+/// Recognizes text that the user types without a prompt, such as `docker service ls`.
+///
+/// Each letter of such text would otherwise run an action, and its Enter could confirm a dialog.
+struct TypingFeature: ConsoleFeature {
+    /// The characters that were typed without a pause and outside any input.
+    fileprivate var text = ""
+    fileprivate var lastKey = WallTime(nanoseconds: 0)
+    /// The pages before the first character.
+    fileprivate var pages: PageStack?
+}
+
+extension ConsoleModel {
+    /// The longest pause between the first two letters of `docker`.
+    private static let dockerInterval = Duration.seconds(1)
+    /// Keys that users press right before an action, to select its row.
+    private static let selectionKeys: Set<Character> = ["j", "k", "g", "G", " "]
+
+    /// Handles a key with `perform`, and guards against it being a part of stray text.
+    mutating func handle(typed key: Key, perform: (inout ConsoleModel) -> [ConsoleEffect])
+        -> [ConsoleEffect]
+    {
+        let (before, pause) = (typing, now - typing.lastKey)
+        typing = TypingFeature(lastKey: now)
+        guard case .character(let character) = key else { return perform(&self) }
+        let earlier = pause < settings.typingInterval ? before.text : ""
+        switch layer {
+        case nil where character == "o" && before.text.last == "d" && pause < Self.dockerInterval:
+            // Undo the `d`, which described the selection.
+            pages = before.pages ?? pages
+            arrive()
+            toasts.dropRemarks()
+            openPrompt(.command, text: "do")
+            return []
+        case nil:
+            typing.text = String(earlier.suffix(8)) + String(character)
+            typing.pages = pages
+            let effects = perform(&self)
+            if !earlier.allSatisfy(Self.selectionKeys.contains) { rejectStrayText() }
+            return effects
+        // The user cannot have read the dialog yet. A number is the exception, as in `s8` to scale.
+        case .dialog where !earlier.isEmpty && !character.isNumber:
+            rejectStrayText()
+            return []
+        default: return perform(&self)
+        }
+    }
+
+    private mutating func rejectStrayText() {
+        guard case .dialog(var dialog) = layer else { return }
+        dialog.rejectStrayText()
+        layer = .dialog(dialog)
+    }
+
+    /// Opens the prompt with a pasted docker command, and returns whether the text is one.
+    mutating func openPrompt(withDocker text: SafeText) -> Bool {
+        let line = text.string.drop { " $:".contains($0) }.trimmingPrefix("sudo ")
+        guard layer == nil, line.hasPrefix("docker ") else { return false }
+        openPrompt(.command, text: String(line))
+        return true
+    }
+}

@@ -1,0 +1,122 @@
+import Basics
+import Cells
+import Localization
+
+/// Presenter mode, which shows the pressed keys and a caption in a compact layout.
+struct PresenterFeature: ConsoleFeature {
+    struct Press: Sendable {
+        let key: Key
+        /// What the key did, or `nil` if it went to a prompt or dialog.
+        let title: LocalizedText?
+        var count = 1
+        var until: WallTime
+    }
+
+    private static let visibleTime = Duration.seconds(4)
+
+    fileprivate(set) var isOn: Bool
+    /// The recent keys, oldest first.
+    fileprivate(set) var presses: [Press] = []
+    fileprivate(set) var caption = SafeText()
+
+    init(isOn: Bool) { self.isOn = isOn }
+
+    static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
+        guard model.presenter.isOn, case .handled(.time) = event else { return [] }
+        let now = model.now
+        model.presenter.presses.removeAll { $0.until <= now }
+        return []
+    }
+
+    static func nextWake(in model: ConsoleModel) -> WallTime? {
+        model.presenter.presses.first?.until
+    }
+
+    fileprivate mutating func add(_ key: Key, title: LocalizedText?, at now: WallTime) {
+        var press = Press(key: key, title: title, until: now + Self.visibleTime)
+        if presses.last?.key == key, let last = presses.popLast() { press.count = last.count + 1 }
+        presses = presses.suffix(5) + [press]
+    }
+}
+
+extension ConsoleModel {
+    /// Shows a key to the audience, unless it is text that the screen already shows.
+    mutating func present(_ key: Key) {
+        guard presenter.isOn else { return }
+        let isTyping: Bool =
+            switch layer {
+            case .prompt, .dialog: true
+            default: false
+            }
+        if isTyping, case .character = key { return }
+        let isForScreen = layer == nil && lessons.run?.isListening != true
+        let title = isForScreen ? settings.keymap.action(for: key, on: surface)?.title : nil
+        presenter.add(key, title: title, at: now)
+    }
+
+    /// Returns the rows for the keys and the caption.
+    func presenterRows(of size: Size) -> Int {
+        guard presenter.isOn, size.rows >= 8 else { return 0 }
+        return 1 + captionLines(width: size.columns).count
+    }
+
+    fileprivate func captionLines(width: Int) -> ArraySlice<SafeText> {
+        presenter.caption.isEmpty
+            ? [] : presenter.caption.wrapped(toWidth: max(1, width - 2)).prefix(2)
+    }
+
+    fileprivate mutating func setPresenting(_ isOn: Bool, caption: SafeText = "") -> [ConsoleEffect]
+    {
+        presenter = PresenterFeature(isOn: isOn)
+        presenter.caption = caption
+        // The content area changes its size.
+        return handle(.resize(size))
+    }
+}
+
+enum PresenterCommands {
+    static let all: [Command] = [
+        Command(
+            "presenter",
+            "turn presenter mode on or off: pressed keys, captions and a compact layout"
+        ) { model, _ in
+            model.setPresenting(!model.presenter.isOn)
+        },
+        Command(
+            "caption [TEXT]",
+            "show a caption in presenter mode; no text removes it",
+            arguments: [.text],
+            counts: 0...100
+        ) { model, call in
+            // Use the raw line, because quotes are part of the text.
+            let text = call.line.drop { $0 != " " }.drop { $0 == " " }
+            return model.setPresenting(true, caption: String(text).safe)
+        },
+    ]
+}
+
+extension Painter {
+    mutating func drawPresenter(in rect: Rect) {
+        guard !rect.isEmpty else { return }
+        var (captions, keys) = rect.splitBottom(1)
+        grid.fill(captions, slot: .bannerTraining)
+        draw(
+            model.captionLines(width: rect.columns).map { Line(" " + $0, .bannerTraining) },
+            in: &captions
+        )
+        var spans = model.presenter.presses.flatMap { press in
+            [
+                Span(
+                    " \(press.key)\(press.count > 1 ? " ×\(press.count)" : "") ".safe,
+                    .match,
+                    .bold
+                ), Span(" ".safe),
+            ]
+        }
+        let title = model.presenter.presses.last?.title?.safe ?? ""
+        while spans.count > 2, Line(spans).width + title.width > keys.columns {
+            spans.removeFirst(2)
+        }
+        draw([Line(spans + [Span(title, .title)])], in: &keys)
+    }
+}

@@ -1,0 +1,106 @@
+import Basics
+import Cells
+import Localization
+import Operations
+import SwarmModel
+
+// The timeline of the slots and the graph of ready replicas, which share one time axis.
+extension Painter {
+    /// Draws when the slot's old task ran, and the phases of its new task.
+    mutating func drawTimeline(
+        of row: RolloutRow,
+        _ progress: RolloutProgress,
+        over period: ClosedRange<Moment>,
+        in rect: Rect
+    ) {
+        guard !rect.isEmpty else { return }
+        func column(_ moment: Moment) -> Int {
+            let share = (moment - period.lowerBound) / (period.upperBound - period.lowerBound)
+            return Int(min(max(0, share), 1) * Double(rect.columns))
+        }
+        func fill(_ start: Moment, _ end: Moment, _ pattern: SafeText, _ slot: StyleRole) {
+            let text = pattern.repeated(max(0, column(end) - column(start)))
+            grid.write(
+                text,
+                row: rect.row,
+                column: rect.column + column(start),
+                slot: slot,
+                in: rect
+            )
+        }
+        fill(period.lowerBound, period.upperBound, "·", .border)
+        let oldEnd = row.slot.old.flatMap {
+            $0.state == .running ? progress.now : ($0.hadStarted ? $0.milestones.ended : nil)
+        }
+        if let oldEnd { fill(period.lowerBound, oldEnd, "━", .oldVersion) }
+        guard let new = row.slot.new else { return }
+        var moment = new.milestones.created
+        for stretch in row.stretches {
+            fill(
+                moment,
+                moment + stretch.spent,
+                RolloutColumns.pattern(stretch),
+                RolloutColumns.slot(stretch)
+            )
+            moment = moment + stretch.spent
+        }
+        if new.state == .running {
+            fill(row.state == .kept ? period.lowerBound : moment, progress.now, "━", .ok)
+        }
+        guard case .failed = row.state else { return }
+        let end = min(column(new.milestones.ended ?? moment), rect.columns - 1)
+        grid.write("✗", row: rect.row, column: rect.column + end, slot: .bad, in: rect)
+    }
+
+    /// Draws the ready replicas as columns, with the new ones below the old ones.
+    mutating func drawReadyGraph(of view: RolloutView, _ columns: RolloutColumns) {
+        let (area, axis) = view.layout.graph.splitBottom(1)
+        let plot = area.columns(columns.timeline)
+        guard let period = view.period, !plot.isEmpty, let now = view.services.first?.now else {
+            return
+        }
+        let length = period.upperBound - period.lowerBound
+        let moments = (0...plot.columns).map { period.lowerBound + length * $0 / plot.columns }
+        var counts = Array(
+            repeating: ReadyHistory.Counts(),
+            count: moments.dropLast().count { $0 <= now }
+        )
+        var latest = ReadyHistory.Counts()
+        for history in view.services.compactMap({ model.rollouts.histories[$0.tracker.service.id] })
+        {
+            counts = zip(counts, history.lowest(between: moments)).map(+)
+            latest = latest + history.latest
+        }
+        let highest = max(1, view.total, counts.map(\.total).max() ?? 0)
+        for (offset, count) in counts.enumerated() {
+            // Round down, so that a single missing replica shows. Any ready replica gets a row.
+            let height = { (value: Int) in max(min(value, 1), value * plot.rows / highest) }
+            let (bar, total) = (plot.columns(offset..<offset + 1), height(count.total))
+            grid.fill(bar.splitBottom(total).bottom, slot: .oldVersion, glyph: "▒")
+            let new =
+                count.old > 0 && total > 1 ? min(total - 1, height(count.new)) : height(count.new)
+            grid.fill(bar.splitBottom(new).bottom, slot: .ok, glyph: "█")
+        }
+        let scale = SafeText(highest) + " ┤"
+        grid.write(scale, row: area.row, column: plot.column - scale.width, slot: .dim, in: area)
+        let lowest = counts.map(\.total).min() ?? 0
+        var legend = area.columns(columns.state)
+        let lines: [Line] = [
+            [Span("▒ \(latest.old) old ", .oldVersion), Span(" █ \(latest.new) new ready", .ok)],
+            Line("lowest: \(lowest) of \(view.total) ready", lowest == 0 ? .bad : .dim),
+            [Span("░ prepare ", .progress), Span("▒ start ", .accent), Span("█ monitor", .ok)],
+        ]
+        draw(lines, in: &legend)
+        let ruler = axis.columns(columns.timeline)
+        grid.rule(row: ruler.row, in: ruler)
+        let end = " \(Age.clock(length))".safe
+        grid.write(
+            Age.clock(.zero).safe + " ",
+            row: ruler.row,
+            column: ruler.column,
+            slot: .dim,
+            in: ruler
+        )
+        grid.write(end, row: ruler.row, column: ruler.endColumn - end.width, slot: .dim, in: ruler)
+    }
+}

@@ -1,0 +1,183 @@
+import Basics
+import Cells
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// The regions of the rollout screen, from top to bottom.
+///
+/// A region that does not fit is empty.
+struct RolloutLayout: Hashable, Sendable {
+    let summary: Rect
+    let heading: Rect
+    let rows: Rect
+    let graph: Rect
+    let logs: Rect
+
+    /// - Parameters:
+    ///   - content: The area of the page.
+    ///   - summaryRows: The number of lines in the summary.
+    ///   - tableRows: The number of slots and lines about a failure.
+    ///   - hasGraph: Whether there is an update to plot.
+    init(_ content: Rect, summaryRows: Int, tableRows: Int, hasGraph: Bool) {
+        let inner = PaneLayout(content).inner
+        let most =
+            inner.rows >= 22 ? inner.rows / 4 : (inner.rows >= 8 ? 3 : (inner.rows >= 3 ? 1 : 0))
+        var rest = inner
+        (summary, rest) = rest.splitTop(min(summaryRows, most))
+        (heading, rest) = rest.splitTop(rest.rows >= 3 ? 1 : 0)
+        let lower = rest.rows >= 10 ? rest.rows - min(tableRows, max(7, rest.rows / 2)) : 0
+        (rows, rest) = rest.splitBottom(lower >= 3 ? lower : 0)
+        // The graph needs a row for its axis, and the log needs one for its title.
+        let graphRows = rest.rows < 6 ? rest.rows : min(7, rest.rows / 2)
+        (graph, logs) = rest.splitTop(hasGraph ? graphRows : 0)
+    }
+}
+
+/// What the rollout screen shows of a service, or of the services in a stack's latest update.
+struct RolloutView {
+    /// The number of log lines that are shown for a failed task.
+    static let failureLines = 3
+    /// The number of new tasks whose logs are followed.
+    static let followedTasks = 16
+    /// The longest gap between the updates of two services that belong to one deployment.
+    private static let deploymentGap = Duration.seconds(60)
+
+    let isStack: Bool
+    let services: [RolloutProgress]
+    /// The number of services in the stack that are not part of its latest update.
+    let unchanged: Int
+    let layout: RolloutLayout
+    /// The index of the first visible slot, and the number of slots that fit.
+    let first: Int
+    let height: Int
+    let rows: [(row: RolloutRow, progress: RolloutProgress)]
+    /// The last failed task of the first visible slot that has one, and the index of its row.
+    let failure: (task: SwarmTask, row: Int)?
+
+    init?(
+        _ page: RolloutPage,
+        rollouts: RolloutTrackers,
+        cluster: ClusterState,
+        now: Moment,
+        in content: Rect
+    ) {
+        let all = rollouts.trackers(of: page.subject)
+        guard !all.isEmpty else { return nil }
+        let services = Self.latest(of: all, now: now).map {
+            RolloutProgress(tracker: $0, now: now, in: cluster)
+        }
+        (isStack, self.services, unchanged) = (
+            page.subject.service == nil, services, all.count - services.count
+        )
+        let total = services.reduce(0) { $0 + $1.total }
+        let summaryRows = isStack ? services.count + 1 : 5
+        let hasGraph = services.contains { $0.tracker.beganAt != nil }
+        func arrange(extra: Int) -> (RolloutLayout, first: Int, height: Int) {
+            let layout = RolloutLayout(
+                content,
+                summaryRows: summaryRows,
+                tableRows: total + extra,
+                hasGraph: hasGraph
+            )
+            let height = max(min(1, layout.rows.rows), layout.rows.rows - extra)
+            let active = page.follows ? Self.firstActiveIndex(in: services) : nil
+            return (
+                layout, max(0, min(active.map { $0 - height / 3 } ?? page.top, total - height)),
+                height
+            )
+        }
+        var (layout, first, height) = arrange(extra: 0)
+        var rows = Self.rows(first..<first + height, of: services)
+        if Self.failure(in: rows, cluster.store) != nil,
+            layout.rows.rows + layout.graph.rows + layout.logs.rows >= 6
+        {
+            (layout, first, height) = arrange(extra: Self.failureLines + 1)
+            rows = Self.rows(first..<first + height, of: services)
+            failure = Self.failure(in: rows, cluster.store)
+        } else {
+            failure = nil
+        }
+        (self.layout, self.first, self.height, self.rows) = (layout, first, height, rows)
+    }
+
+    var total: Int { services.reduce(0) { $0 + $1.total } }
+
+    /// The start of the earliest update, or `nil` if there has been none.
+    var start: Moment? { services.compactMap(\.tracker.beganAt).min() }
+
+    /// The period on the time axis, which extends to the estimated end of an active update.
+    var period: ClosedRange<Moment>? {
+        let ends = services.map { $0.end + ($0.estimate ?? .zero) }
+        guard let start, let end = ends.max() else { return nil }
+        return start...max(end, start + .seconds(5))
+    }
+
+    /// The newest of the visible tasks that the rollout has started.
+    var newTasks: [TaskID] {
+        let tasks: [TaskSummary] = rows.filter { $0.row.state != .kept }.compactMap(\.row.slot.new)
+        let started = tasks.filter { $0.state >= .starting && $0.state != .rejected }
+        return started.sorted { $0.createdAt < $1.createdAt }.suffix(Self.followedTasks).map(\.id)
+    }
+
+    /// Returns the trackers whose updates are active or led up to the latest update.
+    private static func latest(of trackers: [RolloutTracker], now: Moment) -> [RolloutTracker] {
+        let updated = trackers.filter { $0.beganAt != nil }
+        guard var start = updated.compactMap(\.beganAt).max() else { return trackers }
+        func end(_ tracker: RolloutTracker) -> Moment {
+            tracker.service.updateStatus?.completedAt ?? now
+        }
+        for tracker in updated.sorted(by: { end($0) > end($1) })
+        where end(tracker) + deploymentGap >= start {
+            start = min(start, tracker.beganAt ?? start)
+        }
+        return updated.filter { end($0) + deploymentGap >= start }
+    }
+
+    private static func firstActiveIndex(in services: [RolloutProgress]) -> Int? {
+        var offset = 0
+        for progress in services {
+            if let index = progress.firstActiveIndex { return offset + index }
+            offset += progress.total
+        }
+        return nil
+    }
+
+    private static func rows(_ range: Range<Int>, of services: [RolloutProgress]) -> [(
+        row: RolloutRow, progress: RolloutProgress
+    )] {
+        var offset = 0
+        return services.flatMap { progress in
+            defer { offset += progress.total }
+            return progress.rows(range.lowerBound - offset..<range.upperBound - offset).map {
+                ($0, progress)
+            }
+        }
+    }
+
+    /// Searches the store, because a slot's row moves on to the next attempt or to the rollback.
+    private static func failure(
+        in rows: [(row: RolloutRow, progress: RolloutProgress)],
+        _ store: Store
+    ) -> (task: SwarmTask, row: Int)? {
+        for (index, (row, progress)) in rows.enumerated() {
+            let tracker = progress.tracker
+            guard let start = tracker.beganAt else { continue }
+            let failed = store.tasks(of: tracker.service.id, in: row.slot.slot).last { task in
+                guard [.failed, .rejected].contains(task.state) else { return false }
+                let isNew = RolloutTracker.isClean(task, for: tracker.service)
+                return isNew
+                    ? task.meta.createdAt >= start
+                    : tracker.kind != .update
+                        && task.image == (tracker.failed?.image ?? tracker.oldImage)
+            }
+            if let failed { return (failed, index) }
+        }
+        return nil
+    }
+}
+
+extension RolloutProgress {
+    /// The time up to which the rollout has run.
+    var end: Moment { tracker.service.updateStatus?.completedAt ?? now }
+}

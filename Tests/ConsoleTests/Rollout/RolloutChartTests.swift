@@ -1,0 +1,102 @@
+import Basics
+import Cells
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Console
+
+struct RolloutChartTests {
+    private func updating(to image: String, order: UpdateConfig.Order = .stopFirst) throws
+        -> LiveCluster
+    {
+        var live = try LiveCluster()
+        for name in ["shop_web", "shop_db"] {
+            try live.create(name, replicas: 6, image: "myapp:v1") {
+                $0.labels = [StackLabel.namespace: "shop"]
+                $0.update = UpdateConfig(parallelism: 2)
+                $0.update?.order = order
+            }
+        }
+        live.run(.seconds(20))
+        try live.update("shop_web") { $0.task.container.image = image }
+        return live
+    }
+
+    @Test(arguments: [(UpdateConfig.Order.stopFirst, 4), (.startFirst, 6)], [false, true])
+    func `the graph shows the lowest number of ready replicas`(
+        update: (UpdateConfig.Order, Int),
+        isOpenedLate: Bool
+    ) throws {
+        var live = try updating(to: "myapp:v2", order: update.0)
+        live.run(.seconds(90))
+        if isOpenedLate { live.attachAgain() }
+        live.command("rollout shop_web")
+        #expect(live.text.contains("0 old █ 6 new ready"))
+        #expect(live.text.contains("lowest: \(update.1) of 6 ready"))
+    }
+
+    @Test(arguments: ["shop_web", "shop"])
+    func `a failed task's error and last lines appear below its slot`(subject: String) throws {
+        var live = try updating(to: "myapp:crash")
+        live.run(.seconds(20))
+        live.command("rollout \(subject)")
+        let (task, stream) = try #require(live.driver.model.logs.rollout?.failure)
+        let lines = ["one", "two", "three", "four"].map {
+            LogLine(moment: .zero, task: task, node: nil, stream: .stderr, text: $0)
+        }
+        live.send(.logLines(stream, lines, ended: true))
+        #expect(live.text.contains(#/✗ \w+ on node\d: task: non-zero exit \(1\) two three four/#))
+    }
+
+    @Test func `the log has only new tasks, and its streams close with the screen`() throws {
+        var live = try updating(to: "myapp:v2")
+        live.run(.seconds(90))
+        live.driver.command("rollout shop")
+        var streams: [LogStreamID: String] = [:]
+        for case .openLogs(let request, let id) in live.driver.takeAllEffects() {
+            guard case .task(let task) = request.target else { continue }
+            streams[id] = live.store.task(task)?.image
+        }
+        #expect(Array(streams.values) == Array(repeating: "myapp:v2", count: 6))
+        #expect(live.text.contains("1 of 1 updates finished"))
+        live.driver.type("<esc>")
+        let effects = live.driver.takeAllEffects()
+        #expect(streams.keys.allSatisfy { effects.contains(.closeLogs($0)) })
+    }
+
+    @Test(arguments: [UpdateConfig.Order.stopFirst, .startFirst])
+    func `no step of a normal update looks like a warning`(order: UpdateConfig.Order) throws {
+        var live = try updating(to: "myapp:v2", order: order)
+        for _ in 0..<40 {
+            live.run(.milliseconds(500))
+            let grid = live.driver.grid()
+            // The map's legend has an entry in each color.
+            let rows = (0..<grid.rows).map(grid.row).filter { !$0.contains { $0.character == "✗" } }
+            let marked = rows.dropFirst().joined().filter { [.warn, .bad].contains($0.slot) }
+            #expect(marked.isEmpty, "\(grid.text)")
+            #expect(!live.text.contains(#/ [78]/6 /#))
+        }
+    }
+
+    @Test func `a task that waits for its old task's port is not a warning`() {
+        var builder = ClusterBuilder()
+        let (node, web) = (builder.node("node1"), builder.service("web", replicas: 1))
+        let old = builder.task(web, slot: 1, on: node)
+        var driver = ConsoleDriver(builder)
+        builder.change(old) { $0.desiredState = .shutdown }
+        let new = builder.task(web, slot: 1, on: nil, .pending, ago: .zero)
+        builder.change(new) { $0.status.error = "no suitable node (host-mode port already in use)" }
+        driver.show(builder)
+        #expect(driver.model.shownEvents.map(\.slot) == [.progress])
+        #expect(driver.text.contains("web.1 is pending while its old task stops"))
+    }
+
+    @Test func `a surge is shown next to the desired count`() {
+        var builder = ClusterBuilder()
+        let (node, web) = (builder.node("node1"), builder.service("web", replicas: 2))
+        for slot in [1, 2, 2] { builder.task(web, slot: slot, on: node) }
+        #expect(ConsoleDriver(builder).text.contains("2/2 +1"))
+    }
+}
