@@ -9,10 +9,11 @@ extension EndToEndTests {
         /// Commands that cannot be run in a healthy demo, with the reason.
         private static let elsewhere = [
             ":q": "It quits the console, which the test does last.",
-            ":exec todo_todo-web.1": "The shell takes over the terminal; see AttachStoryTests.",
+            ":exec todo_todo-web.1": "The shell takes over the terminal; see AttachScenarioTests.",
             ":edit service todo_todo-web": "The editor takes over the terminal.",
             ":split": "Half a screen is too narrow for error messages; see two-tabs.journey.",
             ":seek 12:03:05": "It requires a recording; see record-replay.journey.",
+            ":follow": "It requires a recording; see PresenterTests.",
             ":seek -30s": "It requires a recording.",
             ":tab local": "Another tab must be open; see two-tabs.journey.",
             ":tab close": "Another tab must be open.",

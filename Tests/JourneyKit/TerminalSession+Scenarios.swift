@@ -36,7 +36,9 @@ extension TerminalSession {
         let hasAlternative =
             picture.contains("]  [ Safe drain ]") && !picture.contains("[ Cancel ]  [ Safe")
         if hasAlternative { try seeNo("not known yet") }
-        if hasAlternative || !picture.contains("[ Cancel ]  [ \(button) ]") {
+        // A script's keys can come so fast that the console takes them for stray text.
+        let isStray = picture.contains("Typed text does not confirm")
+        if hasAlternative || isStray || !picture.contains("[ Cancel ]  [ \(button) ]") {
             for _ in 0..<4 where !picture.isLit("[ \(button) ]") {
                 let before = picture.focus
                 try type("<tab>")

@@ -25,7 +25,7 @@ struct DialogSummaryTests {
         #expect(live.text.contains("Safe drain is selected, because Drain causes downtime (web1)."))
         #expect(live.text.contains("Enter: safe drain"))
         live.type("<left>")
-        #expect(live.text.contains("✗ This change causes downtime. ▲ web1 will be down"))
+        #expect(live.text.contains("▲ This change causes downtime. ▲ web1 will be down"))
         #expect(live.text.contains("web1 1 0 1 1 moved to node1"))
     }
 

@@ -35,16 +35,16 @@ struct DialogSummary {
         if warnings.contains(where: { [.rejected, .blocked].contains($0.kind) }) {
             (message, slot) = ("✗ This change does not complete.", .bad)
         } else if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
-            (message, slot) = ("✗ This change breaks the quorum.", .bad)
+            (message, slot) = ("▲ This change breaks the quorum.", .bad)
         } else if let harm = Self.harm(of: warnings) {
-            (message, slot) = ("✗ This change \(harm).", .bad)
+            (message, slot) = ("▲ This change \(harm).", .bad)
         } else if contents.isDestructive {
             (message, slot) = ("▲ This change cannot be undone.", .warn)
         } else if forecast.isCut {
             return nil
         } else if forecast.services.contains(where: { $0.before > 0 && $0.lowest == 0 }) {
             // A removed service and a stopped job get no warning.
-            (message, slot) = ("✗ This change stops all replicas of a service.", .bad)
+            (message, slot) = ("▲ This change stops all replicas of a service.", .bad)
         } else if risks > 0 {
             (message, slot) = ("▲ No downtime, but \(Amount.count(risks, "warning")):", .warn)
         } else if text.ending(forecast).spans.first?.slot != .ok {

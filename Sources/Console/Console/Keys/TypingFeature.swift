@@ -15,8 +15,8 @@ struct TypingFeature: ConsoleFeature {
 extension ConsoleModel {
     /// The longest pause between the first two letters of `docker`.
     private static let dockerInterval = Duration.seconds(1)
-    /// Keys that users press right before an action, to select its row.
-    private static let selectionKeys: Set<Character> = ["j", "k", "g", "G", " "]
+    /// Keys that users press right before an action, to select its row, screen or moment.
+    private static let selectionKeys = Set("jkgG <>{}[]")
 
     /// Handles a key with `perform`, and guards against it being a part of stray text.
     mutating func handle(typed key: Key, perform: (inout ConsoleModel) -> [ConsoleEffect])

@@ -368,10 +368,10 @@ extension KoreanTexts {
             데이터가 노드에 남을 수 있습니다
         ✗ This change does not complete.
             ✗ 이 변경은 끝까지 진행되지 않습니다.
-        ✗ This change breaks the quorum.
-            ✗ 이 변경으로 쿼럼을 잃습니다.
-        ✗ This change %@.
-            ✗ 이 변경으로 %@.
+        ▲ This change breaks the quorum.
+            ▲ 이 변경으로 쿼럼을 잃습니다.
+        ▲ This change %@.
+            ▲ 이 변경으로 %@.
         ▲ This change cannot be undone.
             ▲ 이 변경은 되돌릴 수 없습니다.
         ✓ No tasks are affected.
@@ -404,7 +404,7 @@ extension KoreanTexts {
             ▲ 서비스 중단은 없지만 %@{이} 있습니다:
         . Also affected: %@
             . 같은 문제: %@
-        ✗ This change stops all replicas of a service.
-            ✗ 이 변경으로 한 서비스의 레플리카가 모두 멈춥니다.
+        ▲ This change stops all replicas of a service.
+            ▲ 이 변경으로 한 서비스의 레플리카가 모두 멈춥니다.
         """#
 }

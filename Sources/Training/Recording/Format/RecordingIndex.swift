@@ -180,7 +180,8 @@ package struct RecordingIndex: Sendable {
 
     /// Returns the address of the screen that was open at a time, or an empty string.
     package func view(at time: Duration) -> String {
-        views.prefix(Self.count(in: views, upTo: time, \.time)).last?.text ?? ""
+        // The first screen is drawn a moment after the first snapshot.
+        views.prefix(max(1, Self.count(in: views, upTo: time, \.time))).last?.text ?? ""
     }
 
     /// Returns the time of the next or previous event.
