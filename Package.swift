@@ -179,7 +179,8 @@ let console = layer(
         library(
             "ConsoleLoop",
             session + [
-                "Console", "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls", "POSIX",
+                "Console", "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls",
+                "POSIX",
                 "StackDeployment",
             ]
         ),
