@@ -149,6 +149,7 @@ let operations = layer(
             "NodeAccess",
             session + nio + [
                 "NodeCalls", "EngineAPI", "EngineClient", "EngineServer", "Localization",
+                "Operations",
                 "PortBalancing", "StackDeployment",
             ]
         ),
@@ -253,6 +254,7 @@ let testSupport: [Target] = [
     library("MirrorKit", store, path: "Tests/MirrorKit"),
     library("TerminalKit", ["CPseudoTerminal"], path: "Tests/TerminalKit"),
     library("JourneyKit", ["Recording", "TerminalKit", "ProgramKit"], path: "Tests/JourneyKit"),
+    executable("FlawedServer", [], path: "Tests/FlawedServer"),
     executable("ReplicaRunner", ["LocalReplicas"], path: "Tests/ReplicaRunner"),
 ]
 
@@ -309,7 +311,7 @@ let suites: [Target] = [
     tests("Lessons", ["Lessons", "SwarmWorld"]),
     tests("Recording", ["Recording", "Hosting", "JourneyKit"], exclude: ["Fixtures"]),
 
-    tests("CLI", ["CLI", "skep", "ProgramKit"]),
+    tests("CLI", ["CLI", "skep", "ProgramKit", "FlawedServer"]),
     tests("Contract", ["skep", "ProgramKit"], exclude: ["Scripts"]),
     tests("EndToEnd", ["skep", "JourneyKit"], exclude: ["Released"]),
     tests("Lab", ["skep", "Agreement"]),

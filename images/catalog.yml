@@ -123,6 +123,7 @@ images:
     note: |
       Responds to /rng with a random number (.NET). Tags from v2 on bring their own health check.
       v5 is broken: it fails after two requests, health probes included, unless Broken=false.
+      v5-errors exists only in the simulation. It stays healthy but logs errors, which a canary reveals.
     tags:
       latest: {health_check: none}
       v1: {health_check: none}
@@ -131,6 +132,11 @@ images:
       v4:
       v5:
         health: {fails_after: 2 requests, unless: {Broken: "false"}}
+      v5-errors:
+        logs:
+          - every: 1s..2s
+            stream: stderr
+            line: "fail: Numbers.Api.Controllers.RngController[0] GET /rng 500: the generator is not initialized"
     size: 205MB
     ports: [80/tcp]
     start: 0.4s..0.8s

@@ -99,10 +99,11 @@ enum Skep {
     static func output(
         _ arguments: [String],
         in home: Home,
-        changes: [String: String?] = [:]
+        changes: [String: String?] = [:],
+        input: String? = nil
     ) throws -> (text: String, ending: PseudoTerminal.Ending) {
         let size = TerminalSize(columns: 200, rows: 60)
-        let session = try start(arguments, in: home, size: size, changes: changes)
+        let session = try start(arguments, in: home, size: size, changes: changes, input: input)
         let ending = try session.waitForEnd()
         return (session.picture.lines.joined(separator: "\n"), ending)
     }

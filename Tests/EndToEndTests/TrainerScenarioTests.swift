@@ -65,7 +65,8 @@ extension EndToEndTests {
                 try write(text, to: "\(directory)/02-more.yml", in: home)
             }
             func list(_ directory: String...) throws -> String {
-                try Skep.output(["learn"] + directory, in: home).text
+                // Without a terminal as its input, skep prints the list instead of opening the picker.
+                try Skep.output(["learn"] + directory, in: home, input: "/dev/null").text
             }
             let before = (ours: try list("ours"), theirs: try list("theirs"), own: try list())
             let skep = try Skep.start(["learn", "ours/configs"], in: home)

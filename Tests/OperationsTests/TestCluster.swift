@@ -103,8 +103,7 @@ struct TestCluster {
 
     mutating func skep(_ command: ClusterCommand) throws { _ = try recorded(command).get() }
 
-    private mutating func recorded(_ command: ClusterCommand) -> Result<CommandOutcome, EngineError>
-    {
+    mutating func recorded(_ command: ClusterCommand) -> Result<CommandOutcome, EngineError> {
         let bookkeeping = ReleaseBookkeeping(around: command, in: store, now: now)
         if let write = bookkeeping.write { _ = send(write) }
         defer { for removal in bookkeeping.removals { _ = send(removal) } }

@@ -210,7 +210,7 @@ extension StubSession {
     ) async throws -> [String] {
         let request = try await StackRequest(stack, as: name, options: options).lookedUp(in: self)
         let plan = StackPlan(request, in: store)
-        return plan.notes.map(\.line.text)
+        return plan.notes.filter { if case .downtime = $0 { false } else { true } }.map(\.line.text)
             + plan.items.filter { $0.change != .unchanged }.map(\.text)
     }
 

@@ -7,7 +7,7 @@ struct DemoCommand: AsyncParsableCommand {
         abstract: "Open the console on a simulated demo cluster.",
         discussion: """
             The demo has five nodes and four running stacks. A rolling update starts after a \
-            few seconds.
+            few seconds. When it has finished, press i on numbers_numbers-api to try a canary.
 
             Quitting with :q discards the cluster, unless you keep it with --state. If skep is \
             killed, the next demo resumes the cluster.

@@ -4,6 +4,7 @@ import ClusterSession
 import Operations
 import StackDeployment
 import SwarmModel
+import SwarmStore
 
 /// `skep deploy -c FILE STACK`: deploys a stack, and optionally waits for it to converge.
 struct DeployCommand: AsyncParsableCommand {
@@ -13,12 +14,17 @@ struct DeployCommand: AsyncParsableCommand {
         discussion: """
             Works like `docker stack deploy`, but sends only the changes and checks for errors \
             before it changes anything. Each deployment is recorded in a Swarm config. Use \
-            `skep rollout history` to list deployments and `skep rollout undo` to restore one.
+            `skep rollout history` to list deployments and `skep rollout undo` to restore one. \
+            --gate, --probe, --ordered and --atomic imply --wait.
 
             Examples:
               skep deploy -c stack.yml shop
               skep deploy -c stack.yml shop --wait --timeout 10m
               skep deploy -c base.yml -c prod.yml shop --prune -m "Release 2.1"
+              skep deploy -c stack.yml shop --canary 1
+              skep deploy -c stack.yml shop --steps 1,25% --bake 2m --gate ./smoke.sh
+              skep deploy -c stack.yml shop --probe http://localhost:8080/ --max-errors 0
+              skep deploy -c stack.yml shop --ordered --atomic
             """
     )
 
@@ -56,6 +62,14 @@ struct DeployCommand: AsyncParsableCommand {
     )
     var wait = false
 
+    @Flag(help: "Return all services to the last good release if any service fails.")
+    var atomic = false
+
+    @Flag(help: "Take over from a deployment of this stack that is still running.")
+    var force = false
+
+    @OptionGroup var gates: GateOptions
+    @OptionGroup var probe: ProbeOptions
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
@@ -64,8 +78,13 @@ struct DeployCommand: AsyncParsableCommand {
         let progress = output.progress
         var request = try stack.request(progress)
         request.expected = checkIndex.map { PlanIndex($0) }
+        (request.rollout.gates, request.rollout.isAtomic, request.rollout.isForced) = (
+            gates.gates, atomic, force
+        )
         let ready = request
-        try await waiting.run(on: target, progress) { session in
+        try await waiting.run(on: target, progress, probe, isStaged: ready.rollout.isStaged) {
+            session,
+            wait in
             let work = StackWork(session: session, progress: progress)
             try await work.waitForRemoval(of: stack.name)
             let request = try await ready.lookedUp(in: session)
@@ -73,14 +92,37 @@ struct DeployCommand: AsyncParsableCommand {
                 try request.check(in: await session.snapshot().store)
                 try await PullWork(session: session, progress: progress).pull(for: request)
             }
-            let outcome = try await work.deploy(request, message: message)
-            return try await output.finish(
-                outcome,
-                of: stack.name,
-                waits: wait,
-                waiting.wait(in: session, progress)
+            let (result, outcome) = try await work.rollOut(
+                request,
+                message: message,
+                waits: self.wait || probe.url != nil,
+                wait
             )
+            return try output.finish(result, of: outcome, stack: stack.name, after: progress)
         }
+    }
+}
+
+extension StackWork {
+    /// Deploys the stack, and waits as long as its flags and its canaries require.
+    func rollOut(_ request: StackRequest, message: String, waits: Bool, _ wait: RolloutWait)
+        async throws -> (RolloutResult, Outcome)
+    {
+        var wait = wait
+        wait.gates = request.rollout.automaticGates
+        if request.rollout.isStaged {
+            return try await deployInWaves(request, message: message, wait)
+        }
+        let outcome = try await deploy(request, message: message)
+        var watch = RolloutWatch(outcome.services)
+        if waits || !wait.gates.isEmpty { return (try await wait.wait(for: watch), outcome) }
+        // A step can take several updates, so skep must stay until the first step is reached.
+        let store = await session.snapshot().store
+        let canaries = outcome.services.filter { store.service($0.id)?.spec.canary != nil }
+        guard !canaries.isEmpty else { return (await wait.glance(at: watch), outcome) }
+        watch = RolloutWatch(canaries)
+        watch.stopsAtCanaryStep = true
+        return (try await wait.wait(for: watch), outcome)
     }
 }
 
@@ -92,10 +134,20 @@ extension OutputOptions {
         waits: Bool,
         _ wait: RolloutWait
     ) async throws -> CommandEnd {
-        try await finish(
-            RolloutWatch(outcome.services),
-            waits: waits,
-            wait,
+        let watch = RolloutWatch(outcome.services)
+        let result = waits ? try await wait.wait(for: watch) : await wait.glance(at: watch)
+        return try finish(result, of: outcome, stack: stack, after: wait.progress)
+    }
+
+    func finish(
+        _ result: RolloutResult,
+        of outcome: StackWork.Outcome,
+        stack: String,
+        after progress: ProgressLine
+    ) throws -> CommandEnd {
+        try finish(
+            result,
+            after: progress,
             facts: [
                 "Stack": .string(stack), "Index": .number("\(outcome.index)"),
                 "Deploy": outcome.number.map { .number("\($0)") } ?? .null,

@@ -63,7 +63,7 @@ struct FailureDetails: Sendable {
     }
 
     /// Runs `work`, and returns `nil` if it takes longer than `time`.
-    private static func within<Value: Sendable>(
+    static func within<Value: Sendable>(
         _ time: Duration,
         _ work: @escaping @Sendable () async -> Value
     ) async -> Value? {

@@ -80,6 +80,7 @@ struct PlanResponse {
             .init(key: "Refusal", value: plan.rejection.map { .string($0.message) } ?? .null),
             .init(key: "Restarts", value: .number("\(items.map(restarts).reduce(0, +))")),
             .init(key: "Notes", value: .array(plan.notes.map { .string($0.line.text) })),
+            .init(key: "Waves", value: .array(plan.waves.map { .array($0.map { .string($0) }) })),
             .init(key: "Forecast", value: verdict.map { .string($0.words) } ?? .null),
             .init(
                 key: "Expected",

@@ -18,12 +18,14 @@ struct RolloutCommand: AsyncParsableCommand {
             Examples:
               skep rollout status web
               skep rollout pause web
+              skep rollout promote shop
               skep rollout history shop
               skep rollout undo shop --wait
             """,
         subcommands: [
             RolloutStatusCommand.self, RolloutPauseCommand.self, RolloutResumeCommand.self,
-            RolloutUndoCommand.self, RolloutHistoryCommand.self,
+            RolloutPromoteCommand.self, RolloutAbortCommand.self, RolloutUndoCommand.self,
+            RolloutHistoryCommand.self,
         ]
     )
 }
@@ -37,7 +39,7 @@ struct RolloutStatusCommand: AsyncParsableCommand {
         abstract: "Show the status of the latest update.",
         discussion: """
             Exits with 1 if an update has failed or was rolled back. Use `skep wait` to wait \
-            for an update to finish.
+            for an update to finish. For a canary, it compares the old and the new release.
 
             Examples:
               skep rollout status web
@@ -63,8 +65,9 @@ struct RolloutStatusCommand: AsyncParsableCommand {
             if eligibility.allowNoEligibleNode { watch.allowNoEligibleNode() }
             _ = watch.look(at: snapshot)
             let outcome = watch.outcome.map { RolloutResult.Outcome($0) } ?? .updating
-            let result = await RolloutWait(session: session, progress: progress)
-                .result(of: watch, outcome, in: snapshot)
+            var result = await RolloutWait(session: session, progress: progress)
+                .result(of: watch.services, outcome, in: snapshot)
+            result.canaries = await CanaryStatus.compared(result.canaries, in: session)
             return try output.finish(result, after: progress)
         }
     }
@@ -216,6 +219,18 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             let store = snapshot.store
             let history = StackHistory(of: name, in: store)
             let wait = waiting.wait(in: session, progress)
+            // An unfinished deployment is not in the history yet, so an undo would go back too far.
+            if to == nil, let record = DeploymentRecord(of: name, in: store) {
+                if record.isActive(at: snapshot.now) {
+                    throw Failure(
+                        "\(record.progress.author) is deploying stack \(name). Run skep rollout abort \(name) to stop and undo that deployment."
+                    )
+                }
+                return try output.finish(
+                    try await StackWork(session: session, progress: progress).undo(record, wait),
+                    after: progress
+                )
+            }
             if to == nil || history.records.isEmpty,
                 let service = try? ServiceSelection.one(name, in: store)
             {

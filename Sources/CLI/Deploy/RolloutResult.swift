@@ -11,6 +11,8 @@ struct RolloutResult: Sendable {
         case sent
         /// Some services are still updating, and the command does not wait.
         case updating
+        /// The canaries have reached their step, and the command does not wait for the next one.
+        case canary
         case done, failed, superseded, timeout
 
         init(_ outcome: RolloutWatch.Outcome) {
@@ -19,12 +21,13 @@ struct RolloutResult: Sendable {
                 case .done: .done
                 case .failed: .failed
                 case .superseded: .superseded
+                case .canary: .canary
                 }
         }
 
         var end: CommandEnd {
             switch self {
-            case .sent, .updating, .done: .done
+            case .sent, .updating, .canary, .done: .done
             case .failed, .superseded: .failed
             case .timeout: .timedOut
             }
@@ -35,11 +38,24 @@ struct RolloutResult: Sendable {
     let services: [ServiceWatch]
     let snapshot: ClusterSnapshot
     var details: [ServiceID: [FailureDetails]] = [:]
+    var canaries: [ServiceID: CanaryStatus]
+    var probe: JSONValue?
+    /// Whether the whole stack was returned to its last good release.
+    var isRolledBack = false
+    /// Lines to print after the reasons.
+    var notes: [String] = []
+
+    init(outcome: Outcome, services: [ServiceWatch], snapshot: ClusterSnapshot) {
+        (self.outcome, self.services, self.snapshot) = (outcome, services, snapshot)
+        canaries = CanaryStatus.all(of: services.map(\.id), in: snapshot)
+    }
 
     /// Lines that explain why the rollout is incomplete, with the failure details of each service.
     var reasons: [String] {
         if outcome == .updating {
-            return services.filter { !$0.state.reason.isEmpty }.map {
+            return services.filter {
+                !$0.state.reason.isEmpty && !$0.state.reason.hasPrefix("canary")
+            }.map {
                 "\($0.name): \($0.state.message)"
             }
         }
@@ -47,7 +63,9 @@ struct RolloutResult: Sendable {
         var lines: [String] = []
         for service in services where service.state != .done {
             // One failure ends the whole wait, so the state of the other services is irrelevant.
-            if outcome == .failed, !service.hasFailed { continue }
+            if outcome == .failed, !service.hasFailed, notes.isEmpty || service.failures.isEmpty {
+                continue
+            }
             if outcome == .superseded, !service.state.isOver { continue }
             lines.append("\(service.name): \(service.state.message)")
             lines += (details[service.id] ?? []).flatMap(\.text)
@@ -63,7 +81,10 @@ struct RolloutResult: Sendable {
             titles: ["SERVICE", "STATE", "TASKS", "IMAGE"]
         )
         response.facts = [.init(key: "Outcome", value: .string(outcome.rawValue))]
+        if let probe { response.facts.append(.init(key: "Probe", value: probe)) }
+        if isRolledBack { response.facts.append(.init(key: "RolledBack", value: true)) }
         response.rows = services.map(row)
+        response.remarks = services.flatMap { canaries[$0.id]?.lines ?? [] }.map { .init($0) }
         return response
     }
 
@@ -77,12 +98,14 @@ struct RolloutResult: Sendable {
                 "State": .string(word), "Running": .number("\(service.up)"),
                 "Wanted": .number("\(service.desired)"), "Image": .string(image),
                 "Reason": .string(service.state.reason), "Paused": .bool(service.isPaused),
+                "Canary": canaries[service.id]?.json ?? .null,
                 "Failures": .array((details[service.id] ?? []).map(\.json)),
             ],
             cells: [
                 .init(service.name),
                 service.isPaused && !service.hasFailed
-                    ? .init("PAUSED", .warning) : .init(word, color),
+                    ? .init(canaries[service.id] == nil ? "PAUSED" : "canary", .warning)
+                    : .init(word, color),
                 .init("\(service.up)/\(service.desired)"), .init(ImageMessages.short(image)),
             ]
         )

@@ -20,6 +20,11 @@ struct RolloutWait: Sendable {
     /// The maximum wait, or `nil` for no limit.
     var timeout: TimeLimit?
     var allowsNoEligibleNode = false
+    /// The values of `--gate`.
+    var gates: [String] = []
+    var probe: ProbeRun?
+    /// The options for requests that carry specs from a stack file.
+    var stackOptions = RequestOptions()
 
     /// Waits until all services have converged, the rollout has failed or the timeout has expired.
     ///
@@ -28,35 +33,89 @@ struct RolloutWait: Sendable {
     func wait(for watch: RolloutWatch) async throws -> RolloutResult {
         var watch = watch
         if allowsNoEligibleNode { watch.allowNoEligibleNode() }
+        return try await wait(for: &watch)
+    }
+
+    /// Follows a rollout until it has an outcome, and runs the gates of its canaries.
+    func wait(for rollout: inout some RolloutFollowing) async throws -> RolloutResult {
+        var gates = GateRunner(gates, progress)
+        do {
+            var result = try await follow(&rollout, &gates)
+            await gates.stop()
+            await probe?.finish()
+            result.probe = probe?.json(in: result.snapshot)
+            return result
+        } catch {
+            await gates.stop()
+            throw error
+        }
+    }
+
+    private func follow(_ rollout: inout some RolloutFollowing, _ gates: inout GateRunner)
+        async throws -> RolloutResult
+    {
         let start = ContinuousClock.now
-        var isLost = false
+        var (isLost, isOverLimit, isLate) = (false, false, false)
+        // A rollback can remove the failed services, so their details are loaded first.
+        var details: [ServiceID: [FailureDetails]]?
         while true {
             let snapshot = await session.snapshot()
             if let lost = snapshot.lostContact {
                 if !isLost { progress.note("the cluster is unreachable: \(lost.reason)") }
             } else {
-                // In read-only mode, a wait only observes.
-                let mayWrite = await session.writeGate.rejection == nil
-                for command in mayWrite ? watch.supervise(snapshot) : [] {
-                    let (result, now) = try await NodeWork(session: session, progress: progress)
-                        .send(command)
-                    watch.receive(result, now: now)
-                    if case .failure(let error) = result {
-                        progress.note("retrying after an error: \(error.message)")
-                    }
+                gates.update(&rollout.watch.canaries)
+                if let excess = probe?.excess, !isOverLimit, rollout.failure == nil {
+                    rollout.fail(excess)
+                    isOverLimit = rollout.failure != nil || !rollout.watch.canaries.canaries.isEmpty
                 }
-                let event = watch.look(at: snapshot).filter { !$0.isReason }.map(\.line)
-                let spent = ContinuousClock.now - start
-                progress.show("\(watch.line)  \(Self.clock(spent))", changes: event)
+                try await supervise(&rollout, snapshot)
+                let event = rollout.look(at: snapshot).filter { !$0.isReason }.map(\.line)
+                progress.show("\(rollout.line)  \(Self.clock(.now - start))", changes: event)
             }
             isLost = snapshot.lostContact != nil
-            if let outcome = watch.outcome {
-                return await result(of: watch, RolloutResult.Outcome(outcome), in: snapshot)
+            if details == nil, rollout.failure != nil {
+                details = await self.details(of: rollout.services)
             }
-            if let timeout, ContinuousClock.now - start >= timeout.duration {
-                return await result(of: watch, .timeout, in: snapshot)
+            if let outcome = rollout.outcome {
+                return await result(
+                    of: rollout.services,
+                    isLate ? .timeout : .init(outcome),
+                    details,
+                    in: snapshot
+                )
+            }
+            // A staged deployment gets the same time again to undo itself and unlock the stack.
+            if let timeout, .now - start >= timeout.duration * (isLate ? 2 : 1) {
+                guard rollout is StagedDeployment, !isLate else {
+                    return await result(of: rollout.services, .timeout, details, in: snapshot)
+                }
+                isLate = true
+                if rollout.failure == nil { rollout.fail("timed out after \(timeout)") }
             }
             try await Task.sleep(for: Self.interval)
+        }
+    }
+
+    private func supervise(_ rollout: inout some RolloutFollowing, _ snapshot: ClusterSnapshot)
+        async throws
+    {
+        let isStaged = rollout is StagedDeployment
+        // In read-only mode, a wait only observes.
+        if isStaged {
+            try await session.writeGate.check()
+        } else if await session.writeGate.rejection != nil {
+            return
+        }
+        let work = NodeWork(session: session, progress: progress, throwsRejections: !isStaged)
+        for command in rollout.supervise(snapshot) {
+            let (result, now) = try await work.send(
+                command,
+                options: rollout.sendsStackSpecs ? stackOptions : RequestOptions()
+            )
+            rollout.receive(result, now: now)
+            if case .failure(let error) = result, rollout.failure == nil {
+                progress.note("retrying after an error: \(error.message)")
+            }
         }
     }
 
@@ -80,22 +139,29 @@ struct RolloutWait: Sendable {
 
     /// Builds the result, and loads failure details for the services that failed.
     func result(
-        of watch: RolloutWatch,
+        of services: [ServiceWatch],
         _ outcome: RolloutResult.Outcome,
+        _ known: [ServiceID: [FailureDetails]]? = nil,
         in snapshot: ClusterSnapshot
     ) async -> RolloutResult {
-        var result = RolloutResult(outcome: outcome, services: watch.services, snapshot: snapshot)
+        var result = RolloutResult(outcome: outcome, services: services, snapshot: snapshot)
         guard outcome == .failed || outcome == .timeout else { return result }
+        result.details = if let known { known } else { await details(of: services) }
+        return result
+    }
+
+    private func details(of services: [ServiceWatch]) async -> [ServiceID: [FailureDetails]] {
         let end = ContinuousClock.now + Self.inquiry
-        for service in watch.services where service.state != .done && !service.failures.isEmpty {
+        var details: [ServiceID: [FailureDetails]] = [:]
+        for service in services where service.state != .done && !service.failures.isEmpty {
             progress.show("loading failure details for \(service.name)", changes: [])
-            result.details[service.id] = await FailureDetails.all(
+            details[service.id] = await FailureDetails.all(
                 of: service.failures,
                 in: session,
                 until: end
             )
         }
-        return result
+        return details
     }
 
     /// `0:42`.

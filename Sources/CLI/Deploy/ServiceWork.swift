@@ -8,7 +8,7 @@ import SwarmStore
 
 /// Changes services in the same way as the console's dialogs.
 struct ServiceWork: Sendable {
-    private static let attempts = 5
+    static let attempts = 5
 
     let session: any ClusterSession
     let progress: ProgressLine

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClusterSession
 import Compose
+import Operations
 import StackDeployment
 
 extension ImageResolution: ExpressibleByArgument {}
@@ -42,8 +43,52 @@ struct StackDeployOptions: ParsableArguments {
     )
     var renew = false
 
+    @Option(
+        help: ArgumentHelp(
+            "Update only this many replicas of each changed service, such as 1 or 10%, and wait for `skep rollout promote`.",
+            valueName: "count"
+        )
+    )
+    var canary: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Update in canary steps, such as 1,25%,100%. Use 100% to ignore the canary labels.",
+            valueName: "steps"
+        )
+    )
+    var steps: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Promote each canary step after it has run this long without failures. (default: wait for a promotion)",
+            valueName: "duration"
+        )
+    )
+    var bake: TimeLimit?
+
+    @Flag(help: "Deploy in waves by depends_on, and wait for each wave and its jobs.")
+    var ordered = false
+
     @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
     var name: String
+
+    private var rollout: RolloutOptions {
+        var options = RolloutOptions()
+        (options.steps, options.bake, options.isOrdered) = (
+            steps ?? canary, bake?.duration, ordered
+        )
+        return options
+    }
+
+    func validate() throws {
+        guard canary == nil || steps == nil else {
+            throw ValidationError("use either --canary or --steps")
+        }
+        do { _ = try rollout.canaryPlan(labels: [:]) } catch {
+            throw ValidationError(error.description)
+        }
+    }
 
     /// Loads the Compose files.
     ///
@@ -60,7 +105,9 @@ struct StackDeployOptions: ParsableArguments {
                 sendsRegistryAuth: withRegistryAuth,
                 renewsData: renew
             )
-            return try StackRequest(stack, as: name, options: options)
+            var request = try StackRequest(stack, as: name, options: options)
+            request.rollout = rollout
+            return request
         } catch {
             throw Failure(error)
         }

@@ -45,7 +45,13 @@ struct StackWork: Sendable {
         let before = await session.snapshot().store
         let note = StackRecord(of: request, message, in: before)
         await warnOfVolumes(request, in: before)
-        let changed = try await carryOut(request)
+        let changed = try await explainingFailure { () async throws(StackError) in
+            try await StackDeployer(session: session).deploy(
+                request,
+                isStopped: { Task.isCancelled },
+                report: report
+            )
+        }
         let now = try await session.snapshot(
             showing: changed,
             without: request.pruned(in: before),
@@ -64,7 +70,7 @@ struct StackWork: Sendable {
     }
 
     /// Warns about tasks that can start on another node than the one that has their data.
-    private func warnOfVolumes(_ request: StackRequest, in store: Store) async {
+    func warnOfVolumes(_ request: StackRequest, in store: Store) async {
         // Do not delay a deployment with a forecast unless the stack has volumes.
         let services = request.serviceNames.compactMap { store.service(named: $0) }
         guard
@@ -80,22 +86,14 @@ struct StackWork: Sendable {
         }
     }
 
-    private func carryOut(_ request: StackRequest) async throws -> [ServiceID] {
-        do throws(StackError) {
-            return try await StackDeployer(session: session).deploy(
-                request,
-                isStopped: { Task.isCancelled },
-                report: { event in
-                    if event.isComplaint {
-                        progress.warn(event.line)
-                    } else {
-                        progress.note(event.line)
-                    }
-                }
-            )
-        } catch {
-            throw failure(error)
-        }
+    @Sendable func report(_ event: StackEvent) {
+        if event.isComplaint { progress.warn(event.line) } else { progress.note(event.line) }
+    }
+
+    func explainingFailure<Value>(_ work: () async throws(StackError) -> Value) async throws
+        -> Value
+    {
+        do { return try await work() } catch { throw failure(error) }
     }
 
     /// Prints the completed and skipped steps, and returns the error to report.
@@ -119,7 +117,7 @@ struct StackWork: Sendable {
     /// Records the deployment in the history.
     ///
     /// A failure to record it is only a warning.
-    private func remember(_ record: StackRecord, of stack: String) async -> Int? {
+    func remember(_ record: StackRecord, of stack: String) async -> Int? {
         do throws(EngineError) {
             return try await StackHistory.note(record, of: stack, in: session) { error in
                 progress.show("the cluster is unreachable: \(error.message)")
@@ -133,16 +131,19 @@ struct StackWork: Sendable {
 }
 
 extension StackRecord {
-    /// Creates the record of a deployment by the current user, before it is applied.
-    init(of request: StackRequest, _ message: String = "", in store: Store) {
+    static var currentAuthor: String {
         let environment = ProcessInfo.processInfo.environment
         // In CI, the runner's account does not identify the user who started the pipeline.
         let names = ["GITHUB_ACTOR", "GITLAB_USER_LOGIN"]
         let user = names.lazy.compactMap { environment[$0] }.first { !$0.isEmpty }
+        return "\(user ?? ProcessInfo.processInfo.userName)@\(ProcessInfo.processInfo.hostName)"
+    }
+
+    /// Creates the record of a deployment by the current user, before it is applied.
+    init(of request: StackRequest, _ message: String = "", in store: Store) {
         self.init(
             moment: .now,
-            author:
-                "\(user ?? ProcessInfo.processInfo.userName)@\(ProcessInfo.processInfo.hostName)",
+            author: Self.currentAuthor,
             files: request.files,
             message: message,
             changes: StackPlan(request, in: store).items.filter(\.isSent).map(\.markedText)

@@ -14,7 +14,8 @@ struct WaitCommand: AsyncParsableCommand {
             Exits with 0 when all tasks are updated and running. Exits with 1 if an update \
             fails, is rolled back or is superseded by a later update, or if no node is eligible \
             for a global service. Exits with 124 on timeout. \
-            For jobs and other tasks that are expected to exit, it waits until they complete.
+            For jobs and other tasks that are expected to exit, it waits until they complete. \
+            For a canary, it advances the steps that pass, and aborts if one fails.
 
             Examples:
               skep wait shop
@@ -25,19 +26,22 @@ struct WaitCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"))
     var names: [String]
 
+    @OptionGroup var gates: GateOptions
+    @OptionGroup var probe: ProbeOptions
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
     func run() async throws {
         let progress = output.progress
-        try await waiting.run(on: target, progress) { session in
+        try await waiting.run(on: target, progress, probe) { session, wait in
             let snapshot = await session.snapshot()
             let services = try ServiceSelection.services(names, in: snapshot.store)
             let watch = RolloutWatch(
                 services.map { ServiceWatch($0, after: .lastUpdate, now: snapshot.now) }
             )
-            let wait = waiting.wait(in: session, progress)
+            var wait = wait
+            wait.gates = gates.gates
             return try output.finish(try await wait.wait(for: watch), after: progress)
         }
     }
@@ -90,6 +94,25 @@ struct WaitOptions: ParsableArguments {
         )
         try await run.run(work)
     }
+
+    /// Runs work that enforces the timeout itself and can roll back afterward, while probing.
+    func run(
+        on target: TargetOptions,
+        _ progress: ProgressLine,
+        _ probe: ProbeOptions,
+        isStaged: Bool = false,
+        _ work: @escaping @Sendable (any ClusterSession, RolloutWait) async throws -> CommandEnd
+    ) async throws {
+        let grace = Self.grace + (isStaged ? timeout?.duration ?? .zero : .zero)
+        try await ScriptRun(target: target, progress: progress, timeout: timeout, grace: grace).run
+        { session in
+            try await probe.run(in: session, progress) { run in
+                var wait = wait(in: session, progress)
+                wait.probe = run
+                return try await work(session, wait)
+            }
+        }
+    }
 }
 
 extension OutputOptions {
@@ -99,11 +122,20 @@ extension OutputOptions {
         after progress: ProgressLine,
         facts: KeyValuePairs<String, JSONValue> = [:]
     ) throws -> CommandEnd {
-        for line in result.reasons { progress.warn(line) }
-        if result.outcome == .timeout { progress.warn("skep: timed out") }
+        for line in result.reasons + result.notes { progress.warn(line) }
+        if result.outcome == .timeout, result.notes.isEmpty { progress.warn("skep: timed out") }
         var response = result.response
         response.facts += facts.map { .init(key: $0.key, value: $0.value) }
         try print(response, after: progress)
+        if result.outcome == .canary,
+            let name = result.canaries.values.map(\.member.service).map({ $0.stack ?? $0.name })
+                .min()
+        {
+            let isManual = result.canaries.values.contains(where: \.canary.isManual)
+            progress.note(
+                "Next: skep \(isManual ? "rollout promote" : "wait") \(name), or skep rollout abort \(name)."
+            )
+        }
         return result.outcome.end
     }
 }

@@ -26,7 +26,23 @@ struct ChildCommand: Sendable {
     /// - Returns: the exit code, or 128 plus the signal number if a signal terminated the program.
     /// - Throws: ``SpawnedProcess/StartError``, or an error if the time limit is exceeded.
     func run(whileWaiting: () async -> Void = {}) async throws -> Int32 {
-        let process = try start()
+        try await wait(for: try start(), whileWaiting)
+    }
+
+    /// Runs the program, and returns its exit code and the end of its output. `input` must be set.
+    func capture() async throws -> (status: Int32, output: String) {
+        let file = try Self.file(holding: [])
+        defer { fclose(file) }
+        let status = try await wait(for: try start(output: fileno(file))) {}
+        var tail = [UInt8](repeating: 0, count: 4_096)
+        let size = Int(lseek(fileno(file), 0, SEEK_END))
+        let count = pread(fileno(file), &tail, tail.count, off_t(max(0, size - tail.count)))
+        return (status, String(decoding: tail.prefix(max(0, count)), as: UTF8.self))
+    }
+
+    private func wait(for process: SpawnedProcess, _ whileWaiting: () async -> Void) async throws
+        -> Int32
+    {
         let start = ContinuousClock.now
         while true {
             if let exitCode = process.exitCode() { return exitCode }
@@ -42,13 +58,13 @@ struct ChildCommand: Sendable {
         }
     }
 
-    private func start() throws -> SpawnedProcess {
+    private func start(output: Int32? = nil) throws -> SpawnedProcess {
         let file = try input.map { try Self.file(holding: $0) }
         defer { if let file { fclose(file) } }
         return try SpawnedProcess(
             arguments,
             environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
-            streams: file.map { [fileno($0)] } ?? []
+            streams: [file.map { fileno($0) }, output, output].compactMap(\.self)
         )
     }
 

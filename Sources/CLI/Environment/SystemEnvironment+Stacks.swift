@@ -3,9 +3,11 @@ import ClusterSession
 import Compose
 import Console
 import Localization
+import Operations
 import StackDeployment
 import SwarmModel
 import SwarmStore
+import Synchronization
 
 // Planning, deployment and removal of stacks.
 extension SystemEnvironment {
@@ -20,8 +22,9 @@ extension SystemEnvironment {
             }
             let rules: StackRules = call.isForCompose ? .compose : .stack
             let stack = try StackFiles.load(call.files, rules: rules, input: call.input ?? "")
-            let request = try await StackRequest(stack, as: call.name, options: call.options)
-                .lookedUp(in: session)
+            var request = try StackRequest(stack, as: call.name, options: call.options)
+            request.rollout = call.rollout
+            request = try await request.lookedUp(in: session)
             let plan = StackPlan(request, in: await session.snapshot().store)
             if let rejection = plan.rejection, !rejection.hasReplacement { throw rejection }
             if plan.successors.isEmpty { remember(request, for: operation) }
@@ -50,6 +53,9 @@ extension SystemEnvironment {
                 EngineError(status: 409, message: "the plan has expired: run the command again")
             )
         }
+        if request.rollout.isStaged || !request.rollout.automaticGates.isEmpty {
+            return await rollOut(request, isStopped: isStopped, report: report)
+        }
         do throws(StackError) {
             let deployer = StackDeployer(session: session)
             let before = await session.snapshot().store
@@ -65,6 +71,46 @@ extension SystemEnvironment {
             }
             return Self.end(error)
         }
+    }
+
+    /// Runs a deployment that needs a wait, as `skep deploy` does.
+    private func rollOut(_ request: StackRequest, isStopped: () -> Bool, report: (SafeText) -> Void)
+        async -> OperationEnd
+    {
+        let progress = ProgressLine.collecting()
+        let hasEnded = Mutex(false)
+        async let end = { [session] () async -> OperationEnd in
+            defer { hasEnded.withLock { $0 = true } }
+            do {
+                let wait = RolloutWait(session: session, progress: progress)
+                let (result, _) = try await StackWork(session: session, progress: progress).rollOut(
+                    request,
+                    message: "",
+                    waits: true,
+                    wait
+                )
+                for line in result.reasons + result.notes { progress.warn(line) }
+                return result.outcome == .done
+                    ? .done
+                    : .failed(
+                        EngineError(
+                            status: 400,
+                            message: result.notes.first ?? result.reasons.first ?? ""
+                        )
+                    )
+            } catch {
+                return .failed(EngineError(status: 400, message: "\(error)"))
+            }
+        }()
+        while !hasEnded.withLock({ $0 }) {
+            // Leaving the scope cancels the deployment and waits until it has unlocked the stack.
+            guard !isStopped(), (try? await Task.sleep(for: .milliseconds(200))) != nil else {
+                return .stopped(left: ["the remaining waves and steps"], unanswered: nil)
+            }
+            progress.takeLines().forEach(report)
+        }
+        progress.takeLines().forEach(report)
+        return await end
     }
 
     /// Records a deployment in the history.

@@ -67,6 +67,7 @@ extension ClusterFinding {
         case .contact, .quorum, .managers: "swarm"
         case .node, .availability, .drain, .maintenance: "node \(name)"
         case .replicas, .rollout, .rebalance, .marker: "service \(name)"
+        case .deployment: "stack \(name)"
         case .caution: name.isEmpty ? "engine" : name
         }
     }

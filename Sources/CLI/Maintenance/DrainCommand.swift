@@ -47,6 +47,7 @@ struct DrainCommand: AsyncParsableCommand {
     )
     var timeout: TimeLimit?
 
+    @OptionGroup var probe: ProbeOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -58,7 +59,10 @@ struct DrainCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress, timeout: timeout).run { session in
+        try await ScriptRun(target: target, progress: progress, timeout: timeout).run(
+            probing: probe
+        ) { session in
+            let wait = wait || probe.url != nil
             let nodes = NodeWork(session: session, progress: progress)
             let work = try await manner.work(nodes)
             let node = try await nodes.node(called: name)

@@ -109,6 +109,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
     @Flag(name: .shortAndLong, help: "Print errors only.")
     var quiet = false
 
+    @OptionGroup var probe: ProbeOptions
     @OptionGroup var target: TargetOptions
 
     private static let usualTimeout = Duration.seconds(900)
@@ -149,7 +150,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = ProgressLine(isQuiet: quiet)
-        try await ScriptRun(target: target, progress: progress).run { session in
+        try await ScriptRun(target: target, progress: progress).run(probing: probe) { session in
             let nodes = NodeWork(session: session, progress: progress)
             _ = try await manner.work(nodes)
             if isDryRun { return try await check(try await begin(nodes, besides: nil), nodes) }

@@ -12,6 +12,8 @@ import SwarmStore
 struct NodeWork: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
+    /// Whether ``send(_:options:)`` throws an error that a retry cannot fix, or returns it.
+    var throwsRejections = true
 
     /// The maximum number of attempts when an update conflicts with another client's change.
     private static let attempts = 5
@@ -58,13 +60,16 @@ struct NodeWork: Sendable {
     ///
     /// - Throws: an error that a retry cannot fix, such as a read-only cluster.
     func send(
-        _ command: ClusterCommand
+        _ command: ClusterCommand,
+        options: RequestOptions = RequestOptions()
     ) async throws -> (result: Result<CommandOutcome, EngineError>, now: Moment) {
         let result: Result<CommandOutcome, EngineError>
         do throws(EngineError) {
-            result = .success(try await session.performRecorded(command))
+            result = .success(try await session.performRecorded(command, options: options))
         } catch {
-            if [400, 401, 403].contains(error.status) { throw Failure(error.message) }
+            if throwsRejections, [400, 401, 403].contains(error.status) {
+                throw Failure(error.message)
+            }
             result = .failure(error)
         }
         return (result, await session.snapshot().now)

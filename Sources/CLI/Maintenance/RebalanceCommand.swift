@@ -40,12 +40,15 @@ struct RebalanceCommand: AsyncParsableCommand {
     )
     var timeout: TimeLimit?
 
+    @OptionGroup var probe: ProbeOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
     func run() async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress, timeout: timeout).run { session in
+        try await ScriptRun(target: target, progress: progress, timeout: timeout).run(
+            probing: probe
+        ) { session in
             let nodes = NodeWork(session: session, progress: progress)
             let work = try await plan(in: session)
             let end = try await carryOut(work, nodes)

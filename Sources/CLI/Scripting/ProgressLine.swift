@@ -10,6 +10,8 @@ final class ProgressLine: Sendable {
         /// The latest progress text.
         var status = SafeText()
         var isDrawn = false
+        /// The lines to collect instead of printing them, or `nil` to print.
+        var collected: [SafeText]?
     }
 
     /// The command's output options, or `nil` if it has none.
@@ -28,6 +30,16 @@ final class ProgressLine: Sendable {
         self.terminal = terminal
     }
 
+    /// Creates a destination that prints nothing, for work that runs in the console.
+    static func collecting() -> ProgressLine {
+        let progress = ProgressLine()
+        progress.state.withLock { $0.collected = [] }
+        return progress
+    }
+
+    /// Removes and returns the collected lines.
+    func takeLines() -> [SafeText] { state.withLock { exchange(&$0.collected, with: []) ?? [] } }
+
     var last: SafeText { state.withLock { $0.status } }
 
     /// Updates the progress text.
@@ -37,17 +49,21 @@ final class ProgressLine: Sendable {
             guard text != state.status else { return }
             state.status = text
             if isQuiet { return }
-            if terminal.isCapable { draw(&state) } else { write(text) }
+            if terminal.isCapable, state.collected == nil {
+                draw(&state)
+            } else {
+                write(text, &state)
+            }
         }
     }
 
     /// Shows `text` on a terminal, and otherwise prints the `changes` since the last call.
     func show(_ text: String, changes: [String]) {
-        if terminal.isCapable { return show(text) }
+        if terminal.isCapable, state.withLock({ $0.collected == nil }) { return show(text) }
         state.withLock { state in
             state.status = SafeText(sanitizing: text)
             if isQuiet { return }
-            for line in changes { write(SafeText(sanitizing: line)) }
+            for line in changes { write(SafeText(sanitizing: line), &state) }
         }
     }
 
@@ -57,7 +73,7 @@ final class ProgressLine: Sendable {
         state.withLock { state in
             let wasDrawn = state.isDrawn
             clear(&state)
-            write(SafeText(sanitizing: text))
+            write(SafeText(sanitizing: text), &state)
             if wasDrawn { draw(&state) }
         }
     }
@@ -66,7 +82,7 @@ final class ProgressLine: Sendable {
     func warn(_ text: String) {
         state.withLock { state in
             clear(&state)
-            write(SafeText(sanitizing: text))
+            write(SafeText(sanitizing: text), &state)
         }
     }
 
@@ -86,5 +102,9 @@ final class ProgressLine: Sendable {
         state.isDrawn = false
     }
 
-    private func write(_ line: SafeText) { StandardOutput.writeError(TerminalText(line) + "\n") }
+    private func write(_ line: SafeText, _ state: inout State) {
+        if state.collected?.append(line) == nil {
+            StandardOutput.writeError(TerminalText(line) + "\n")
+        }
+    }
 }

@@ -170,6 +170,7 @@ extension HealthMemory.Problem {
         case .rollout where rolledBackUpdate != nil: "rollback has ended"
         case .rollout: "update has resumed or completed"
         case .maintenance: "maintenance was resumed or canceled"
+        case .deployment: "the deployment was resumed or undone"
         case .managers, .availability, .drain, .rebalance, .marker, .caution, nil: "resolved"
         }
     }
@@ -184,7 +185,7 @@ extension HealthMemory.Problem {
 extension ClusterFinding {
     /// Whether the finding only describes how a problem ended, such as a completed rollback.
     fileprivate var isAftermath: Bool {
-        (kind == .rollout || kind == .maintenance) && severity == .note
+        [.rollout, .maintenance, .deployment].contains(kind) && severity == .note
     }
 
     /// Whether the finding starts an alert.
@@ -196,7 +197,7 @@ extension ClusterFinding {
         // Replicas that are missing during an update also count if the shortage lasts.
         case .replicas: !isPlanned
         case .quorum, .node, .caution: severity == .failure
-        case .rollout, .maintenance: severity >= .warning
+        case .rollout, .maintenance, .deployment: severity >= .warning
         case .managers, .availability, .drain, .rebalance, .marker: false
         }
     }

@@ -18,11 +18,17 @@ final class HTTPConnections: Sendable {
         var isClosed = false
     }
 
+    private let retries: Bool
     private let connect: Connect
     private let state = Mutex(State())
 
-    /// - Parameter connect: opens a connection and calls `prepare` to set up its HTTP pipeline.
-    init(_ connect: @escaping Connect) { self.connect = connect }
+    /// - Parameters:
+    ///   - retries: whether a GET that fails on a reused connection is sent again.
+    ///   - connect: opens a connection and calls `prepare` to set up its HTTP pipeline.
+    init(retries: Bool = true, _ connect: @escaping Connect) {
+        self.retries = retries
+        self.connect = connect
+    }
 
     /// Sends a request.
     ///
@@ -47,7 +53,9 @@ final class HTTPConnections: Sendable {
             channel.writeAndFlush(call).whenFailure { call.response.fail($0) }
             do {
                 return try await Self.response(to: call, on: channel)
-            } catch  where head.method == .GET && !Task.isCancelled && !Self.isSilence(error) {
+            } catch
+                where retries && head.method == .GET && !Task.isCancelled && !Self.isSilence(error)
+            {
                 // The server may have just closed the idle connection, so retry on a new one.
             }
         }

@@ -35,6 +35,12 @@ extension NodeEngines {
         case .open(let port): await show(port) { report(.forward($0)) }
         case .storage(let call): await respond(call) { report(.storage($0)) }
         case .usage(let call): await watch(call, report: report)
+        case .probe(let call):
+            do throws(EngineError) {
+                try await Prober(call, in: session).run { report(.probe(.success($0))) }
+            } catch {
+                report(.probe(.failure(error)))
+            }
         case .shell: break
         }
     }

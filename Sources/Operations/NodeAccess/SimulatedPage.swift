@@ -75,6 +75,8 @@ struct SimulatedPage {
         ]
     }
 
+    var status: Int { head[0].split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0 }
+
     func bytes(isHead: Bool) -> ByteBuffer {
         ByteBuffer(string: head.joined(separator: "\r\n") + (isHead ? "" : body))
     }

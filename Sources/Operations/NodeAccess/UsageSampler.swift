@@ -48,7 +48,7 @@ final class UsageSampler: Sendable {
     private static let timeout = Duration.seconds(3)
     private static let retry = Duration.seconds(5)
     /// The pause between the samples of a node for a background request.
-    private static let backgroundRest = Duration.seconds(10)
+    static let backgroundRest = Duration.seconds(10)
     /// Frequent failed logins could get the user's address banned.
     private static let backgroundRetry = Duration.seconds(600)
     /// The number of reporting intervals between refreshes of the task list.
@@ -243,6 +243,9 @@ extension EngineRequest {
 extension NodeEngines {
     /// Reports container resource usage until canceled.
     func watch(_ call: UsageCall, report: @escaping @Sendable (NodeReply) -> Void) async {
+        if call.isBackground, let machines = session as? any MachineSession {
+            return await watch(call, on: machines, report: report)
+        }
         await UsageSampler(call, self, report: report).run()
     }
 }

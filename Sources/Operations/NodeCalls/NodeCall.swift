@@ -1,4 +1,5 @@
 package import Basics
+package import Operations
 package import SwarmModel
 
 /// A request to the engines of individual nodes, for data that managers do not provide.
@@ -23,6 +24,8 @@ package enum NodeCall: Hashable, Sendable {
     case usage(UsageCall)
     /// Lists disk usage, pulls an image or prunes unused data.
     case storage(StorageCall)
+    /// Sends HTTP requests, and streams their results.
+    case probe(ProbeCall)
 }
 
 /// A complete or partial response to a ``NodeCall``.
@@ -34,6 +37,7 @@ package enum NodeReply: Sendable {
     case forward(Result<ForwardedPort, EngineError>)
     case usage(UsageReply)
     case storage(StorageReply)
+    case probe(Result<ProbeLog, EngineError>)
 }
 
 /// Identifies a ``NodeCall`` so that its responses can be matched to it.

@@ -27,6 +27,16 @@ extension Service {
     }
 }
 
+extension ClusterCommand {
+    /// The service that the command updates or rolls back.
+    package var service: ServiceID? {
+        switch self {
+        case .updateService(let id, _, _), .rollbackService(let id, _): id
+        default: nil
+        }
+    }
+}
+
 extension Node {
     /// The command that changes this version of the spec.
     func updating(_ change: (inout NodeSpec) -> Void) -> ClusterCommand {

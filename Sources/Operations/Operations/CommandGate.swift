@@ -46,6 +46,8 @@ extension ClusterCommand {
             store.service(id)?.meta.version != version
         case .updateConfig(let id, let version, _): store.config(id)?.meta.version != version
         case .createConfig(let spec): store.config(named: spec.name) != nil
+        case .createService(let spec): store.service(named: spec.name) != nil
+        case .removeService(let id): store.service(id) == nil
         case .removeConfig(let id): store.config(id) == nil
         default: true
         }

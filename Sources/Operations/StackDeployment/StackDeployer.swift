@@ -1,7 +1,7 @@
 package import Basics
 package import ClusterSession
 package import Compose
-import Operations
+package import Operations
 import SwarmModel
 import SwarmStore
 
@@ -60,12 +60,59 @@ package struct StackDeployer: Sendable {
         isStopped: @Sendable () -> Bool = { false },
         report: @Sendable (StackEvent) -> Void
     ) async throws(StackError) -> [ServiceID] {
-        let store = await session.snapshot().store
+        var (run, steps) = try await prepare(request, prunes: true, isStopped, report)
+        let services = steps.services(resolver: run.resolver)
+        for case .endsCanary(let service) in steps.rolloutNotes(for: services) {
+            report(.warning(StackNote.endsCanary(service: service).line.text))
+        }
+        for (index, step) in services.enumerated() {
+            try await run.carryOut(step, before: services[(index + 1)...], isStopped, report)
+        }
+        // The stack no longer has the state that an unfinished deployment could be undone from.
+        if let record = DeploymentRecord(of: request.name.text, in: steps.store) {
+            report(
+                .warning("this deployment replaces the unfinished one of \(record.progress.author)")
+            )
+            _ = try? await session.performUnlessCalledOff(record.removal)
+        }
+        return run.services
+    }
+
+    /// Creates the networks, secrets and configs, and returns the services for a
+    /// ``StagedDeployment``.
+    ///
+    /// - Throws: the first error.
+    package func prepareWaves(
+        _ request: StackRequest,
+        report: @Sendable (StackEvent) -> Void
+    ) async throws(StackError) -> [[StagedDeployment.Item]] {
+        let (run, steps) = try await prepare(request, prunes: false, { Task.isCancelled }, report)
+        let services = Dictionary(grouping: steps.services(resolver: run.resolver), by: \.item.name)
+        return try request.waves().map { wave in
+            wave.map { StagedDeployment.Item(name: $0, spec: services[$0]?.first?.command?.spec) }
+        }
+    }
+
+    /// Checks the request, and runs the steps that come before the services.
+    private func prepare(
+        _ request: StackRequest,
+        prunes: Bool,
+        _ isStopped: () -> Bool,
+        _ report: (StackEvent) -> Void
+    ) async throws(StackError) -> (StackRun, StackSteps) {
+        let snapshot = await session.snapshot()
+        let store = snapshot.store
+        if let record = DeploymentRecord(of: request.name.text, in: store),
+            record.isActive(at: snapshot.now), !request.rollout.isForced
+        {
+            throw .invalid(record.conflict)
+        }
         let steps = StackSteps(request, in: store)
         if let rejection = steps.rejection { throw rejection }
         for case .unknown(let warning) in steps.notes { report(.warning(warning)) }
         var run = StackRun(request, session: session, planned: store, resolver: steps.stored)
-        let objects = steps.leftOvers + steps.networks + steps.secrets + steps.configs
+        let objects =
+            (prunes ? steps.leftOvers : []) + steps.networks + steps.secrets + steps.configs
         // Services refer to objects that earlier steps create.
         let later = steps.services(resolver: nil)
         if (objects + later).contains(where: { $0.command != nil }) {
@@ -75,11 +122,7 @@ package struct StackDeployer: Sendable {
             let rest = objects[index...] + later
             try await run.carryOut(step, before: rest.dropFirst(), isStopped, report)
         }
-        let services = steps.services(resolver: run.resolver)
-        for (index, step) in services.enumerated() {
-            try await run.carryOut(step, before: services[(index + 1)...], isStopped, report)
-        }
-        return run.services
+        return (run, steps)
     }
 }
 

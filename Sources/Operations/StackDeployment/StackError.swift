@@ -20,6 +20,8 @@ package enum StackError: Error, Hashable, Sendable {
     case missingObject(StackPlan.Kind, String, deploy: Int)
     /// The record of an earlier deployment does not contain the service specs.
     case notKept(Int)
+    /// The flags or the file cannot be deployed, or another deployment is running.
+    case invalid(String)
     /// The cluster rejected an action.
     ///
     /// Carries the action and the error.
@@ -64,6 +66,7 @@ package enum StackError: Error, Hashable, Sendable {
             """
         case .notKept(let deploy):
             "the service specs of deploy \(deploy) were not saved: deploy its files again"
+        case .invalid(let message): message
         case .halfDone(let error, _): error.message
         case .written(let error, let location):
             "\(location.file):\(location.line): \(error.message)"

@@ -1,5 +1,6 @@
 import ClusterSession
 import Compose
+package import Operations
 import SwarmModel
 
 /// A warning about a stack that does not prevent its deployment.
@@ -12,6 +13,11 @@ package enum StackNote: Hashable, Sendable {
     case unknown(String)
     /// The update stops monitoring a task before its health check can declare it unhealthy.
     case shortMonitor(service: String, monitor: Duration, needed: Duration)
+    case wave(Int, services: [String])
+    case canary(service: String, steps: String)
+    /// The deployment gives all tasks the release of an unfinished canary.
+    case endsCanary(service: String)
+    case downtime(DowntimeRisk, services: [String])
 
     /// Returns a warning if the spec's monitor period is too short for its health check.
     ///

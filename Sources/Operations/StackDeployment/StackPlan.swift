@@ -1,5 +1,6 @@
 import ClusterSession
 package import Compose
+import Operations
 package import SwarmModel
 package import SwarmStore
 
@@ -47,7 +48,10 @@ package struct StackPlan: Hashable, Sendable {
     /// The items in execution order: networks, secrets, configs, services.
     package var items: [Item]
 
-    /// The results of the registry lookups.
+    /// The services of each wave, or an empty list if the deployment is not ordered.
+    package var waves: [[String]]
+
+    /// The waves, the canaries and the warnings.
     package var notes: [StackNote]
 
     /// Whether a deployment would send no commands.
@@ -86,7 +90,13 @@ package struct StackPlan: Hashable, Sendable {
         items =
             steps.networks.map(\.item) + steps.secrets.map(\.item) + steps.configs.map(\.item)
             + services.map(\.item) + steps.leftOvers.map(\.item)
-        notes = steps.notes
+        if let error = steps.rolloutRejection {
+            items.append(Item(kind: .service, name: request.name.text, change: .refused(error)))
+        }
+        waves = request.rollout.isOrdered ? (try? request.waves()) ?? [] : []
+        notes =
+            waves.enumerated().map { .wave($0 + 1, services: $1) } + steps.notes
+            + steps.rolloutNotes(for: services)
         for step in services where step.item.change != .credentials {
             switch step.command {
             case .createService(let spec), .updateService(_, _, let spec):

@@ -1,4 +1,5 @@
 import Basics
+import Operations
 import SwarmModel
 
 /// A user-facing plan line for one object, with its template and values kept separate.
@@ -45,6 +46,43 @@ extension StackNote {
                 kind: nil,
                 values: [service, GoDuration.format(monitor), GoDuration.format(needed)]
             )
+        case .wave(let number, let services):
+            StackPlanLine(
+                message: "Wave %@: %@",
+                kind: nil,
+                values: ["\(number)", services.joined(separator: ", ")]
+            )
+        case .canary(let service, let steps):
+            StackPlanLine(
+                message: "%@: released as a canary, in the steps %@",
+                kind: nil,
+                values: [service, steps]
+            )
+        case .endsCanary(let service):
+            StackPlanLine(
+                message: "%@: its canary ends, and all tasks get the new release",
+                kind: nil,
+                values: [service]
+            )
+        case .downtime(let risk, let services):
+            StackPlanLine(
+                message: risk.message,
+                kind: nil,
+                values: [services.joined(separator: ", ")]
+            )
+        }
+    }
+}
+
+extension DowntimeRisk {
+    fileprivate var message: String {
+        switch self {
+        case .singleReplica:
+            "%@: one replica with stop-first is down during each update. Use start-first or more replicas."
+        case .noHealthCheck:
+            "%@: a published port without a health check can get requests before it is ready. Add one, unless the image has one."
+        case .traefikBypass:
+            "%@: Traefik bypasses the virtual IP and can keep using stopped tasks. Set the label traefik.swarm.lbswarm=true."
         }
     }
 }

@@ -1,6 +1,7 @@
 package import Basics
 package import ClusterSession
 package import Compose
+package import Operations
 import SwarmModel
 package import SwarmStore
 
@@ -9,6 +10,7 @@ package struct StackRequest: Hashable, Sendable {
     package let stack: ComposeStack
     package let name: StackName
     package var options: StackOptions
+    package var rollout = RolloutOptions()
     /// The fingerprint that the stack must still have, so that concurrent changes are detected, or
     /// `nil` to skip the check.
     package var expected: PlanIndex?
@@ -70,6 +72,13 @@ package struct StackRequest: Hashable, Sendable {
     /// - Throws: the first error.
     package func check(in store: Store) throws(StackError) {
         if let rejection = StackSteps(self, in: store).rejection { throw rejection }
+    }
+
+    /// Whether the flags or the labels of any service declare canary steps.
+    func hasCanarySteps(in store: Store) -> Bool {
+        let specs = try? stack.serviceSpecs(of: name, resolver: StackSteps(self, in: store).planned)
+        return rollout.steps != nil
+            || specs?.contains { $0.labels[CanaryPlan.stepsLabel] != nil } ?? true
     }
 
     /// The services that a deployment would remove.

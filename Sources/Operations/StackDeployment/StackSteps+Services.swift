@@ -29,12 +29,13 @@ extension StackSteps {
         store.beginTransaction()
         var random = SeededGenerator(seed: 0)
         if options.prune { for service in prunable { store.remove(service.id) } }
-        return specs.map { spec in
+        let steps = specs.map { spec in
             let step = step(to: spec, in: store, networks: names)
             let id = store.service(named: spec.name)?.id ?? ServiceID(using: &random)
             store.put(Service(id: id, spec: spec))
             return step
         }
+        return startingCanaries(steps)
     }
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.
@@ -79,6 +80,12 @@ extension StackSteps {
         }
         let stored = store.service(named: desired.name)
         let spec = pinned(desired, stored: stored?.spec)
+        let plan: CanaryPlan?
+        do { plan = try request.canaryPlan(for: spec) } catch {
+            return step(
+                .refused(request.located(.invalid("service \(spec.name): \(error)"), of: spec.name))
+            )
+        }
         let rejection = ServiceValidation.rejection(of: spec)
         guard let stored else {
             if let rejection = rejection
@@ -97,11 +104,14 @@ extension StackSteps {
         }
         let update = stored.updating(to: protected(spec, replacing: stored, in: store))
         // Deploying the same file again must not end an update that skep is supervising.
-        let current = stored.spec.marker?.kind == .supervise ? stored.userSpec : stored.spec
+        let keepsCanary = stored.spec.canary != nil && plan != nil
+        let current =
+            stored.spec.marker?.kind == .supervise || keepsCanary ? stored.userSpec : stored.spec
         let differences = SpecDifference.between(current, spec) { id in
             self.store.network(id)?.name ?? networks[id] ?? id.short
         }
         if differences.isEmpty {
+            if keepsCanary { return step(.unchanged) }
             if stored.hasPausedUpdate { return step(.resume(isRolledBack: false), update) }
             // Only an update clears the rollback status, which would make a later wait fail.
             if stored.isRolledBackBySwarm { return step(.resume(isRolledBack: true), update) }

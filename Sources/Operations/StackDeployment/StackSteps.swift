@@ -33,6 +33,7 @@ struct StackSteps {
             let index = PlanIndex(of: name.text, in: store)
             if index != expected { return .outrun(name.text, expected: expected, found: index) }
         }
+        if let error = rolloutRejection { return error }
         let all = networks + secrets + configs + services(resolver: nil)
         for case .refused(let error) in all.lazy.map(\.item.change) { return error }
         return nil
@@ -226,7 +227,9 @@ struct StackContents {
     }
 
     /// The stack's own configs, excluding deployment records.
-    var ownConfigs: [Config] { configs.filter { !StackRecord.isRecord($0) } }
+    var ownConfigs: [Config] {
+        configs.filter { !StackRecord.isRecord($0) && !DeploymentRecord.isRecord($0) }
+    }
 
     var isEmpty: Bool {
         services.isEmpty && secrets.isEmpty && configs.isEmpty && networks.isEmpty

@@ -12,7 +12,26 @@ final class ServedSwarm: Sendable {
         .deletingLastPathComponent().appending(path: "skep").path
 
     /// Serves a new cluster with the given number of nodes, and returns once it is ready.
-    init(nodes: Int, managers: Int, flags: [String] = []) async throws {
+    convenience init(nodes: Int, managers: Int, flags: [String] = []) async throws {
+        try await self.init(
+            ["serve", "--nodes", "\(nodes)", "--managers", "\(managers)", "--seed", "7"] + flags
+        )
+    }
+
+    /// Serves a cluster whose replicas are processes. Call ``removeLocalCluster()`` to stop them.
+    convenience init(localNodes: Int) async throws {
+        try await self.init(["local", "--plain", "--nodes", "\(localNodes)"])
+    }
+
+    func removeLocalCluster() async {
+        server.end()
+        _ = try? await Command(
+            [Self.binary, "local", "down", "--state", directory.path + "/cluster"],
+            environment: environment
+        ).run()
+    }
+
+    private init(_ arguments: [String]) async throws {
         directory = try ScratchDirectory("upkeep")
         environment = [
             "HOME": directory.path, "PATH": "/usr/local/bin:/usr/bin:/bin",
@@ -24,11 +43,9 @@ final class ServedSwarm: Sendable {
         defer { close(nothing) }
         let socket = directory.path + "/s"
         server = try ChildProcess.start(
-            [
-                Self.binary, "serve", "--nodes", "\(nodes)", "--managers", "\(managers)", "--seed",
-                "7",
+            [Self.binary] + arguments + [
                 "--state", directory.path + "/cluster", "--listen", "unix://\(socket)",
-            ] + flags,
+            ],
             environment: environment,
             streams: .init(input: nothing, output: nothing, errors: nothing)
         )

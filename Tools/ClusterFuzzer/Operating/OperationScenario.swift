@@ -14,6 +14,7 @@ extension Scenario {
         self.init(seed: seed, nodes: writer.machines, steps: writer.setup())
         // Each operation takes minutes of simulated time, so these scenarios have fewer steps.
         while self.steps.count < steps / 2 { self.steps += writer.episode() }
+        self.steps += writer.release()
     }
 }
 
@@ -138,6 +139,33 @@ private struct OperationScenarioWriter {
             }
             steps += interference(with: plan)
         }
+        return steps
+    }
+
+    /// A canary or a staged deployment, and events that interfere with it.
+    mutating func release() -> [ScenarioStep] {
+        let plan = draw.element(services) ?? services[0]
+        let name = plan.spec.name
+        guard draw.oneIn(2) else {
+            let images = services.map { _ in image(isGood: !draw.oneIn(4)) }
+            return [
+                later(
+                    .operate(.release(.deploy(services: services.map(\.spec.name), images: images)))
+                )
+            ] + interference(with: plan)
+        }
+        let canary = ReleaseAction.canary(
+            service: name,
+            image: image(isGood: !draw.oneIn(3)),
+            steps: draw.oneIn(2) ? "1,75%" : "50%",
+            bakeSeconds: draw.oneIn(2) ? 10 : nil
+        )
+        var steps = [later(.operate(.release(canary)))] + interference(with: plan)
+        if draw.oneIn(2) {
+            steps.append(later(.operate(.release(.promote(service: name, isFull: draw.oneIn(3))))))
+        }
+        steps += interference(with: plan)
+        if draw.oneIn(3) { steps.append(soon(.operate(.rollBack(service: name)))) }
         return steps
     }
 

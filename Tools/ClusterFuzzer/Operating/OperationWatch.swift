@@ -15,6 +15,8 @@ struct OperationWatch {
         case clientEdit(SpecChange)
         case skepEdit(SpecChange)
         case rollback
+        /// A staged deployment sends or restores this spec.
+        case deployment(ServiceSpec)
         /// A step of an operation, which must not change what the user asked for.
         case operation
     }
@@ -24,6 +26,7 @@ struct OperationWatch {
         /// The user's spec at the time that Swarm saved its previous spec.
         var previous: ServiceSpec?
         var lastClientWrite: Moment?
+        var lastDeployment: Moment?
         var lastWriteWasSkeps = false
         /// Whether a client ran `docker service rollback`, which can bring back skep's temporary
         /// changes to the spec.
@@ -77,6 +80,10 @@ struct OperationWatch {
         case .recover: for id in models.keys { models[id]?.stoppedElsewhere = 0 }
         default: break
         }
+    }
+
+    func isUndisturbed(at now: Moment) -> Bool {
+        !hasOpenFault && lastDisturbance.map { now - $0 > Self.calmAfter } ?? true
     }
 
     func isCalm(_ model: Model, at now: Moment) -> Bool {
@@ -152,6 +159,11 @@ struct OperationWatch {
             if oldImage != newImage, isProven(before, in: changes.before, now: changes.now) {
                 model.lastGoodImage = oldImage
             }
+        case .deployment(let spec):
+            (model.spec, model.wasRedeployed, model.lastGoodImage) = (spec, true, nil)
+            (model.lastClientWrite, model.lastDeployment, model.lastWriteWasSkeps) = (
+                changes.now, changes.now, false
+            )
         case .rollback:
             (model.lastGoodImage, model.lastClientWrite) = (nil, changes.now)
             guard !isSwap else { break }
@@ -160,6 +172,7 @@ struct OperationWatch {
                 model.spec = after.spec.withoutMarker
             }
         case .operation:
+            if isUndisturbed(at: changes.now) { checkBatch(after, in: changes.before, &findings) }
             findings.expect(
                 before.spec.mode == after.spec.mode,
                 .operationsKeepReplicas,
@@ -249,6 +262,9 @@ struct OperationWatch {
                 .noMarkerIsLeft,
                 "an operation ended and left markers on its node or on \(marked.map(\.name))"
             )
+        case .waveStarted(let services):
+            checkWave(after: services, in: store, now: snapshot.now, &findings)
+        case .deploymentUndone(let baselines): checkUndo(of: baselines, in: store, &findings)
         case .commandStarted(let id):
             let managers = snapshot.managers
             let lost = store.node(id)?.manager?.reachability == .reachable ? 1 : 0
@@ -268,6 +284,7 @@ struct OperationWatch {
     static func markers(in store: Store) -> [String] {
         store.services.filter(\.hasMarkerLabel).map(\.name)
             + store.nodes.filter(\.hasMarkerLabel).map(\.displayName)
+            + DeploymentRecord.all(in: store).map(\.stack)
     }
 }
 

@@ -23,15 +23,18 @@ struct SimulatedOperator {
         case rollbackSucceeded(ServiceID)
         case movesEnded(from: NodeID)
         case commandStarted(on: NodeID)
+        case waveStarted(after: [ServiceID])
+        case deploymentUndone([DeploymentRecord.Baseline])
     }
 
-    private enum Job {
+    enum Job {
         /// A rollout command was sent. The wait begins when it is accepted.
         case sending(ServiceID, isRollback: Bool, image: String, isAccepted: Bool)
         case waiting(RolloutWatch, isRollback: Bool)
         case drain(SafeDrain)
         case rebalance(Rebalance)
         case cleanup(MarkerCleanup)
+        case staged(StagedDeployment)
         case maintenance(Maintenance, rebootEnds: Moment?)
     }
 
@@ -43,7 +46,7 @@ struct SimulatedOperator {
 
     var reports: [Report] = []
     private var jobs: [Int: (job: Job, since: Moment)] = [:]
-    private var jobCount = 0
+    private(set) var jobCount = 0
     private var requestsUntilCrash: Int?
 
     var isIdle: Bool { jobs.isEmpty }
@@ -89,6 +92,7 @@ struct SimulatedOperator {
                 at: snapshot.wallTime(of: now)
             )
             maintain(plan, now)
+        case .release(let action): return perform(action, snapshot)
         case .cancel: cancelMoves()
         case .crash(let count):
             requestsUntilCrash = count
@@ -99,6 +103,9 @@ struct SimulatedOperator {
     }
 
     private mutating func resume(_ service: Service, _ snapshot: ClusterSnapshot) -> [Request] {
+        if service.spec.canary != nil {
+            return perform(.promote(service: service.name, isFull: true), snapshot)
+        }
         guard UpdatePause.isPaused(service) || service.spec.marker?.kind.isRollout == true else {
             return []
         }
@@ -124,8 +131,22 @@ struct SimulatedOperator {
             )
         }
         add(.cleanup(MarkerCleanup(store)), now)
-        return store.services.filter { $0.spec.marker?.kind.isRollout == true }
-            .flatMap { resume($0, snapshot) }
+        _ = perform(.undoDeployment, snapshot)
+        for service in store.services where service.spec.canary != nil {
+            add(
+                .waiting(
+                    RolloutWatch([
+                        ServiceWatch(service, after: .lastUpdate, now: now, describedBy: nil)
+                    ]),
+                    isRollback: false
+                ),
+                now
+            )
+        }
+        return store.services.filter {
+            $0.spec.marker?.kind.isRollout == true || $0.spec.canary != nil
+        }
+        .flatMap { resume($0, snapshot) }
     }
 
     private mutating func maintain(_ plan: MaintenancePlan, _ now: Moment) {
@@ -150,7 +171,7 @@ struct SimulatedOperator {
     private mutating func crash() { (jobs, requestsUntilCrash) = ([:], nil) }
 
     @discardableResult
-    private mutating func add(_ job: Job, _ now: Moment) -> Int {
+    mutating func add(_ job: Job, _ now: Moment) -> Int {
         jobCount += 1
         jobs[jobCount] = (job, now)
         return jobCount
@@ -166,7 +187,7 @@ struct SimulatedOperator {
         }
     }
 
-    private mutating func send(
+    mutating func send(
         _ command: ClusterCommand,
         _ purpose: OperationWatch.Purpose,
         about service: Service,
@@ -219,6 +240,9 @@ struct SimulatedOperator {
         case .cleanup(var cleanup):
             cleanup.receive(result, now: now)
             jobs[id]?.job = .cleanup(cleanup)
+        case .staged(var deployment):
+            deployment.receive(result, now: now)
+            jobs[id]?.job = .staged(deployment)
         case .maintenance(var maintenance, let end):
             maintenance.receive(result, now: now)
             jobs[id]?.job = .maintenance(maintenance, rebootEnds: end)
@@ -237,7 +261,10 @@ struct SimulatedOperator {
             jobs[id] = snapshot.now - since < Self.timeout ? next.map { ($0, since) } : nil
             for command in commands where jobs[id] != nil {
                 let isFault = if case .fault = command { true } else { false }
-                let purpose = Self.purpose(of: command)
+                var purpose = Self.purpose(of: command)
+                if case .staged = job, case .updateService(_, _, let spec) = command {
+                    purpose = .deployment(spec.withoutMarker)
+                }
                 let request = Request(command: command, purpose: purpose, job: isFault ? nil : id)
                 requests += recorded(request, snapshot)
             }
@@ -284,6 +311,7 @@ struct SimulatedOperator {
         case .cleanup(var cleanup):
             commands = cleanup.step(store, now: now)
             return cleanup.isOver ? nil : .cleanup(cleanup)
+        case .staged(let deployment): return advance(deployment, snapshot, &commands)
         case .sending, .maintenance: return job
         }
     }

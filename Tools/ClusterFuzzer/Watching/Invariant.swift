@@ -45,6 +45,9 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case dataStaysWithService = "data-stays-with-service"
     case operationsKeepReplicas = "operations-keep-replicas"
     case maintenanceKeepsQuorum = "maintenance-keeps-quorum"
+    case canaryKeepsItsShare = "canary-keeps-its-share"
+    case wavesAreOrdered = "waves-are-ordered"
+    case undoRestoresStack = "undo-restores-stack"
 
     // Checked periodically and at the end.
     case indexesAgree = "indexes-agree"

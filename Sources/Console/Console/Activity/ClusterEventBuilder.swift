@@ -200,8 +200,11 @@ extension ClusterEventBuilder {
                 add("\(name): \(first)\(rest)", about: subject, .accent, attributes)
             }
         }
+        if after.spec.canary != nil, before.spec.canary == nil {
+            add("\(name): canary started", about: subject, .progress, ["name": name])
+        }
         if UpdatePause.isPausedByOperatorOnly(after) {
-            if !before.spec.isPausedByOperator {
+            if !before.spec.isPausedByOperator, after.spec.canary == nil {
                 add("\(name): update PAUSED", about: subject, .warn, ["name": name])
             }
             return

@@ -40,7 +40,8 @@ extension ConsoleModel {
         DockerFeature.self, StackFeature.self, AccessFeature.self, ShellFeature.self,
         StorageFeature.self, UsageFeature.self, ForecastFeature.self, PostMortemFeature.self,
         ForwardFeature.self, NetworkFeature.self, PluginFeature.self, PromptFeature.self,
-        PresenterFeature.self, ReplayFeature.self, TypingFeature.self,
+        PresenterFeature.self, ReplayFeature.self, TypingFeature.self, CanaryFeature.self,
+        ProbeFeature.self,
     ]
 
     /// Sends an event to every feature, and returns their effects.

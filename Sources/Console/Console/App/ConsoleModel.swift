@@ -60,6 +60,8 @@ package struct ConsoleModel: Sendable {
 
     var access = AccessFeature()
     var background = BackgroundFeature()
+    var canaries = CanaryFeature()
+    var probe = ProbeFeature()
     var docker = DockerFeature()
     var drains = DrainFeature()
     var emptying = EmptyingFeature()

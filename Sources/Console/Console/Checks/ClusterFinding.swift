@@ -28,6 +28,8 @@ package struct ClusterFinding: Hashable, Sendable {
         case marker
         /// A run of `skep maintenance` is in progress or was interrupted.
         case maintenance
+        /// A deployment with `--ordered` or `--atomic` is in progress, or has stopped.
+        case deployment
         /// A warning about the engine that skep is connected to.
         case caution
     }

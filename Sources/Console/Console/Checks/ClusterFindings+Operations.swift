@@ -58,7 +58,26 @@ extension ClusterFinding {
                 "run skep activate \(QuotedCommand.quoted(argument)), then skep cleanup"
             )
         // The finding for the node or for the rollout already reports these temporary changes.
-        case .drain, .rebalance, .maintenance, .pause: return nil
+        case .drain, .rebalance, .maintenance, .pause, .canary: return nil
+        }
+    }
+
+    /// Reports the deployments with `--ordered` or `--atomic` that have not finished.
+    static func aboutDeployments(in store: Store, now: Moment) -> [ClusterFinding] {
+        DeploymentRecord.all(in: store).map { record in
+            let (progress, isActive) = (record.progress, record.isActive(at: now))
+            return ClusterFinding(
+                .deployment,
+                isActive ? .note : .warning,
+                id: record.stack,
+                name: record.stack,
+                message: isActive
+                    ? "\(progress.author) is deploying wave \(progress.wave) of \(progress.waves)"
+                    : "the deployment by \(progress.author) stopped in wave \(progress.wave) of \(progress.waves)",
+                reason: isActive
+                    ? ""
+                    : "deploy again to resume it, or run skep rollout abort \(record.stack) to undo it"
+            )
         }
     }
 }

@@ -44,6 +44,7 @@ package struct ClusterFindings: Sendable {
             }
             readTasks(diagnosis)
         }
+        all += ClusterFinding.aboutDeployments(in: cluster.store, now: snapshot.now)
         all.addMaintenance(in: cluster.store, now: snapshot.now)
         all = all.enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
@@ -214,6 +215,7 @@ extension ClusterFindings {
         switch diagnosis.update {
         case nil, .updating: return
         case .pausedByOperator: (message, reason) = ("update is PAUSED", fix.english)
+        case .canary: (message, reason) = (diagnosis.canaryText ?? "", fix.english)
         case .stalled:
             message = "\(word: isRollback ? "rollback" : "update") is stalled"
             reason = diagnosis.stallText ?? ""

@@ -7,7 +7,8 @@ import SwarmModel
 import SwarmStore
 
 extension SwarmCheck {
-    static let services = [restartWindow, startFirst, unpinnedVolume, movingTag]
+    static let services: [SwarmCheck] =
+        [restartWindow, startFirst, unpinnedVolume, movingTag] + downtime
     static let tasks = [ghostTasks, passedOver]
 
     /// - Source: RST-13: only restarts within the window are counted.

@@ -60,6 +60,7 @@ extension CheckFinding {
         var reference: ObjectReference?
         if finding.kind.isAboutNode { reference = NodeID(finding.id).map { .node($0) } }
         if finding.kind.isAboutService { reference = ServiceID(finding.id).map { .service($0) } }
+        if finding.kind == .deployment { reference = .stack(finding.name) }
         check = finding.kind.rawValue
         severity = finding.severity
         message = finding.text
@@ -101,6 +102,7 @@ extension ClusterFinding {
             let removal = QuotedCommand(removing: node, in: cluster.store).text
             return "check the machine; if it is permanently lost, remove it with \(removal)"
         case .replicas, .rollout, .availability, .drain, .rebalance, .marker, .maintenance,
+            .deployment,
             .caution:
             return ""
         }

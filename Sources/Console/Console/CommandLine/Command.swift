@@ -100,7 +100,7 @@ extension Command {
 enum CommandRegistry {
     static let all: [Command] =
         ViewCommands.all + AddressCommands.all + PresenterCommands.all + [ReplayFeature.command]
-        + ServiceCommands.all + NodeCommands.all
+        + ServiceCommands.all + CanaryCommands.all + [ProbeFeature.command] + NodeCommands.all
         + LabelCommand.all
         + SwarmCommands.all
         + FaultCommands.all + NetworkCommands.all + ForecastCommands.all + RebalanceCommands.all

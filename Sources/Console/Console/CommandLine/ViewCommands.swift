@@ -53,12 +53,14 @@ enum ViewCommands {
             throw CommandRejection("no such service or node: \(name)")
         },
         Command(
-            "rollout SERVICE|STACK",
-            "show the update progress of a service or stack by slot",
+            "rollout [promote|abort] SERVICE|STACK",
+            "show the update progress by slot, or promote or abort a canary; --full finishes it",
             docker: "docker service inspect --pretty SERVICE",
             arguments: [.serviceOrStack],
-            counts: 1...1
+            flags: ["--full"],
+            counts: 1...2
         ) { model, call throws(CommandRejection) in
+            if call.arguments.count == 2 { return try CanaryCommands.run(call, in: &model) }
             let resolver = try model.resolver()
             if let stack = resolver.stackIfAny(call.word(0)) { return model.openRollout(of: stack) }
             let service = try resolver.service(call.word(0))

@@ -40,6 +40,12 @@ indirect enum Change: Hashable, Sendable {
     /// Reverts the temporary spec changes (``ServiceMarker``) that interrupted operations left
     /// behind, for one node or the whole cluster.
     case cleanup(NodeID?)
+    /// Changes the image in steps.
+    case canary(ServiceID, RolloutOptions)
+    /// Advances the canary of a service or stack.
+    case promote(ObjectReference, isFull: Bool)
+    /// Rolls back the canary of a service or stack, or a stack's unfinished deployment.
+    case abort(ObjectReference)
     case removeService(ServiceID)
     /// A service change with additional `docker service update` flags.
     case flagged(Change, [ServiceFlag])
@@ -77,9 +83,12 @@ indirect enum Change: Hashable, Sendable {
         case .scale(let id), .image(let id), .environment(let id), .forceUpdate(let id),
             .resumeUpdate(let id), .rollback(let id, _), .removeService(let id):
             .service(id)
-        case .holdUpdate(let id), .serviceLabels(let id), .swarmRollback(let id): .service(id)
+        case .holdUpdate(let id), .serviceLabels(let id), .swarmRollback(let id),
+            .canary(let id, _):
+            .service(id)
         case .flagged(let change, _): change.subject
-        case .editSpec(let reference, _): reference
+        case .editSpec(let reference, _), .promote(let reference, _), .abort(let reference):
+            reference
         case .killContainer(let id): .task(id)
         case .removeObject(let reference): reference
         case .removeStack(let name): .stack(name)
@@ -96,9 +105,18 @@ indirect enum Change: Hashable, Sendable {
     /// Labels are a list that users add to, and replacing it would remove them all.
     var replacesInput: Bool {
         switch self {
-        case .scale, .image: true
+        case .scale, .image, .canary: true
         case .flagged(let change, _): change.replacesInput
         default: false
+        }
+    }
+
+    /// The same change of an image as a canary, or `nil` for any other change.
+    var asCanary: Change? {
+        switch self {
+        case .image(let id): .canary(id, RolloutOptions())
+        case .flagged(let change, let flags): change.asCanary.map { .flagged($0, flags) }
+        default: nil
         }
     }
 
@@ -111,7 +129,7 @@ indirect enum Change: Hashable, Sendable {
             .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels, .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .killContainer, .removeObject,
             .removeStack, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec,
-            .holdUpdate, .rotateData, .storage, .swarmRollback, .cleanup:
+            .holdUpdate, .rotateData, .storage, .swarmRollback, .cleanup, .canary, .promote, .abort:
             false
         }
     }
@@ -128,7 +146,7 @@ indirect enum Change: Hashable, Sendable {
             .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .removeObject, .removeStack,
             .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec, .holdUpdate,
-            .rotateData, .swarmRollback, .cleanup:
+            .rotateData, .swarmRollback, .cleanup, .canary, .promote, .abort:
             true
         }
     }
@@ -149,6 +167,7 @@ enum ConfirmedAction: Hashable, Sendable {
     case safeDrain(NodeID, parallelism: UInt64)
     case rebalance(RebalancePlan)
     case cleanup(NodeID?)
+    case undoDeployment(String)
     case docker(DockerChange)
     case storage(StorageChange)
 }
@@ -218,6 +237,8 @@ struct DialogContent: Sendable {
     var dependsOnRegistry = false
     /// An alternative action with its own button.
     var alternative: AlternativeAction?
+    /// Whether a button leads to the dialog for ``Change/asCanary``.
+    var offersCanary = false
 
     init(title: LocalizedText, docker: QuotedCommand, verb: LocalizedText) {
         self.title = title

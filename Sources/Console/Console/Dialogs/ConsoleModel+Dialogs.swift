@@ -2,7 +2,9 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import SwarmModel
+import SwarmStore
 
 extension ConsoleModel {
     /// Opens the confirmation dialog for a change.
@@ -61,6 +63,9 @@ extension ConsoleModel {
     }
 
     private mutating func enter(_ dialog: Dialog) -> [ConsoleEffect] {
+        if dialog.focus == .canary, let canary = dialog.change?.asCanary {
+            return ask(canary, input: dialog.field.text, origin: dialog.origin)
+        }
         if prefersSafeButton(in: dialog), !dialog.skipsForecast, !dialog.isUnread,
             shownForecast?.entry.isAsked == true
         {
@@ -78,7 +83,7 @@ extension ConsoleModel {
             return []
         }
         switch dialog.focus {
-        case .cancel:
+        case .cancel, .canary:
             layer = nil
             return []
         case .field, .accept: return accept(dialog)
@@ -147,6 +152,10 @@ extension ConsoleModel {
                 beginSafeDrain(id, parallelism: parallelism, origin: dialog.origin)
             case .rebalance(let plan)?: beginRebalance(plan, origin: dialog.origin)
             case .cleanup(let node)?: beginCleanup(of: node)
+            case .undoDeployment(let stack)?: beginUndo(ofDeployment: stack)
+            case .command(.updateService(let id, _, let spec))?
+            where spec.canary != nil && cluster?.store.service(id)?.spec.canary == nil:
+                start(part.contents.action, part, dialog) + showRollout(of: id)
             case .storage(let change)?: begin(change, origin: dialog.origin)
             case let action?: start(action, part, dialog)
             }
@@ -164,11 +173,11 @@ extension ConsoleModel {
         return []
     }
 
-    private mutating func start(_ action: ConfirmedAction, _ part: DialogItem, _ dialog: Dialog)
+    private mutating func start(_ action: ConfirmedAction?, _ part: DialogItem, _ dialog: Dialog)
         -> [ConsoleEffect]
     {
         let id = operations.takeID()
-        guard let effect = action.effect(id, part.contents.options) else { return [] }
+        guard let action, let effect = action.effect(id, part.contents.options) else { return [] }
         if case .takeBackStack(let plan) = action { stacks.markUndone(plan) }
         operations.add(
             Operation(
@@ -304,7 +313,9 @@ extension ConfirmedAction {
         switch self {
         case .command(let command) where options != RequestOptions(): .send(command, options, id)
         case .command(let command): .perform(command, id)
-        case .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage: nil
+        case .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage,
+            .undoDeployment:
+            nil
         case .removeStack(let name): .removeStack(name: name, id)
         case .takeBackStack(let operation): .takeBackStack(id, of: operation)
         case .branch(let moment): .branch(moment, id)

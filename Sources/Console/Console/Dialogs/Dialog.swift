@@ -46,6 +46,7 @@ struct Dialog: Sendable {
         case field, cancel, accept
         /// The button for the alternative action.
         case alternative
+        case canary
     }
 
     private(set) var parts: [DialogItem]
@@ -148,7 +149,7 @@ struct Dialog: Sendable {
     mutating func markRead() { isUnread = false }
 
     /// Whether Enter confirms the change.
-    var isArmed: Bool { focus == .accept || focus == .alternative }
+    var isArmed: Bool { focus != .field && focus != .cancel }
 
     /// Compares the objects with the latest state.
     ///
@@ -209,6 +210,7 @@ struct Dialog: Sendable {
         var order: [Focus] = hasField ? [.field, .cancel] : [.cancel]
         if isReady { order.append(.accept) }
         if isReady, contents.alternative != nil { order.append(.alternative) }
+        if isReady, contents.offersCanary { order.append(.canary) }
         let index = order.firstIndex(of: focus) ?? 0
         focus = order[(index + step + order.count) % order.count]
     }

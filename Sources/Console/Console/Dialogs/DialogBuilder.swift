@@ -41,7 +41,7 @@ struct DialogBuilder {
             return store.service(id).map { LabelText.write($0.spec.labels) } ?? ""
         case .scale(let id):
             return store.service(id)?.spec.mode.replicas.map { "\($0)" } ?? ""
-        case .image(let id):
+        case .image(let id), .canary(let id, _):
             return store.service(id).map { RowReader.shortImage($0.spec.task.container.image) }
                 ?? ""
         default: return ""
@@ -87,6 +87,9 @@ struct DialogBuilder {
         case .rotateData(let rotation): rotateDataContents(rotation)
         case .rollback(let id, let number): service(id) { rollbackContents($0, to: number) }
         case .swarmRollback(let id): service(id) { swarmRollbackContents($0) }
+        case .canary(let id, let options): service(id) { canaryContents($0, options, input: input) }
+        case .promote(let subject, let isFull): promoteContents(subject, isFull: isFull)
+        case .abort(let subject): abortContents(subject)
         case .cleanup(let node): cleanupContents(of: node)
         case .removeService(let id): service(id) { removeContents($0) }
         case .flagged(let change, let flags): flaggedContents(change, flags, input: input)

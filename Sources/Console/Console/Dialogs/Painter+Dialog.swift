@@ -74,6 +74,7 @@ extension Painter {
         if let alternative = dialog.contents.alternative {
             buttons.append((.alternative, alternative.verb))
         }
+        if dialog.contents.offersCanary { buttons.append((.canary, "Canary")) }
         // While the field has the focus, Enter presses the main button.
         let focus = dialog.focus == .field && dialog.isReady ? .accept : dialog.focus
         var column = rect.column
@@ -116,6 +117,7 @@ extension Painter {
         if dialog.isUnread, dialog.focus != .cancel { return "Enter twice: \(verb) · Esc: cancel" }
         return switch dialog.focus {
         case .cancel: "Enter or Esc: cancel · Tab: next"
+        case .canary: "Enter: plan a canary"
         case .field, .accept, .alternative: "Enter: \(verb) · Esc: cancel"
         }
     }

@@ -1,5 +1,6 @@
 import ClusterSession
 package import DockerCommands
+import Operations
 
 extension StackCall {
     /// Creates the call from a parsed `docker stack deploy` command.
@@ -29,5 +30,7 @@ extension StackCall {
         }
         self.init(files: files, name: line.arguments.first ?? "", options: options)
         self.input = input
+        // Docker ignores the labels that declare a canary.
+        rollout.steps = RolloutOptions.noCanary
     }
 }

@@ -121,7 +121,7 @@ extension DialogItem {
         case .cleanup(let node)?: return .rehearsal(.cleanup(node))
         case .createFromFile?, .storage?: return .without(.nothingMoves)
         case .branch?: return .without(.isKnown)
-        case .takeBackStack?: return .without(.revert)
+        case .takeBackStack?, .undoDeployment?: return .without(.revert)
         }
     }
 

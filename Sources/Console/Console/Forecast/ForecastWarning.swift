@@ -55,7 +55,8 @@ package struct ForecastWarning: Hashable, Sendable {
                 store: store
             )
         }
-        warnings += services.flatMap(\.data) + services.flatMap(\.others)
+        warnings +=
+            services.flatMap(\.data) + services.flatMap(\.others) + canaries(in: forecast, store)
         warnings += forecast.skipped.map { skipped in
             Self(
                 .pending,

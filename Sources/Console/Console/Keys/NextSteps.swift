@@ -8,6 +8,7 @@ extension ActionContext {
     ///
     /// The list is empty for a healthy object.
     var nextSteps: [String] {
+        if hasUnfinishedRelease { return ["service.rollout", "rollout.promote", "rollout.abort"] }
         if let service { return steps(for: service) }
         if let node {
             if node.spec.availability != .active { return ["node.activate"] }

@@ -10,11 +10,14 @@ import SwarmStore
 struct BackgroundFeature: ConsoleFeature {
     fileprivate var supervisor = RolloutSupervisor()
     fileprivate var cleanup: MarkerCleanup?
+    /// The undo of a stack's unfinished deployment.
+    fileprivate var undo: StagedDeployment?
     /// The requests that each operation is waiting for.
     fileprivate var supervisorRequests: Set<OperationID> = []
     fileprivate var cleanupRequests: Set<OperationID> = []
+    fileprivate var undoRequests: Set<OperationID> = []
 
-    var isActive: Bool { !supervisor.isOver || cleanup != nil }
+    var isActive: Bool { !supervisor.isOver || cleanup != nil || undo != nil }
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -48,6 +51,8 @@ struct BackgroundFeature: ConsoleFeature {
             supervisor.receive(result, now: now)
         } else if cleanupRequests.remove(id) != nil {
             cleanup?.receive(result, now: now)
+        } else if undoRequests.remove(id) != nil {
+            undo?.receive(result, now: now)
         } else {
             return false
         }
@@ -62,6 +67,16 @@ extension ConsoleModel {
         return stepBackgroundOperations()
     }
 
+    mutating func beginUndo(ofDeployment stack: String) -> [ConsoleEffect] {
+        guard let cluster, background.undo == nil else { return [] }
+        background.undo = StagedDeployment(
+            undoing: stack,
+            runner: .init(author: "a skep console", at: now),
+            in: cluster.snapshot
+        )
+        return stepBackgroundOperations()
+    }
+
     mutating func noteBackground(
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
@@ -71,7 +86,7 @@ extension ConsoleModel {
     }
 
     fileprivate mutating func stepBackgroundOperations() -> [ConsoleEffect] {
-        guard !background.supervisor.isEmpty || background.cleanup != nil, replay == nil,
+        guard !background.supervisor.isEmpty || background.isActive, replay == nil,
             let cluster = history.past?.present ?? cluster, situation(in: cluster).standstill == nil
         else { return [] }
         let (store, now) = (cluster.store, cluster.now(at: now))
@@ -79,7 +94,15 @@ extension ConsoleModel {
         for command in background.supervisor.step(store, now: now) {
             guard let service = command.service.flatMap({ store.service($0) }) else { continue }
             var title: LocalizedText = "Restore the update config of \(service.name)"
-            if case .rollBack(let rollback)? = RolloutSupervisor.action(
+            if let decision = background.supervisor.canaries.decisions.first(where: {
+                $0.command == command
+            }) {
+                title = "Advance the canary of \(service.name)"
+                if let failure = decision.failure {
+                    title = "Aborting the canary of \(service.name): \(failure)"
+                    toast(title, .failure)
+                }
+            } else if case .rollBack(let rollback)? = RolloutSupervisor.action(
                 for: service,
                 in: store,
                 now: now
@@ -101,7 +124,35 @@ extension ConsoleModel {
             background.cleanup = nil
             toast("All temporary changes are removed.", .success)
         }
-        return effects
+        return effects + stepUndo(cluster.snapshot, now: now)
+    }
+
+    private mutating func stepUndo(_ snapshot: ClusterSnapshot, now: Moment) -> [ConsoleEffect] {
+        guard var undo = background.undo else { return [] }
+        var snapshot = snapshot
+        snapshot.now = now
+        let commands = undo.supervise(snapshot)
+        _ = undo.look(at: snapshot)
+        background.undo = undo.outcome == nil ? undo : nil
+        if undo.outcome != nil {
+            let failure: LocalizedText? = undo.failure.map {
+                "cannot undo the deployment of \(undo.stack): \($0)"
+            }
+            toast(
+                failure ?? "Stack \(undo.stack) is back at its last good release.",
+                failure == nil ? .success : .failure
+            )
+        }
+        return commands.map { command in
+            let (effect, id) = start(
+                step: command,
+                title: "Undo the unfinished deployment of stack \(undo.stack)",
+                origin: "",
+                in: snapshot.store
+            )
+            background.undoRequests.insert(id)
+            return effect
+        }
     }
 
     /// Logs and sends one command of an operation.
@@ -121,15 +172,6 @@ extension ConsoleModel {
             origin: origin
         )
         return (effect, operations.lastID)
-    }
-}
-
-extension ClusterCommand {
-    fileprivate var service: ServiceID? {
-        switch self {
-        case .updateService(let id, _, _), .rollbackService(let id, _): id
-        default: nil
-        }
     }
 }
 

@@ -37,6 +37,7 @@ extension ConsoleModel {
                 rollouts: shownRollouts,
                 cluster: cluster,
                 now: clusterNow,
+                probeRows: probe.run?.rows ?? 0,
                 in: content ?? layout.content
             )
         }
@@ -51,6 +52,12 @@ extension ConsoleModel {
             return openTable(.tasks(.service(id)))
         }
         return openRollout(of: .service(id))
+    }
+
+    /// Opens a service's rollout screen, unless it is already open.
+    mutating func showRollout(of id: ServiceID) -> [ConsoleEffect] {
+        if case .rollout(let page) = pages.top.body, page.subject == .service(id) { return [] }
+        return openRollout(id)
     }
 
     mutating func openRollout(of subject: ObjectReference) -> [ConsoleEffect] {

@@ -41,11 +41,15 @@ extension DialogBuilder {
 
     static func rejection(ofPausing service: Service) -> LocalizedText? {
         if UpdatePause.canPause(service) { return nil }
+        if service.spec.canary != nil { return canaryRejection }
         if UpdatePause.isPaused(service) { return "the update is already paused" }
         if service.spec.marker?.kind.isRollout == false { return MoveObstacle.otherOperation.text }
         return service.updateStatus?.state.isActive == true
             ? "a rollback cannot be paused" : "the service has no update in progress"
     }
+
+    static let canaryRejection: LocalizedText =
+        "the service is in a canary release; promote or abort it instead"
 
     private static let supervision: LocalizedText =
         "Swarm's automatic rollback is off until this update ends. skep rolls back instead, but only while a console, skep wait or skep rollout resume is running."
@@ -56,8 +60,10 @@ extension DialogBuilder {
             verb: "Resume",
             UpdatePause.resume(service, in: store, now: now)
         )
-        guard UpdatePause.isPaused(service) else {
-            contents.rejection = "the service has no paused update"
+        guard UpdatePause.isPaused(service), service.spec.canary == nil else {
+            contents.rejection =
+                service.spec.canary == nil
+                ? "the service has no paused update" : Self.canaryRejection
             return contents
         }
         if service.updateStatus?.state.isPaused == true {

@@ -16,6 +16,7 @@ extension Painter {
                 rollouts: model.rollouts,
                 cluster: cluster,
                 now: model.clusterNow,
+                probeRows: model.probe.run?.rows ?? 0,
                 in: rect
             )
         else {
@@ -47,6 +48,8 @@ extension Painter {
                 draw(lines(ofFailed: task), in: &area)
             }
         }
+        drawComparisons(of: view)
+        drawProbe(of: view, columns)
         drawReadyGraph(of: view, columns)
         drawLogs(of: view, page)
     }
@@ -186,7 +189,11 @@ extension Painter {
         case .done
         where model.cluster?.restarts.contains(row.slot.slot, of: service, at: reading.now) == true:
             return ("restarting repeatedly", .bad)
-        case .untouched: return ("queued", .dim)
+        case .untouched:
+            return (
+                reading.tracker.service.spec.canary?.isAtLastStep == false
+                    ? "old release" : "queued", .dim
+            )
         case .blocked(let reason):
             if let task = row.slot.new.flatMap({ model.cluster?.store.task($0.id) }),
                 reading.tracker.service.passesOver(task)

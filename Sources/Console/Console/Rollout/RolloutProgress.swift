@@ -134,7 +134,9 @@ struct RolloutProgress: Sendable {
 
     /// The current batch and the number of batches, or `nil` if all slots update at once.
     var batch: (current: Int, count: Int)? {
-        guard isActive, !tracker.isBlocked, config.parallelism > 0, remaining > 0 else {
+        guard isActive, tracker.service.spec.canary == nil, !tracker.isBlocked,
+            config.parallelism > 0, remaining > 0
+        else {
             return nil
         }
         let width = Int(clamping: config.parallelism)

@@ -52,6 +52,7 @@ struct RolloutSummary {
             switch ServiceDiagnosis.UpdateState(of: tracker.service, standstill: reading.standstill)
             {
             case .pausedByOperator: ("PAUSED", .warn)
+            case .canary: ("CANARY", .accent)
             case .paused: ("PAUSED", .bad)
             case .stalled(let standstill): ("STALLED", standstill == .blocked ? .bad : .warn)
             case .updating: ("in progress", .progress)

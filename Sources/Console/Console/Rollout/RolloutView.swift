@@ -9,8 +9,10 @@ import SwarmStore
 /// A region that does not fit is empty.
 struct RolloutLayout: Hashable, Sendable {
     let summary: Rect
+    let comparison: Rect
     let heading: Rect
     let rows: Rect
+    let probe: Rect
     let graph: Rect
     let logs: Rect
 
@@ -18,16 +20,37 @@ struct RolloutLayout: Hashable, Sendable {
     ///   - content: The area of the page.
     ///   - summaryRows: The number of lines in the summary.
     ///   - tableRows: The number of slots and lines about a failure.
+    ///   - comparisons: The number of canaries to compare.
+    ///   - probeRows: The number of rows that the probe needs.
     ///   - hasGraph: Whether there is an update to plot.
-    init(_ content: Rect, summaryRows: Int, tableRows: Int, hasGraph: Bool) {
+    init(
+        _ content: Rect,
+        summaryRows: Int,
+        tableRows: Int,
+        comparisons: Int,
+        probeRows: Int,
+        hasGraph: Bool
+    ) {
         let inner = PaneLayout(content).inner
         let most =
             inner.rows >= 22 ? inner.rows / 4 : (inner.rows >= 8 ? 3 : (inner.rows >= 3 ? 1 : 0))
         var rest = inner
         (summary, rest) = rest.splitTop(min(summaryRows, most))
+        (comparison, rest) = rest.splitTop(
+            4 * min(comparisons, max(rest.rows >= 5 ? 1 : 0, rest.rows / 8))
+        )
         (heading, rest) = rest.splitTop(rest.rows >= 3 ? 1 : 0)
+        let probeRows = min(probeRows, rest.rows / 2)
+        rest = rest.splitBottom(probeRows).rest
         let lower = rest.rows >= 10 ? rest.rows - min(tableRows, max(7, rest.rows / 2)) : 0
         (rows, rest) = rest.splitBottom(lower >= 3 ? lower : 0)
+        let below = Rect(
+            row: rows.endRow,
+            column: inner.column,
+            rows: rest.rows + probeRows,
+            columns: inner.columns
+        )
+        (probe, rest) = below.splitTop(probeRows)
         // The graph needs a row for its axis, and the log needs one for its title.
         let graphRows = rest.rows < 6 ? rest.rows : min(7, rest.rows / 2)
         (graph, logs) = rest.splitTop(hasGraph ? graphRows : 0)
@@ -40,6 +63,8 @@ struct RolloutView {
     static let failureLines = 3
     /// The number of new tasks whose logs are followed.
     static let followedTasks = 16
+    /// The maximum number of canaries whose releases are compared.
+    static let comparedServices = 4
     /// The longest gap between the updates of two services that belong to one deployment.
     private static let deploymentGap = Duration.seconds(60)
 
@@ -47,6 +72,7 @@ struct RolloutView {
     let services: [RolloutProgress]
     /// The number of services in the stack that are not part of its latest update.
     let unchanged: Int
+    let canaries: [Service]
     let layout: RolloutLayout
     /// The index of the first visible slot, and the number of slots that fit.
     let first: Int
@@ -60,6 +86,7 @@ struct RolloutView {
         rollouts: RolloutTrackers,
         cluster: ClusterState,
         now: Moment,
+        probeRows: Int = 0,
         in content: Rect
     ) {
         let all = rollouts.trackers(of: page.subject)
@@ -71,13 +98,17 @@ struct RolloutView {
             page.subject.service == nil, services, all.count - services.count
         )
         let total = services.reduce(0) { $0 + $1.total }
-        let summaryRows = isStack ? services.count + 1 : 5
+        let canaries = Array(cluster.store.canaries(of: page.subject).prefix(Self.comparedServices))
+        self.canaries = canaries
+        let summaryRows = isStack ? services.count + 1 : (canaries.isEmpty ? 5 : 1)
         let hasGraph = services.contains { $0.tracker.beganAt != nil }
         func arrange(extra: Int) -> (RolloutLayout, first: Int, height: Int) {
             let layout = RolloutLayout(
                 content,
                 summaryRows: summaryRows,
                 tableRows: total + extra,
+                comparisons: canaries.count,
+                probeRows: probeRows,
                 hasGraph: hasGraph
             )
             let height = max(min(1, layout.rows.rows), layout.rows.rows - extra)
@@ -179,5 +210,7 @@ struct RolloutView {
 
 extension RolloutProgress {
     /// The time up to which the rollout has run.
-    var end: Moment { tracker.service.updateStatus?.completedAt ?? now }
+    var end: Moment {
+        tracker.service.spec.canary == nil ? tracker.service.updateStatus?.completedAt ?? now : now
+    }
 }

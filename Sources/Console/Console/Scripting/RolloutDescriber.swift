@@ -11,7 +11,8 @@ struct RolloutDescriber: RolloutDescribing {
         if diagnosis.update == .pausedByOperator { return "the update is paused" }
         if let stall = diagnosis.stallText { return stall }
         let reasons = diagnosis.reasons.filter { !$0.isProgress && $0 != .notRestarted(.complete) }
-        return reasons.isEmpty ? nil : diagnosis.text(of: reasons).withoutKeys
+        return reasons.isEmpty
+            ? diagnosis.canaryText?.english : diagnosis.text(of: reasons).withoutKeys
     }
 
     func message(_ failure: ServiceDiagnosis.Failure, of diagnosis: ServiceDiagnosis) -> String {
@@ -32,6 +33,19 @@ extension ServiceWatch {
             after: occasion,
             replicas: replicas,
             now: now,
+            describedBy: RolloutDescriber()
+        )
+    }
+}
+
+extension StagedDeployment.Runner {
+    /// - Parameters:
+    ///   - author: The user and the machine.
+    ///   - now: The real time, which tells this process from the user's other ones.
+    package init(author: String, at now: WallTime) {
+        self.init(
+            owner: "\(author) \(now.nanoseconds)",
+            author: author,
             describedBy: RolloutDescriber()
         )
     }

@@ -54,6 +54,14 @@ extension DialogBuilder {
             return contents
         }
         let old = RowReader.shortImage(service.spec.task.container.image)
+        if cluster.snapshot.source == .simulated(name: "demo"), input == old,
+            old.hasPrefix("diamol/numbers-api:")
+        {
+            contents.addLine(
+                "To try a canary of a bad release, use the tag v5-errors and choose Canary.",
+                .accent
+            )
+        }
         // The tag may point to a different image in the registry by now.
         contents.options.resolvesImage = hasRegistries
         guard input != old || hasRegistries else {
@@ -81,6 +89,7 @@ extension DialogBuilder {
         } else {
             contents.addLine("\(old) → \(input)")
             reportPull(of: input, for: service, &contents)
+            contents.offersCanary = offersCanary(of: service, image: input)
         }
         reportRollout(service, config: service.spec.update ?? .standard, &contents)
         return contents

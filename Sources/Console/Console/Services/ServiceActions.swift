@@ -100,6 +100,7 @@ enum ServiceActions {
             "docker service update SERVICE",
             rejection: {
                 guard let service = $0.service else { return nil }
+                if service.spec.canary != nil { return DialogBuilder.canaryRejection }
                 return UpdatePause.isPaused(service) ? nil : "the service has no paused update"
             },
             { .resumeUpdate($0) }

@@ -40,6 +40,7 @@ extension ServiceDiagnosis {
         case .rollingBack: "rolling back"
         case .stalled: "\(kind) stalled"
         case .pausedByOperator: "PAUSED"
+        case .canary: "canary"
         case .paused: "\(kind) paused"
         case .rolledBack where tasks == .running && counts.ended.complete + counts.lost == 0:
             "rolled back"
@@ -51,7 +52,7 @@ extension ServiceDiagnosis {
         switch health {
         case .failing: .bad
         case .degraded: .warn
-        case .converging where ![.updating, .rolledBack, nil].contains(update): .warn
+        case .converging where ![.updating, .canary, .rolledBack, nil].contains(update): .warn
         case _ where counts.desired == 0 && update != .updating && tasks != .complete: .off
         case .converging: .progress
         case .healthy: .ok
@@ -106,6 +107,14 @@ extension ServiceDiagnosis {
         return texts.joined(separator: "; ")
     }
 
+    /// The step of the service's canary and its true share, or `nil` if there is no canary.
+    var canaryText: LocalizedText? {
+        guard let canary = Canary(of: service, in: store, now: now),
+            let member = canary.members.first(where: { $0.service.id == service.id })
+        else { return nil }
+        return "canary \(canary.statusText(countsDown: false)); \(canary.shareText(of: member))"
+    }
+
     /// Why the update is stalled and how to continue, or `nil` if it is not stalled.
     var stallText: String? {
         rollout.flatMap { RolloutProgress(tracker: $0, now: now).standstillText }
@@ -117,6 +126,8 @@ extension ServiceDiagnosis {
         case .rollBack: "run skep rollout undo \(name), or deploy a fixed release"
         case .resume:
             "run skep rollout resume \(name) to continue it, or skep rollout undo \(name) to roll it back"
+        case .promote:
+            "run skep rollout promote \(name) to continue it, or skep rollout abort \(name) to roll it back"
         case .forceUpdate: "replace the tasks: docker service update --force \(name)"
         case .readLogs: "find the cause in the logs: docker service logs \(name)"
         case .readHealthCheck: "see the result of the health check: skep why \(name)"

@@ -69,8 +69,12 @@ extension Painter {
     /// Draws the current tip for new users at the right end of the breadcrumbs, if it fits.
     mutating func drawHint(in rect: Rect, from column: Int) {
         let hint = model.hints.current(on: model.surface, isRoot: model.pages.isAtRoot)
-        guard let hint else { return }
-        let message = localized("hint: \(hint.text(model.settings.keymap)) ").safe
+        // A running probe sends traffic, so every screen shows it.
+        let probe = model.probe.run.map { localized("probe: \($0.log.summary) ") }
+        guard
+            let message =
+                (probe ?? hint.map { localized("hint: \($0.text(model.settings.keymap)) ") })?.safe
+        else { return }
         let start = rect.endColumn - message.width
         guard start >= column + 3 else { return }
         grid.write(message, row: rect.row, column: start, slot: .accent, in: rect)

@@ -8,7 +8,7 @@ enum DeployCommands {
     static let all: [Command] = [
         Command(
             StackCall.usage,
-            "plan a stack from Compose files, then confirm; accepts Docker's flags",
+            "plan a stack from Compose files, then confirm; accepts the flags of Docker and of skep deploy",
             docker: "docker stack deploy -c FILE NAME",
             arguments: [.text, .stack],
             counts: 1...40

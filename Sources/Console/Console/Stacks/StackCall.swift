@@ -1,5 +1,6 @@
 package import ClusterSession
 import Localization
+package import Operations
 package import SwarmModel
 
 /// A request to deploy a stack.
@@ -7,6 +8,7 @@ package struct StackCall: Hashable, Sendable {
     package var files: [String]
     package var name: String
     package var options: StackOptions
+    package var rollout = RolloutOptions()
     /// Whether the files are read and merged with the rules of `docker compose` (`--rules
     /// compose`).
     package var isForCompose = false
@@ -54,6 +56,12 @@ package struct StackCall: Hashable, Sendable {
             case "--prune": options.prune = try Self.flag(parts)
             case "--with-registry-auth": options.sendsRegistryAuth = try Self.flag(parts)
             case "--renew": options.renewsData = try Self.flag(parts)
+            case "--canary", "--steps": rollout.steps = try value()
+            case "--bake": rollout.bake = try CanaryCommands.bake(try value())
+            case "--gate": rollout.gates.append(try value())
+            case "--ordered": rollout.isOrdered = try Self.flag(parts)
+            case "--atomic": rollout.isAtomic = try Self.flag(parts)
+            case "--force": rollout.isForced = try Self.flag(parts)
             case "--resolve-image":
                 let text = try value()
                 guard let resolution = ImageResolution(rawValue: text) else {
@@ -103,6 +111,11 @@ package struct StackCall: Hashable, Sendable {
             arguments.append("--resolve-image \(options.resolveImage.rawValue)")
         }
         let command = QuotedCommand.joining(arguments + ["\(name)"])
+        if rollout.isStaged || rollout.steps ?? RolloutOptions.noCanary != RolloutOptions.noCanary {
+            return command.commented(
+                "Docker deploys without waves, canaries and rollback of the stack"
+            )
+        }
         // Docker cannot update a config or secret, but it creates a new one if the name differs.
         return options.renewsData
             ? command.commented(

@@ -87,7 +87,9 @@ extension ConsoleModel {
             let tables = [dashboard.services, dashboard.nodes]
             return tables.contains { $0.columnChoice == nil || $0.asksForUsage }
                 ? gaugeRequest : nil
-        case .rollout, .logs: return nil
+        case .rollout:
+            return comparedServices.isEmpty ? nil : UsageCall(comparedServices.map { .service($0) })
+        case .logs: return nil
         }
     }
 

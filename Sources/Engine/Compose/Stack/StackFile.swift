@@ -18,6 +18,8 @@ struct StackService: Hashable, Sendable {
     var entrypoint: [String] = []
     var command: [String] = []
     var hostname = ""
+    /// The names in `depends_on`, which Swarm ignores.
+    var dependencies: [String] = []
     /// Extra hosts as `host:address`.
     var hosts: [String] = []
     var dns: [String]?

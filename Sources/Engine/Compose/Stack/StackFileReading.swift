@@ -92,6 +92,7 @@ struct StackFileReading {
             fields.fields.entries.filter { $0.key.hasPrefix("x-") }
         )
         try checkOthers(fields)
+        service.dependencies = try fields.texts("depends_on") ?? []
         let keys = fields.fields.entries + (fields.node("networks")?.mapping?.entries ?? [])
         service.locations = Dictionary(keys.map { ($0.key, $0.keyPlace) }) { first, _ in first }
         return service
@@ -100,7 +101,7 @@ struct StackFileReading {
     /// Checks the types of keys that have no effect but that Docker still decodes.
     private func checkOthers(_ fields: FieldReader) throws(ComposeError) {
         _ = try fields.text("shm_size")
-        for key in ["devices", "depends_on", "links", "external_links", "security_opt"] {
+        for key in ["devices", "links", "external_links", "security_opt"] {
             _ = try fields.texts(key)
         }
         _ = try fields.oneOrMore("tmpfs")

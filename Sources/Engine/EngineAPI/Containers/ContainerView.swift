@@ -13,7 +13,7 @@ package struct ContainerView: TaskContainerView, Sendable {
     let view: EngineView
 
     /// Returns `nil` if the task has no container.
-    init?(_ task: SwarmTask, _ machine: MachineInfo, _ view: EngineView) {
+    package init?(_ task: SwarmTask, _ machine: MachineInfo, _ view: EngineView) {
         guard let status = task.status.container else { return nil }
         self.task = task
         id = status.id

@@ -31,10 +31,14 @@ package struct ReplicaCounts: Sendable {
     }
 
     private static func lost(of service: ServiceID, in store: Store) -> Int {
-        store.tasks(of: service).count { task in
-            task.state == .running && !task.isDesired
-                && task.nodeID.flatMap { store.node($0) }?.status.state == .down
-        }
+        // The header asks for every frame, so do not scan a service that is larger than the cluster.
+        let isLarge = store.tally(of: service).live > 1_000
+        return
+            (isLarge ? store.downNodes.flatMap { store.tasks(on: $0) } : store.tasks(of: service))
+            .count { task in
+                task.serviceID == service && task.state == .running && !task.isDesired
+                    && task.nodeID.flatMap { store.node($0) }?.status.state == .down
+            }
     }
 
     /// The number of tasks that an update creates, including for slots whose task the restart

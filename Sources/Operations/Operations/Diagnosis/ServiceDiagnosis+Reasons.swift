@@ -35,7 +35,8 @@ extension ServiceDiagnosis {
     }
 
     package enum Fix: Hashable, Sendable {
-        case rollBack, resume, forceUpdate, readLogs, readHealthCheck, checkPlacement, restoreNode
+        case rollBack, resume, promote, forceUpdate, readLogs, readHealthCheck, checkPlacement,
+            restoreNode
     }
 
     /// How long every new task may wait for its addresses or its container.
@@ -111,6 +112,7 @@ extension ServiceDiagnosis {
     package var updateFix: Fix? {
         switch update {
         case .pausedByOperator: .resume
+        case .canary: .promote
         case .paused: service.updateStatus?.state == .paused ? .rollBack : .readLogs
         case .stalled(.blocked): rollout?.stranded.isEmpty == false ? .forceUpdate : .checkPlacement
         case .stalled: .forceUpdate

@@ -23,12 +23,18 @@ package struct ServiceDiagnosis: Sendable {
         case rolledBack
         case stalled(RolloutTracker.Standstill)
         case pausedByOperator
+        /// A ``Canary`` is holding the update.
+        case canary
         /// A failure has paused the update or the rollback.
         case paused
 
         package init?(of service: Service, standstill: RolloutTracker.Standstill?) {
             let state = service.updateStatus?.state
-            if UpdatePause.isPausedByOperatorOnly(service) {
+            if service.spec.canary != nil, state?.isPaused != true,
+                service.spec.isPausedByOperator || state?.isActive != true
+            {
+                self = .canary
+            } else if UpdatePause.isPausedByOperatorOnly(service) {
                 self = .pausedByOperator
             } else if let standstill {
                 self = .stalled(standstill)
@@ -138,7 +144,7 @@ package struct ServiceDiagnosis: Sendable {
     package var updateHealth: Health {
         switch update {
         case nil, .rolledBack: .healthy
-        case .updating, .pausedByOperator: .converging
+        case .updating, .pausedByOperator, .canary: .converging
         case .rollingBack: service.isRolledBackBySwarm ? .degraded : .converging
         case .stalled(.lostTask): isUpdated ? .converging : .degraded
         case .stalled(.abandoned): .degraded
@@ -191,7 +197,7 @@ package struct ServiceDiagnosis: Sendable {
         return store.tasks(of: service.id).count { service.passesOver($0) }
     }
 
-    private var isReplacingTasks: Bool { update == .updating || update == .rollingBack }
+    private var isReplacingTasks: Bool { [.updating, .rollingBack, .canary].contains(update) }
 
     /// With start-first, a stalled updater can leave both old and new tasks running.
     private var isUpdated: Bool { !store.hasOutdatedTasks(service) }

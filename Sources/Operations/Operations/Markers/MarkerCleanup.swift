@@ -104,7 +104,7 @@ extension Store {
         case .supervise, .rollback:
             let state = service.updateStatus?.state
             return state == .completed || state == .rollbackCompleted
-        case .pause: return false
+        case .pause, .canary: return false
         }
     }
 

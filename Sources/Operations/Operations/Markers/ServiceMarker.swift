@@ -17,6 +17,8 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         case supervise
         /// The update is a rollback and uses the rollback config.
         case rollback
+        /// The update is a ``Canary``.
+        case canary
 
         package var isMove: Bool { self == .drain || self == .rebalance }
         package var isRollout: Bool { self == .pause || self == .supervise || self == .rollback }
@@ -27,6 +29,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
             case .rebalance: "skep.rebalance"
             case .maintenance: "skep.maintenance"
             case .pause, .supervise, .rollback: "skep.rollout"
+            case .canary: "skep.canary"
             }
         }
     }
@@ -38,12 +41,13 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// The marker labels in order of precedence.
     ///
     /// skep's first release wrote both the rebalance label and the drain label during a rebalance.
-    private static let labels = [Kind.rebalance, .drain, .maintenance, .pause].map(\.label)
+    private static let labels = [Kind.rebalance, .drain, .maintenance, .pause, .canary].map(\.label)
 
     package let kind: Kind
     package var node: NodeID?
     /// The placement constraints that the operation added.
     package var constraints: [String] = []
+    var canary: CanaryState?
     var savedUpdate: UpdateConfig?
     var appliedUpdate: UpdateConfig?
     var savedMaxReplicas: UInt64?

@@ -83,7 +83,7 @@ extension SwarmTask {
     ///
     /// A complete task can count as failed, because an unhealthy container may exit with 0 when it
     /// is stopped.
-    var hasFailed: Bool {
+    package var hasFailed: Bool {
         guard state == .complete else { return state == .failed || state == .rejected }
         return jobIteration == nil && (spec.value.restart?.condition ?? .any) == .any
     }

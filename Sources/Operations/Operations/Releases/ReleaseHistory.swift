@@ -11,6 +11,8 @@ package struct ReleaseHistory: Sendable {
     private var earlier: [Release] = []
     package private(set) var current: Release
     let currentHealth: ReleaseHealth
+    /// Whether the current release has yet to replace all tasks, or to be promoted.
+    let isUnfinished: Bool
     private let skipsFailedReleases: Bool
 
     /// All releases, oldest first.
@@ -23,6 +25,7 @@ package struct ReleaseHistory: Sendable {
         current = timeline.finish()
         earlier = timeline.releases
         currentHealth = ReleaseHealth(of: current, service, in: store, now: now)
+        isUnfinished = currentHealth.hasOtherTasks || service.spec.canary != nil
         skipsFailedReleases = store.flaw != .rollsBackToFailedRelease
         for index in earlier.indices
         where earlier[index].outcome != .succeeded && earlier[index].outcome != .failed {
@@ -61,7 +64,7 @@ package struct ReleaseHistory: Sendable {
 
     private func currentOutcome(of service: Service) -> ReleaseOutcome {
         let health = currentHealth
-        let isAlone = !health.hasOtherTasks
+        let isAlone = !isUnfinished
         let isRollingOut =
             !isAlone || !health.hasRunningTask
             || service.previousSpec?.withoutMarker.isSameRelease(as: current.spec) != true

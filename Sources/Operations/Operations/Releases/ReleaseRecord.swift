@@ -52,7 +52,7 @@ package struct ReleaseRecord: Codable, Sendable {
         writtenAt = now
         let target = history.previousGood
         if !spec.isSameRelease(as: history.current.spec) {
-            if history.current.outcome == .inProgress, history.currentHealth.hasOtherTasks {
+            if history.current.outcome == .inProgress, history.isUnfinished {
                 releases[releases.count - 1].outcome = .incomplete
             }
             let restored = (releases + [target].compactMap(\.self)).last {

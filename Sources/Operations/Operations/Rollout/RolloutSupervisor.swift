@@ -6,7 +6,7 @@ package import SwarmStore
 /// (``ServiceMarker``).
 ///
 /// It rolls back a failing update when Swarm's automatic rollback is off, and restores the user's
-/// update config when a rollout is complete.
+/// update config when a rollout is complete. It also drives canaries.
 package struct RolloutSupervisor: ClusterOperation {
     package enum Action: Sendable {
         case rollBack(Rollback)
@@ -33,6 +33,7 @@ package struct RolloutSupervisor: ClusterOperation {
     package private(set) var isOver = true
     private var nextCheck = Moment(nanoseconds: .min)
     private var gate = CommandGate()
+    package var canaries = CanarySupervisor()
 
     package init() {}
 
@@ -40,9 +41,9 @@ package struct RolloutSupervisor: ClusterOperation {
     package var lastError: String? { gate.lastError }
 
     /// Supervises the service if skep has temporarily changed its update config for a pause, an
-    /// update or a rollback.
+    /// update, a rollback or a canary.
     package mutating func add(_ service: Service) {
-        guard service.spec.marker?.kind.isRollout == true else { return }
+        guard service.isSupervised else { return }
         services.insert(service.id)
         isOver = false
     }
@@ -53,10 +54,16 @@ package struct RolloutSupervisor: ClusterOperation {
         guard now >= nextCheck, gate.isOpen(store, now: now) else { return [] }
         nextCheck = now + Self.interval
         let marked = services.sorted().compactMap { store.service($0) }
-            .filter { $0.spec.marker?.kind.isRollout == true }
-        services = Set(marked.map(\.id))
-        let commands = marked.compactMap { Self.action(for: $0, in: store, now: now)?.command }
-        isOver = commands.isEmpty && marked.allSatisfy(UpdatePause.isPaused)
+            .filter(\.isSupervised)
+        canaries.check(marked, in: store, now: now)
+        services = Set(
+            marked.map(\.id) + canaries.canaries.flatMap { $0.members.map(\.service.id) }
+        )
+        let commands =
+            marked.compactMap { Self.action(for: $0, in: store, now: now)?.command }
+            + canaries.decisions.map(\.command)
+        isOver =
+            commands.isEmpty && canaries.canaries.isEmpty && marked.allSatisfy(UpdatePause.isPaused)
         return gate.send(commands, now: now)
     }
 
@@ -101,7 +108,7 @@ package struct RolloutSupervisor: ClusterOperation {
             ? rollback : nil
     }
 
-    private static func isComplete(_ service: Service, in store: Store, now: Moment) -> Bool {
+    static func isComplete(_ service: Service, in store: Store, now: Moment) -> Bool {
         let slots = ServiceSlots(of: service, in: store)
         guard slots.areFilled else { return false }
         if service.updateStatus?.state.isActive == true {
@@ -111,5 +118,11 @@ package struct RolloutSupervisor: ClusterOperation {
         let monitor = (service.spec.update ?? .standard).effectiveMonitor
         return service.updateStatus?.state == .completed
             || now - max(slots.lastUp ?? .zero, service.meta.updatedAt) >= monitor
+    }
+}
+
+extension Service {
+    fileprivate var isSupervised: Bool {
+        spec.marker.map { $0.kind.isRollout || $0.kind == .canary } ?? false
     }
 }

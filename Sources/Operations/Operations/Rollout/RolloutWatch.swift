@@ -7,11 +7,21 @@ import SwarmStore
 package struct RolloutWatch: Sendable {
     package enum Outcome: String, Hashable, Sendable {
         case done, failed, superseded
+        /// The canaries have reached their step. See ``stopsAtCanaryStep``.
+        case canary
     }
 
     package private(set) var services: [ServiceWatch]
 
+    /// Whether the watch ends when the canaries have reached their current step.
+    package var stopsAtCanaryStep = false
+
     private var supervisor = RolloutSupervisor()
+
+    package var canaries: CanarySupervisor {
+        get { supervisor.canaries }
+        set { supervisor.canaries = newValue }
+    }
 
     package init(_ services: [ServiceWatch]) { self.services = services }
 
@@ -29,14 +39,18 @@ package struct RolloutWatch: Sendable {
         for service in services.compactMap({ store.service($0.id) }) { supervisor.add(service) }
         let commands = supervisor.step(store, now: snapshot.now)
         for index in services.indices where !commands.isEmpty {
-            guard let service = store.service(services[index].id),
-                case .rollBack = RolloutSupervisor.action(
-                    for: service,
-                    in: store,
-                    now: snapshot.now
-                )
-            else { continue }
-            services[index].noteRollback(of: service, in: snapshot)
+            guard let service = store.service(services[index].id) else { continue }
+            if let reason = canaries.decisions.first(where: { $0.command.service == service.id })?
+                .failure
+            {
+                services[index].noteRollback(of: service, because: reason, in: snapshot)
+            } else if case .rollBack = RolloutSupervisor.action(
+                for: service,
+                in: store,
+                now: snapshot.now
+            ) {
+                services[index].noteRollback(of: service, in: snapshot)
+            }
         }
         return commands
     }
@@ -65,6 +79,7 @@ package struct RolloutWatch: Sendable {
     ///
     /// A single failed service fails the whole rollout.
     package var outcome: Outcome? {
+        if stopsAtCanaryStep, canaries.isHolding { return .canary }
         guard supervisor.isOver else { return nil }
         var isDone = true
         for service in services {

@@ -93,6 +93,7 @@ package struct ServiceWatch: Sendable {
     ///
     /// The time uses the managers' clock, like task timestamps.
     private let beganAt: Moment
+    private let isCanary: Bool
     private var hasLooked = false
     private var reportedRunning: Set<TaskID> = []
     private var reportedObstacles: Set<String> = []
@@ -119,6 +120,7 @@ package struct ServiceWatch: Sendable {
         endpoint = service.spec.endpoint
         self.replicas = replicas
         self.occasion = occasion
+        isCanary = service.spec.canary != nil
         let change = service.meta.updatedAt + (.zero - Self.lateness)
         beganAt =
             switch occasion {
@@ -128,6 +130,8 @@ package struct ServiceWatch: Sendable {
             }
         state = .turning(up: 0, wanted: 0, obstacle: nil)
     }
+
+    var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
 
     /// Processes a new snapshot.
     ///
@@ -160,13 +164,17 @@ package struct ServiceWatch: Sendable {
 
     /// Records that skep is rolling back the update of `service`, which is the state before the
     /// rollback.
-    mutating func noteRollback(of service: Service, in snapshot: ClusterSnapshot) {
+    mutating func noteRollback(
+        of service: Service,
+        because given: String? = nil,
+        in snapshot: ClusterSnapshot
+    ) {
         if failures.isEmpty { recordFailures(of: service.taskSpec, in: snapshot.store) }
         let isPausedByFailure = service.updateStatus?.state.isPaused == true
         let reason =
             isPausedByFailure
             ? cause(ServiceDiagnosis(of: service, in: snapshot)) : failures.last?.message
-        rollbackReason = reason ?? "its new tasks failed"
+        rollbackReason = given ?? reason ?? "its new tasks failed"
         // The next snapshot reports the rollback, even if the failure had ended the wait.
         state = .turning(up: up, wanted: desired, obstacle: nil)
     }
@@ -226,6 +234,11 @@ extension ServiceWatch {
         let service = diagnosis.service
         let status = status(of: service)
         isPaused = service.spec.isPausedByOperator
+        if isCanary, rollbackReason == nil, service.taskSpec != revision,
+            service.spec.marker?.kind == .rollback || status?.state.isRollback == true
+        {
+            rollbackReason = failures.last?.message ?? "another client aborted the canary"
+        }
         if let rollbackReason {
             if service.spec.marker?.kind == .rollback, status?.state.isPaused == true {
                 return .failed("\(rollbackReason); the rollback failed too: \(cause(diagnosis))")

@@ -84,8 +84,6 @@ extension KoreanTexts {
             콘솔 언어
         usage: language en|ko
             사용법: language en|ko
-        plan a stack from Compose files, then confirm; accepts Docker's flags
-            컴포즈 파일로 스택을 계획하고 확인 후 배포, 플래그는 docker와 같음
         run a docker command on this cluster; supports $(…), pipes and > FILE
             이 클러스터에 docker 명령 실행, $(…), 파이프, > FILE 사용 가능
         change the working directory for file paths

@@ -208,8 +208,6 @@ extension KoreanTexts {
             이전 정상 릴리스 또는 지정한 번호의 릴리스로 롤백
         ▲ %@ running, %@
             ▲ %@ 실행 중, %@
-        show the update progress of a service or stack by slot
-            서비스나 스택의 업데이트를 슬롯별로 보기
         Show the rollout of all services by slot
             모든 서비스의 롤아웃을 슬롯별로 보기
         stack rollout

@@ -22,7 +22,7 @@ enum KoreanTexts {
         nodes,
         postMortem,
         access,
-        rebalance,
+        rebalance, canary, probe,
         rollout,
         safeDrain,
         services,

@@ -1,0 +1,151 @@
+import Basics
+import ClusterSession
+import Console
+import Localization
+import NodeAccess
+import NodeCalls
+import Operations
+import POSIX
+import SwarmModel
+import SwarmStore
+
+/// The step of a service's canary, and the comparison of its releases.
+struct CanaryStatus: Sendable {
+    /// The time limit for reading logs and usage. An unreachable node takes seconds to detect.
+    private static let timeLimit = Duration.seconds(6)
+
+    let canary: Canary
+    let member: ServiceCanary
+    /// The comparison, or `nil` if it was not requested.
+    var comparison: CanaryComparison?
+
+    static func all(of services: [ServiceID], in snapshot: ClusterSnapshot) -> [ServiceID:
+        CanaryStatus]
+    {
+        let canaries = Canary.all(
+            of: services.compactMap { snapshot.store.service($0) },
+            in: snapshot.store,
+            now: snapshot.now
+        )
+        let pairs = canaries.flatMap { canary in
+            canary.members.map { ($0.service.id, CanaryStatus(canary: canary, member: $0)) }
+        }
+        return Dictionary(pairs) { first, _ in first }
+    }
+
+    /// Adds the comparisons, with the usage and the logs that are available in time.
+    static func compared(_ all: [ServiceID: CanaryStatus], in session: any ClusterSession) async
+        -> [ServiceID: CanaryStatus]
+    {
+        guard !all.isEmpty else { return all }
+        let snapshot = await session.snapshot()
+        async let usage = usage(of: all.values.map(\.member), in: session)
+        let errors = await withTaskGroup(of: (ServiceID, ErrorLines?).self) { group in
+            for id in all.keys {
+                group.addTask {
+                    (
+                        id,
+                        await FailureDetails.within(timeLimit) {
+                            await errorLines(of: id, in: session, now: snapshot.now)
+                        }
+                    )
+                }
+            }
+            return await group.reduce(into: [ServiceID: ErrorLines]()) { $0[$1.0] = $1.1 }
+        }
+        let book = await usage
+        return all.mapValues { status in
+            var status = status
+            status.comparison = CanaryComparison(
+                status.member,
+                usage: book,
+                errors: errors[status.member.service.id],
+                in: snapshot.store,
+                now: snapshot.now
+            )
+            return status
+        }
+    }
+
+    private static func errorLines(
+        of service: ServiceID,
+        in session: any ClusterSession,
+        now: Moment
+    ) async -> ErrorLines {
+        var errors = ErrorLines()
+        let request = LogRequest(
+            target: .service(service),
+            follow: false,
+            tail: nil,
+            since: now - ErrorLines.window
+        )
+        for await lines in await session.logs(request) { errors.add(lines, now: now) }
+        return errors
+    }
+
+    private static func usage(of members: [ServiceCanary], in session: any ClusterSession) async
+        -> UsageBook
+    {
+        let engines = NodeEngines.ofUser(session)
+        let (replies, sink) = AsyncStream<UsageReply>.makeStream()
+        let asking = Task {
+            _ = await FailureDetails.within(timeLimit) {
+                await engines.ask(.usage(UsageCall(members.map { .service($0.service.id) }))) {
+                    if case .usage(let reply) = $0 { sink.yield(reply) }
+                }
+            }
+            sink.finish()
+        }
+        var (book, silent) = (UsageBook(), Set<NodeID?>())
+        let running = members.flatMap { $0.old + $0.new }.filter { $0.state == .running }
+        for await reply in replies {
+            let store = await session.snapshot().store
+            book.add(reply, in: store, at: .now)
+            silent.formUnion(reply.rejections.keys.map(Optional.some))
+            if running.allSatisfy({
+                silent.contains($0.nodeID) || book.usage(of: .task($0.id), in: store) != nil
+            }) {
+                break
+            }
+        }
+        asking.cancel()
+        await engines.close()
+        return book
+    }
+
+    var lines: [String] {
+        [
+            "\(member.service.name): canary \(canary.statusText().english); \(canary.shareText(of: member).english)"
+        ] + (comparison?.text ?? [])
+    }
+
+    var json: JSONValue {
+        let phase =
+            switch canary.phase {
+            case .updating: "updating"
+            case .baking: "baking"
+            case .baked: "waiting"
+            case .failed: "failed"
+            }
+        return [
+            "Step": JSONValue(canary.step + 1), "Steps": .string(canary.plan.steps),
+            "Phase": .string(phase),
+            "Updated": JSONValue(member.updated),
+            "Planned": JSONValue(member.target(at: canary.step)),
+            "Total": JSONValue(member.total), "Old": comparison?.old.json ?? .null,
+            "New": comparison?.new.json ?? .null,
+        ]
+    }
+}
+
+extension CanaryComparison.Side {
+    fileprivate var json: JSONValue {
+        [
+            "Image": .string(image), "Ready": JSONValue(ready), "Restarts": JSONValue(restarts),
+            "Health": .string(health),
+            "MilliCPUs": processors.map { JSONValue(Int(($0 * 1_000).rounded())) } ?? .null,
+            "Memory": memory.map { JSONValue($0) } ?? .null,
+            "ErrorsPerMinute": errorsPerMinute.map { JSONValue(Int($0.rounded())) } ?? .null,
+        ]
+    }
+}

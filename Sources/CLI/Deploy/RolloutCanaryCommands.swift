@@ -1,0 +1,154 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import Console
+import Operations
+import StackDeployment
+import SwarmModel
+import SwarmStore
+
+/// `skep rollout promote NAME`: advances a canary.
+struct RolloutPromoteCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "promote",
+        abstract: "Advance a canary to its next step.",
+        discussion: """
+            Skips the rest of the current step's bake time and gates, and waits until the next \
+            step's tasks are running. If a new task fails, skep aborts the canary and exits with 1.
+
+            Examples:
+              skep rollout promote shop
+              skep rollout promote shop --full
+            """
+    )
+
+    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
+    var name: String
+
+    @Flag(help: "Skip all remaining steps, bake times and gates.")
+    var full = false
+
+    @OptionGroup var probe: ProbeOptions
+    @OptionGroup var waiting: WaitOptions
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func run() async throws {
+        let progress = output.progress
+        try await waiting.run(on: target, progress, probe) { session, wait in
+            let work = ServiceWork(session: session, progress: progress)
+            var watch = try await work.watch(
+                try await work.changeCanaries(of: name, .promote(isFull: full))
+            )
+            watch.stopsAtCanaryStep = !full
+            return try await output.finish(watch, waits: true, wait)
+        }
+    }
+}
+
+/// `skep rollout abort NAME`: rolls back a canary or an unfinished deployment.
+struct RolloutAbortCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "abort",
+        abstract: "Roll back a canary or an unfinished deployment.",
+        discussion: """
+            Returns the services of a canary to their last good release, and waits for the \
+            rollback. If a deployment with --ordered or --atomic is running or was interrupted, \
+            it undoes that deployment. Jobs are not rerun.
+
+            Examples:
+              skep rollout abort shop
+            """
+    )
+
+    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
+    var name: String
+
+    @OptionGroup var probe: ProbeOptions
+    @OptionGroup var waiting: WaitOptions
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func run() async throws {
+        let progress = output.progress
+        try await waiting.run(on: target, progress, probe) { session, wait in
+            if let record = DeploymentRecord(of: name, in: await session.snapshot().store) {
+                let result = try await StackWork(session: session, progress: progress).undo(
+                    record,
+                    wait
+                )
+                return try output.finish(result, after: progress)
+            }
+            let work = ServiceWork(session: session, progress: progress)
+            return try await output.finish(
+                try await work.watch(try await work.changeCanaries(of: name, .abort)),
+                waits: true,
+                wait
+            )
+        }
+    }
+}
+
+extension ServiceWork {
+    /// Promotes or aborts the canaries of a service or stack.
+    ///
+    /// - Returns: the services of those canaries.
+    fileprivate func changeCanaries(of name: String, _ kind: CanaryChange.Kind) async throws
+        -> [Service]
+    {
+        var snapshot = await session.snapshot()
+        let selected = try ServiceSelection.services([name], in: snapshot.store)
+        let subject: ObjectReference =
+            (try? ServiceSelection.one(name, in: snapshot.store)).map { .service($0.id) }
+            ?? .stack(name)
+        let canaries = Canary.all(of: selected, in: snapshot.store, now: snapshot.now)
+        var pending = canaries.flatMap(\.members).map(\.service)
+        let services = pending
+        for attempt in 1...Self.attempts {
+            let change = CanaryChange(kind, of: subject, in: snapshot)
+            if let rejection = change.rejection {
+                if attempt == 1 { throw Failure("\(name): \(rejection)") }
+                // Another skep has made the same change.
+                if Canary.all(
+                    of: pending.compactMap { snapshot.store.service($0.id) },
+                    in: snapshot.store,
+                    now: snapshot.now
+                ).isEmpty {
+                    return services
+                }
+            }
+            if attempt == 1 { for line in change.lines { progress.note(line) } }
+            pending = try await conflicts(sending: change.commands).compactMap {
+                snapshot.store.service($0)
+            }
+            // The wait completes a promotion that any of the services has accepted.
+            if case .promote = kind, pending.count < change.commands.count { return services }
+            if pending.isEmpty, !change.commands.isEmpty { return services }
+            snapshot = try await session.snapshot(showing: services.map(\.id))
+            if case .promote = kind,
+                pending.contains(where: { snapshot.store.service($0.id)?.spec != $0.spec })
+            {
+                break
+            }
+        }
+        throw Failure(
+            "\(name): another client is changing the canary. Check skep rollout status \(name), and try again."
+        )
+    }
+
+    /// Sends the commands, and returns the services whose version had changed.
+    private func conflicts(sending commands: [ClusterCommand]) async throws -> [ServiceID] {
+        var conflicts: [ServiceID] = []
+        for command in commands {
+            do throws(EngineError) {
+                _ = try await session.performRecorded(command)
+            } catch {
+                guard error == .outOfSequence, let service = command.service else {
+                    throw Failure(error.message)
+                }
+                conflicts.append(service)
+            }
+        }
+        return conflicts
+    }
+}

@@ -1,0 +1,29 @@
+import Basics
+package import Localization
+package import Operations
+
+extension Canary {
+    /// The step and what it is waiting for, such as `step 1 of 3, waiting for promotion`.
+    ///
+    /// - Parameter countsDown: Whether to include the remaining bake time, which keeps changing.
+    /// - Returns: The text.
+    package func statusText(countsDown: Bool = true) -> LocalizedText {
+        let state: LocalizedText =
+            switch phase {
+            case .updating: "starting new tasks"
+            case .baking(let left): countsDown ? "baking, \(Age.clock(left)) left" : "baking"
+            case .baked where isManual: "waiting for promotion"
+            case .baked: hasGates ? "waiting for its gates" : "passed"
+            case .failed(let reason): "failed: \(reason)"
+            }
+        return "step \(step + 1) of \(plan.count), \(state)"
+    }
+
+    /// The true share of a service's new tasks, and the planned share if that was exceeded.
+    package func shareText(of member: ServiceCanary) -> LocalizedText {
+        let share: LocalizedText =
+            "\(member.updated) of \(member.total) tasks are new (\(member.percent)%)"
+        let planned = member.target(at: step)
+        return member.updated > planned ? "\(share), \(planned) planned" : share
+    }
+}

@@ -1,0 +1,108 @@
+import Basics
+import Cells
+import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// The commands and keys for canaries.
+enum CanaryCommands {
+    static let all: [Command] = [
+        Command(
+            "canary SERVICE IMAGE [STEPS [BAKE]]",
+            "release an image in steps, such as 1,25%,100%, each with a bake time such as 2m",
+            arguments: [.service, .text, .text, .text],
+            flags: ServiceFlag.allCases.map(\.rawValue),
+            counts: 1...4
+        ) { model, call throws(CommandRejection) in
+            let service = try model.resolver().service(call.word(0))
+            var options = RolloutOptions()
+            if call.arguments.count > 2 { options.steps = call.word(2) }
+            if call.arguments.count > 3 { options.bake = try bake(call.word(3)) }
+            let image = call.arguments.count > 1 ? call.word(1) : nil
+            return try model.ask(
+                .canary(service.id, options).with(call.flags),
+                input: image,
+                call: call
+            )
+        }
+    ]
+
+    /// Runs `:rollout promote NAME` or `:rollout abort NAME`.
+    static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(CommandRejection)
+        -> [ConsoleEffect]
+    {
+        let (resolver, name) = (try model.resolver(), call.word(1))
+        let subject =
+            if let stack = resolver.stackIfAny(name) { stack } else {
+                ObjectReference.service(try resolver.service(name).id)
+            }
+        switch call.word(0) {
+        case "promote":
+            return try model.ask(
+                .promote(subject, isFull: call.flags.contains("--full")),
+                call: call
+            )
+        case "abort": return try model.ask(.abort(subject), call: call)
+        default: throw CommandRejection("usage: rollout [promote|abort] SERVICE|STACK")
+        }
+    }
+
+    static let actions: [Action] = [
+        action(
+            "rollout.promote",
+            "Promote the canary to its next step",
+            hint: "promote",
+            key: "P",
+            docker: "docker service update --update-parallelism N SERVICE"
+        ) {
+            .promote($0, isFull: false)
+        },
+        action(
+            "rollout.abort",
+            "Abort the canary or the unfinished deployment",
+            hint: "abort",
+            key: "A",
+            docker: "docker service rollback SERVICE"
+        ) { .abort($0) },
+    ]
+
+    static func bake(_ text: String) throws(CommandRejection) -> Duration {
+        guard let bake = GoDuration.parse(text), bake >= .zero else {
+            throw CommandRejection("invalid bake time \(text): use a duration, such as 2m")
+        }
+        return bake
+    }
+
+    private static func action(
+        _ id: String,
+        _ title: LocalizedText,
+        hint: LocalizedText,
+        key: Character,
+        docker: String,
+        _ change: @escaping @Sendable (ObjectReference) -> Change
+    ) -> Action {
+        Action(
+            id,
+            title,
+            hint: hint,
+            keys: [.character(key)],
+            in: [.rollout],
+            risk: .change,
+            docker: docker,
+            rejection: { $0.hasUnfinishedRelease ? nil : "no canary is in progress" },
+            perform: { model in model.selection.map { model.ask(change($0)) } ?? [] }
+        )
+    }
+}
+
+extension ActionContext {
+    /// Whether the selected service or stack has a canary or an unfinished deployment.
+    var hasUnfinishedRelease: Bool {
+        guard let selection, let store = cluster?.store else { return false }
+        if case .stack(let name) = selection, DeploymentRecord(of: name, in: store) != nil {
+            return true
+        }
+        return !store.canaries(of: selection).isEmpty
+    }
+}

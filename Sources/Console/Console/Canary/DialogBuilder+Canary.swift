@@ -1,0 +1,180 @@
+import Basics
+import Cells
+import ClusterSession
+package import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+// The dialogs that start, promote and abort a canary.
+extension DialogBuilder {
+    /// The steps of a canary whose service does not declare any.
+    private static let usualSteps = "1,100%"
+
+    /// Whether the image dialog offers to release this image as a canary.
+    ///
+    /// A canary of the same tag could turn out to be the same release, with nothing to abort.
+    func offersCanary(of service: Service, image: String) -> Bool {
+        let (old, new) = (ImageReference(service.spec.task.container.image), ImageReference(image))
+        return !service.spec.mode.isJob && service.spec.marker == nil
+            && !service.spec.isPausedByOperator
+            && (old?.tagged != new?.tagged || new?.digest != nil && old?.digest != new?.digest)
+    }
+
+    func canaryContents(_ service: Service, _ options: RolloutOptions, input: String)
+        -> DialogContent
+    {
+        var contents = DialogContent(
+            title: "Start a canary of service \(service.name)",
+            docker: "",
+            verb: "Start canary"
+        )
+        contents.fieldLabel = "image"
+        contents.options.resolvesImage = hasRegistries
+        var options = options
+        options.steps =
+            options.steps ?? service.spec.labels[CanaryPlan.stepsLabel] ?? Self.usualSteps
+        let plan: CanaryPlan?
+        do { plan = try options.canaryPlan(labels: service.spec.labels) } catch {
+            contents.rejection = LocalizedText(named: error.description)
+            return contents
+        }
+        guard let plan, !service.spec.mode.isJob, service.spec.marker == nil,
+            !service.spec.isPausedByOperator
+        else {
+            contents.rejection =
+                "a canary needs a step below 100%, and a service that is not a job or in another operation"
+            return contents
+        }
+        guard ImageReference(input) != nil, offersCanary(of: service, image: input) else {
+            contents.fieldError = "enter an image other than the current one"
+            return contents
+        }
+        var spec = service.spec
+        spec.task.container.image = input
+        let command = service.updating(
+            to: spec.startingCanary(plan, with: [service.name], replacing: service, in: store)
+        )
+        (contents.action, contents.docker) = (
+            .command(command), QuotedCommand(step: command, in: store)
+        )
+        let total = ReplicaCounts(of: service, in: store).slots
+        contents.addLine(
+            "\(plan.replicas(at: 0, of: total)) of \(total) tasks get \(input). The steps are \(plan.steps)."
+        )
+        contents.addLine(
+            plan.isManual
+                ? "Each step waits until you promote or abort the canary."
+                : "Each step passes after \(GoDuration.format(plan.bake)) without failures."
+        )
+        contents.addLine("While skep is running, it aborts the canary if a new task fails.", .dim)
+        return contents
+    }
+
+    private func canaries(of subject: ObjectReference) -> [Canary] {
+        Canary.all(of: store.canaries(of: subject), in: store, now: cluster.snapshot.now)
+    }
+
+    func promoteContents(_ subject: ObjectReference, isFull: Bool) -> DialogContent {
+        var contents = DialogContent(
+            title: "Promote the canary of \(cluster.name(of: subject))",
+            docker: "",
+            verb: "Promote"
+        )
+        let canaries = canaries(of: subject)
+        guard !canaries.isEmpty else { return contents.rejected("no canary is in progress") }
+        for canary in canaries {
+            if case .failed = canary.phase { return contents.rejected(canary.statusText()) }
+            guard canary.isHolding || isFull else {
+                return contents.rejected(
+                    "the new tasks of this step are not running yet; wait, or promote with --full"
+                )
+            }
+            let next = isFull ? canary.plan.count - 1 : canary.step + 1
+            for member in canary.members {
+                let count = max(member.updated, member.target(at: next))
+                contents.addLine(
+                    "\(member.service.name): \(member.updated) → \(count) of \(member.total) tasks run the new release."
+                )
+            }
+            if canary.hasGates {
+                contents.warn("The gates of this step are skipped if they have not run yet.")
+            }
+            if case .baking(let left) = canary.phase, !canary.isManual {
+                contents.addLine("The remaining bake time of \(Age.clock(left)) is skipped.", .dim)
+            }
+        }
+        return contents.sending(canaries.flatMap { $0.promotion(isFull: isFull) }, in: store)
+    }
+
+    func abortContents(_ subject: ObjectReference) -> DialogContent {
+        if case .stack(let name) = subject, let record = DeploymentRecord(of: name, in: store) {
+            return undoContents(record)
+        }
+        var contents = DialogContent(
+            title: "Abort the canary of \(cluster.name(of: subject))",
+            docker: "",
+            verb: "Abort"
+        )
+        var commands: [ClusterCommand] = []
+        for member in canaries(of: subject).flatMap(\.members) {
+            guard let rollback = member.rollback(in: store, now: cluster.snapshot.now) else {
+                return contents.rejected("the service has no earlier release to roll back to")
+            }
+            contents.addLine("\(member.service.name) returns to \(Self.name(of: rollback.target)).")
+            commands.append(rollback.command)
+        }
+        return commands.isEmpty
+            ? contents.rejected("no canary is in progress") : contents.sending(commands, in: store)
+    }
+
+    private func undoContents(_ record: DeploymentRecord) -> DialogContent {
+        var contents = DialogContent(
+            title: "Undo the unfinished deployment of stack \(record.stack)",
+            docker: "skep rollout abort \(record.stack)",
+            verb: "Undo"
+        )
+        let progress = record.progress
+        contents.addLine(
+            "\(progress.author) started it at \(progress.startedAt.toTheSecond.rfc3339).",
+            .dim
+        )
+        if record.isActive(at: cluster.snapshot.now) {
+            contents.warn("The deployment is still running, and will be stopped.")
+        }
+        for baseline in progress.baselines where baseline.undo(in: store) != nil {
+            if let image = baseline.spec?.task.container.image {
+                contents.addLine("\(baseline.name) returns to \(ImageMessages.short(image)).")
+            } else {
+                contents.warn("\(baseline.name) is removed, because the deployment created it.")
+            }
+        }
+        if !progress.jobs.isEmpty { contents.warn(progress.jobsText) }
+        contents.action = .undoDeployment(record.stack)
+        return contents
+    }
+}
+
+extension DeploymentRecord.Progress {
+    package var jobsText: LocalizedText {
+        "Jobs are not rerun, and their migrations are not undone: \(Amount.list(jobs))"
+    }
+}
+
+extension DialogContent {
+    fileprivate func rejected(_ reason: LocalizedText) -> DialogContent {
+        var contents = self
+        contents.rejection = reason
+        return contents
+    }
+
+    fileprivate func sending(_ commands: [ClusterCommand], in store: Store) -> DialogContent {
+        var contents = self
+        contents.action = .commands(commands)
+        contents.docker = .joining(
+            commands.map { QuotedCommand(step: $0, in: store) },
+            with: " && "
+        )
+        return contents
+    }
+}

@@ -1,0 +1,42 @@
+import Localization
+import Operations
+import SwarmModel
+
+extension SwarmCheck {
+    /// The checks for settings that lose requests during an update.
+    static let downtime: [SwarmCheck] = [
+        SwarmCheck(
+            "single-replica-stop-first",
+            .note,
+            "Services that are down during each update",
+            reason: "the only replica stops before its replacement starts",
+            fix: "docker service update --update-order start-first SERVICE",
+            subjects: subjects(with: .singleReplica)
+        ),
+        SwarmCheck(
+            "port-without-health-check",
+            .note,
+            "Published ports without a health check",
+            reason:
+                "unless the image has a health check, a new task gets requests as soon as its container starts",
+            fix: "docker service update --health-cmd COMMAND SERVICE",
+            subjects: subjects(with: .noHealthCheck)
+        ),
+        SwarmCheck(
+            "traefik-bypasses-vip",
+            .note,
+            "Traefik routes that bypass the virtual IP",
+            reason: "Traefik polls the tasks every 15 seconds, so it can keep using a stopped task",
+            fix: "docker service update --label-add traefik.swarm.lbswarm=true SERVICE",
+            subjects: subjects(with: .traefikBypass)
+        ),
+    ]
+
+    private static func subjects(with risk: DowntimeRisk)
+        -> @Sendable (CheckContext) -> [CheckFinding.Subject]
+    {
+        { context in
+            context.services.filter { risk.applies(to: $0.userSpec) }.map { context.subject($0) }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+import Compose
+import Operations
+import SwarmModel
+import SwarmStore
+
+// The waves and canaries of a deployment.
+extension StackRequest {
+    /// Returns the full names of the services, so that each comes in a later wave than the
+    /// services that it depends on.
+    ///
+    /// Without `--ordered`, there is one wave.
+    ///
+    /// - Throws: an error for a cycle or an unknown service.
+    func waves() throws(StackError) -> [[String]] {
+        guard rollout.isOrdered, record == nil else { return [serviceNames] }
+        var left = stack.services
+        let names = Set(left.map(\.name))
+        for service in left {
+            guard let unknown = service.dependencies.first(where: { !names.contains($0) }) else {
+                continue
+            }
+            let message = "service \(service.name) depends on \(unknown), which is not in the stack"
+            throw .written(.invalid(message), at: service.location)
+        }
+        var (waves, done) = ([[String]](), Set<String>())
+        while let first = left.first {
+            let wave = left.filter { $0.dependencies.allSatisfy(done.contains) }.map(\.name)
+            guard !wave.isEmpty else {
+                let cycle = Self.cycle(from: first, among: left).joined(separator: " → ")
+                throw .invalid(
+                    "depends_on has a cycle: \(cycle). Remove one of these dependencies, or deploy without --ordered."
+                )
+            }
+            waves.append(wave.map(name.scoped))
+            done.formUnion(wave)
+            left.removeAll { done.contains($0.name) }
+        }
+        return waves
+    }
+
+    /// Follows dependencies until one repeats. Each of `services` depends on another of them.
+    private static func cycle(
+        from first: ComposeStack.Service,
+        among services: [ComposeStack.Service]
+    ) -> [String] {
+        var (path, current) = ([String](), first)
+        while !path.contains(current.name) {
+            path.append(current.name)
+            current = services.first { current.dependencies.contains($0.name) } ?? current
+        }
+        return path.drop { $0 != current.name } + [current.name]
+    }
+
+    /// Returns the canary plan that the flags or the labels give a service.
+    func canaryPlan(for spec: ServiceSpec) throws(CanaryPlan.Invalid) -> CanaryPlan? {
+        record == nil && !spec.mode.isJob ? try rollout.canaryPlan(labels: spec.labels) : nil
+    }
+}
+
+extension StackSteps {
+    /// The error in the rollout flags or in `depends_on`, if there is one.
+    var rolloutRejection: StackError? {
+        do { _ = try request.waves() } catch { return error }
+        guard request.rollout.bake != nil || !request.rollout.gates.isEmpty,
+            !request.hasCanarySteps(in: store)
+        else { return nil }
+        return .invalid(
+            "--bake and --gate need canary steps. Add --canary, --steps or the label \(CanaryPlan.stepsLabel)."
+        )
+    }
+
+    /// Turns each update that has a canary plan and replaces tasks into the start of a canary.
+    ///
+    /// Services with the same plan in the same wave are promoted and aborted together.
+    func startingCanaries(_ steps: [Step]) -> [Step] {
+        var waves: [String: Int] = [:]
+        for (index, wave) in ((try? request.waves()) ?? []).enumerated() {
+            for name in wave { waves[name] = index }
+        }
+        let starts = steps.indices.compactMap {
+            index -> (index: Int, spec: ServiceSpec, stored: Service, plan: CanaryPlan)? in
+            guard case .change(_, let effect) = steps[index].item.change,
+                case .updateService(let id, _, let marked) = steps[index].command,
+                let stored = store.service(id),
+                case let spec = marked.withoutMarker, let plan = try? request.canaryPlan(for: spec),
+                effect == .replaced && !spec.isSameRelease(as: stored.userSpec)
+                    || stored.spec.canary != nil
+            else { return nil }
+            return (index, spec, stored, plan)
+        }
+        var steps = steps
+        for (index, spec, stored, plan) in starts {
+            let members = starts.filter {
+                $0.plan == plan && waves[$0.spec.name] == waves[spec.name]
+            }.map(\.spec.name)
+            steps[index].command = stored.updating(
+                to: spec.startingCanary(plan, with: members, replacing: stored, in: store)
+            )
+        }
+        return steps
+    }
+
+    /// The notes about canaries that the steps start or end, and about lost requests.
+    func rolloutNotes(for steps: [Step]) -> [StackNote] {
+        var (notes, replaced) = ([StackNote](), [ServiceSpec]())
+        for step in steps {
+            guard let spec = step.command?.spec else { continue }
+            if let canary = spec.canary {
+                notes.append(.canary(service: spec.name, steps: canary.plan.steps))
+            } else if let stored = store.service(named: spec.name), stored.spec.canary != nil,
+                stored.userSpec.isSameRelease(as: spec.withoutMarker)
+            {
+                notes.append(.endsCanary(service: spec.name))
+            }
+            if case .change(_, .replaced) = step.item.change { replaced.append(spec.withoutMarker) }
+            if step.item.change == .add { replaced.append(spec) }
+        }
+        return notes
+            + DowntimeRisk.allCases.compactMap { risk in
+                let names = replaced.filter(risk.applies).map(\.name)
+                return names.isEmpty ? nil : .downtime(risk, services: names)
+            }
+    }
+}
+
+extension ClusterCommand {
+    /// The spec of the service that the command creates or updates.
+    var spec: ServiceSpec? {
+        switch self {
+        case .createService(let spec), .updateService(_, _, let spec): spec
+        default: nil
+        }
+    }
+}

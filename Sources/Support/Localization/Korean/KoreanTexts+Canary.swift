@@ -1,0 +1,140 @@
+extension KoreanTexts {
+    static let canary = #"""
+        Canary
+            카나리
+        CANARY
+            카나리
+        canary
+            카나리
+        Enter: plan a canary
+            Enter: 카나리 계획
+        Start canary
+            카나리 시작
+        Start a canary of service %@
+            서비스 %@의 카나리 시작
+        a canary needs a step below 100%, and a service that is not a job or in another operation
+            카나리에는 100% 미만의 단계가 필요하고, 잡이나 다른 작업이 진행 중인 서비스에는 쓸 수 없습니다
+        enter an image other than the current one
+            현재와 다른 이미지를 입력하세요
+        %@ of %@ tasks get %@. The steps are %@.
+            태스크 %@개(전체 %@개)에 %@{을} 배포합니다. 단계는 %@입니다.
+        Each step waits until you promote or abort the canary.
+            각 단계는 카나리를 승격하거나 중단할 때까지 기다립니다.
+        Each step passes after %@ without failures.
+            각 단계는 실패 없이 %@{이} 지나면 통과합니다.
+        While skep is running, it aborts the canary if a new task fails.
+            skep이 실행 중일 때 새 태스크가 실패하면 카나리를 중단합니다.
+        Promote the canary of %@
+            %@의 카나리 승격
+        no canary is in progress
+            진행 중인 카나리가 없습니다
+        the new tasks of this step are not running yet; wait, or promote with --full
+            이 단계의 새 태스크가 아직 실행되지 않았습니다. 기다리거나 --full로 승격하세요
+        %@: %@ → %@ of %@ tasks run the new release.
+            %@: 새 릴리스를 실행하는 태스크 %@ → %@개(전체 %@개)
+        The gates of this step are skipped if they have not run yet.
+            이 단계의 게이트가 아직 실행되지 않았다면 건너뜁니다.
+        The remaining bake time of %@ is skipped.
+            남은 관찰 시간 %@{을} 건너뜁니다.
+        Abort the canary of %@
+            %@의 카나리 중단
+        Abort
+            중단
+        abort
+            중단
+        %@ returns to %@.
+            %@{을} %@ 상태로 되돌립니다.
+        Undo the unfinished deployment of stack %@
+            스택 %@의 끝나지 않은 배포 되돌리기
+        Undo
+            되돌리기
+        %@ started it at %@.
+            %@{이} %@에 시작했습니다.
+        The deployment is still running, and will be stopped.
+            배포가 아직 진행 중이며, 중지됩니다.
+        %@ is removed, because the deployment created it.
+            %@{은} 이 배포가 만든 서비스이므로 삭제됩니다.
+        Jobs are not rerun, and their migrations are not undone: %@
+            잡은 다시 실행하지 않으며 마이그레이션도 되돌리지 않습니다: %@
+        starting new tasks
+            새 태스크 시작 중
+        baking, %@ left
+            관찰 중, %@ 남음
+        baking
+            관찰 중
+        waiting for promotion
+            승격 대기 중
+        waiting for its gates
+            게이트 대기 중
+        passed
+            통과
+        failed: %@
+            실패: %@
+        step %@ of %@, %@
+            단계 %@/%@, %@
+        %@ of %@ tasks are new (%@%)
+            새 태스크 %@/%@개(%@%)
+        %@, %@ planned
+            %@, 계획은 %@개
+        canary %@; %@
+            카나리 %@; %@
+        RESTARTS
+            재시작
+        HEALTH
+            상태
+        ERRORS/MIN
+            분당 오류
+        IMAGE (simulated)
+            이미지(시뮬레이션)
+        old
+            이전
+        new
+            신규
+        old release
+            이전 릴리스
+        release an image in steps, such as 1,25%,100%, each with a bake time such as 2m
+            이미지를 1,25%,100% 같은 단계로 배포, 단계마다 2m 같은 관찰 시간 지정
+        usage: rollout [promote|abort] SERVICE|STACK
+            사용법: rollout [promote|abort] SERVICE|STACK
+        show the update progress by slot, or promote or abort a canary; --full finishes it
+            업데이트를 슬롯별로 보기, 또는 카나리 승격이나 중단. --full은 끝까지 승격
+        Promote the canary to its next step
+            카나리를 다음 단계로 승격
+        Abort the canary or the unfinished deployment
+            카나리나 끝나지 않은 배포 중단
+        invalid bake time %@: use a duration, such as 2m
+            잘못된 관찰 시간 %@: 2m 같은 시간을 입력하세요
+        %@: the election moves one more task to the canary release
+            %@: 리더 선출로 태스크 하나가 더 카나리 릴리스로 바뀝니다
+        %@: the canary grows from %@ of %@ tasks to %@ of %@
+            %@: 카나리 태스크가 %@/%@개에서 %@/%@개로 늘어납니다
+        the service is in a canary release; promote or abort it instead
+            카나리 릴리스가 진행 중입니다. 승격하거나 중단하세요
+        run skep rollout promote %@ to continue it, or skep rollout abort %@ to roll it back
+            계속하려면 skep rollout promote %@, 롤백하려면 skep rollout abort %@ 실행
+        %@: canary started
+            %@: 카나리 시작됨
+        Advance the canary of %@
+            %@의 카나리 진행
+        Aborting the canary of %@: %@
+            %@의 카나리를 중단합니다: %@
+        cannot undo the deployment of %@: %@
+            %@의 배포를 되돌릴 수 없습니다: %@
+        Stack %@ is back at its last good release.
+            스택 %@{이} 마지막 정상 릴리스로 돌아왔습니다.
+        %@ is deploying wave %@ of %@
+            %@{이} 웨이브 %@/%@ 배포 중
+        the deployment by %@ stopped in wave %@ of %@
+            %@의 배포가 웨이브 %@/%@에서 멈췄습니다
+        plan a stack from Compose files, then confirm; accepts the flags of Docker and of skep deploy
+            컴포즈 파일로 스택을 계획하고 확인 후 배포, 플래그는 docker 및 skep deploy와 같음
+        Wave %@: %@
+            웨이브 %@: %@
+        %@: released as a canary, in the steps %@
+            %@: %@ 단계의 카나리로 배포
+        %@: its canary ends, and all tasks get the new release
+            %@: 카나리가 끝나고 모든 태스크가 새 릴리스로 바뀝니다
+        To try a canary of a bad release, use the tag v5-errors and choose Canary.
+            잘못된 릴리스로 카나리를 시험하려면 태그 v5-errors를 입력하고 카나리를 선택하세요.
+        """#
+}

@@ -1,0 +1,181 @@
+import Foundation
+import ProgramKit
+import Testing
+
+/// Tests the flags and exit codes of canaries and of ordered, atomic deployments.
+struct ReleaseCommandTests {
+    private let swarm: ServedSwarm
+
+    init() async throws {
+        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "20"])
+    }
+
+    private func deploy(_ services: String, _ flags: String...) async throws -> Command.Output {
+        try await swarm.skep(
+            [
+                "deploy", "-c", try swarm.write("services:\n" + services, to: "s.yml"), "s",
+                "--timeout", "60s",
+            ] + flags
+        )
+    }
+
+    private func web(_ tag: String, labels: String = "") -> String {
+        "  web: {image: \"myapp:\(tag)\", deploy: {replicas: 4, labels: {\(labels)}}}\n"
+    }
+
+    private func status(_ template: String = "{{.Image}} {{.Running}}") async throws -> String {
+        try await swarm.skep("rollout", "status", "s", "--format", template).output
+    }
+
+    @Test func `a canary is promoted step by step, and leaves the spec of the file`() async throws {
+        _ = try await deploy(web("v1"), "--wait")
+        let start = try await deploy(web("v2"), "--steps", "1,50%")
+        #expect(
+            start.code == 0 && start.output.contains("1 of 4 tasks are new (25%)"),
+            "\(start.errors)"
+        )
+        let template =
+            "{{.Canary.Step}} {{.Canary.Old.Ready}} {{.Canary.New.Ready}} {{.Canary.New.Image}}"
+        #expect(try await status(template) == "1 3 1 myapp:v2\n")
+        #expect(
+            try await deploy(web("v2"), "--steps", "1,50%").errors.contains("s_web is unchanged")
+        )
+        #expect(try await swarm.skep("rollout", "resume", "s").errors.contains("promote or abort"))
+        #expect(try await swarm.skep("rollout", "promote", "s").code == 0)
+        #expect(try await status(template) == "2 2 2 myapp:v2\n")
+        #expect(try await swarm.skep("rollout", "promote", "s", "--full").code == 0)
+        #expect(try await status() == "myapp:v2 4\n")
+        #expect(
+            try await swarm.skep(
+                "plan",
+                "-c",
+                try swarm.write("services:\n" + web("v2"), to: "s.yml"),
+                "s"
+            ).code == 0
+        )
+        #expect(
+            try await swarm.skep("rollout", "abort", "s").errors.contains(
+                "no canary is in progress"
+            )
+        )
+    }
+
+    @Test func `a failed gate aborts the canary and prints its output`() async throws {
+        _ = try await deploy(web("v1"), "--wait")
+        let gate = "echo checked step $SKEP_STEP; test $SKEP_STEP = 1"
+        let result = try await deploy(
+            web("v2", labels: "skep.canary.steps: \"1,2\""),
+            "--gate",
+            gate
+        )
+        #expect(
+            result.code == 1 && result.errors.contains("gate: checked step 2")
+                && result.errors.contains("exited with code 1"),
+            "\(result.errors)"
+        )
+        #expect(try await status() == "myapp:v1 4\n")
+    }
+
+    @Test func `an HTTP gate that cannot be reached fails`() async throws {
+        _ = try await deploy(web("v1"), "--wait")
+        let result = try await deploy(
+            web("v2"),
+            "--canary",
+            "1",
+            "--gate",
+            "http://127.0.0.1:1/secret"
+        )
+        #expect(
+            result.code == 1 && result.errors.contains("gate 127.0.0.1:1 failed")
+                && !result.errors.contains("secret")
+        )
+    }
+
+    private func shop(db: String, migration: String, web: String) -> String {
+        """
+          db: {image: "myapp:\(db)"}
+          migrate: {image: "myapp:\(migration)", depends_on: [db], deploy: {mode: replicated-job, restart_policy: {condition: none}}}
+          web: {image: "myapp:\(web)", depends_on: [migrate]}
+
+        """
+    }
+
+    @Test func `a failed migration stops later waves, and an atomic deployment goes back`()
+        async throws
+    {
+        let first = try await deploy(shop(db: "v1", migration: "exit0", web: "v1"), "--ordered")
+        #expect(
+            first.code == 0 && first.errors.contains("Wave 2 of 3: s_migrate"),
+            "\(first.errors)"
+        )
+        let result = try await deploy(
+            shop(db: "v2", migration: "exit3", web: "v2"),
+            "--ordered",
+            "--atomic"
+        )
+        #expect(
+            result.code == 1 && !result.errors.contains("Updating service s_web"),
+            "\(result.errors)"
+        )
+        #expect(result.errors.contains("migrations are not undone: s_migrate"))
+        #expect(try await status("{{.Image}}") == "myapp:v1\nmyapp:exit3\nmyapp:v1\n")
+    }
+
+    @Test func `a second deployment is refused, and an abort undoes the first`() async throws {
+        _ = try await deploy(web("v1"), "--wait")
+        let path = try swarm.write("services:\n" + web("v2"), to: "held.yml")
+        let held = try swarm.start(["deploy", "-c", path, "s", "--atomic", "--canary", "1"])
+        defer { held.end() }
+        for _ in 0..<100 where try await status("{{.Image}}") == "myapp:v2\n" { break }
+        let second = try await deploy(web("v3"))
+        #expect(
+            second.code == 1 && second.errors.contains("is being deployed by")
+                && second.errors.contains("--force")
+        )
+        #expect(try await swarm.skep("rollout", "abort", "s").code == 0)
+        #expect(try await status() == "myapp:v1 4\n")
+        #expect(try await deploy(web("v3"), "--wait").code == 0)
+    }
+
+    @Test func `bad input is rejected before anything changes`() async throws {
+        let cycle =
+            "  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [c]}\n  c: {image: x, depends_on: [b]}\n"
+        #expect(try await deploy(cycle, "--ordered").errors.contains("cycle: b → c → b"))
+        #expect(
+            try await deploy("  a: {image: x, depends_on: [z]}\n", "--ordered").errors.contains(
+                "depends on z"
+            )
+        )
+        #expect(try await deploy(web("v1"), "--steps", "50%,25%").code == 64)
+        #expect(try await deploy(web("v1"), "--bake", "1m").errors.contains("need canary steps"))
+        #expect(
+            try await deploy(web("v1", labels: "skep.canary.steps: half")).errors.contains(
+                "invalid canary step \"half\""
+            )
+        )
+        #expect(try await deploy(web("v1"), "--max-errors", "0").code == 64)
+        #expect(
+            try await swarm.skep("rollout", "status", "s").errors.contains(
+                "no such service or stack"
+            )
+        )
+    }
+
+    @Test func `a plan shows the waves and the settings that lose requests`() async throws {
+        let text =
+            "services:\n  db: {image: x, volumes: [\"/d\"]}\n  web: {image: x, depends_on: [db], ports: [\"80:80\"], deploy: {labels: [traefik.http.services.w.loadbalancer.server.port=80]}}\n"
+        let plan = try await swarm.skep(
+            "plan",
+            "-c",
+            try swarm.write(text, to: "s.yml"),
+            "s",
+            "--ordered"
+        ).output
+        for line in [
+            "Wave 1: s_db", "Wave 2: s_web", "\ns_web: one replica", "s_web: a published port",
+            "s_web: Traefik",
+        ] {
+            #expect(plan.contains(line), "\(plan)")
+        }
+    }
+}

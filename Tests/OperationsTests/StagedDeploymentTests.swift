@@ -1,0 +1,160 @@
+import Basics
+import Operations
+import SwarmModel
+import SwarmStore
+import Testing
+
+struct StagedDeploymentTests {
+    private var cluster: TestCluster
+
+    init() throws {
+        cluster = try TestCluster()
+        for name in ["db", "web"] { try cluster.create(name, replicas: 2) }
+    }
+
+    private var record: DeploymentRecord? { DeploymentRecord(of: "s", in: cluster.store) }
+    private func runner(_ name: String) -> StagedDeployment.Runner {
+        .init(owner: name, author: name, describedBy: nil)
+    }
+
+    /// Plans one wave for each of db, migrate, extra and web. Only db and web exist at first.
+    private func deployment(
+        web: String = "plain:2.0",
+        migration: String = "plain:exit0",
+        isAtomic: Bool = true,
+        by name: String = "a"
+    ) -> StagedDeployment {
+        let waves = [
+            ("db", "plain:2.0"), ("migrate", migration), ("extra", "plain:2.0"), ("web", web),
+        ].map { name, image in
+            let stored = cluster.store.service(named: name)?.userSpec
+            var spec = stored ?? ServiceSpec(name: name)
+            spec.task.container.image = image
+            if name == "migrate" {
+                (spec.mode, spec.task.restart) = (
+                    .replicatedJob(maxConcurrent: 1, totalCompletions: 1),
+                    RestartPolicy(condition: .none)
+                )
+            }
+            return [
+                StagedDeployment.Item(
+                    name: name,
+                    spec: stored?.task.container.image == image ? nil : spec
+                )
+            ]
+        }
+        var options = RolloutOptions()
+        options.isAtomic = isAtomic
+        return StagedDeployment(
+            of: "s",
+            waves: waves,
+            options: options,
+            runner: runner(name),
+            in: cluster.snapshot
+        )
+    }
+
+    /// Runs a deployment until it ends, or until skep crashes after a number of commands.
+    ///
+    /// - Parameters:
+    ///   - deployment: The deployment.
+    ///   - limit: The number of commands before the crash.
+    ///   - losesResponses: Whether each command takes effect but appears to have timed out.
+    /// - Returns: The deployment's final state.
+    @discardableResult
+    private mutating func run(
+        _ deployment: StagedDeployment,
+        crashAfter limit: Int = .max,
+        losesResponses: Bool = false
+    ) -> StagedDeployment {
+        var (deployment, sent) = (deployment, 0)
+        for _ in 0..<1_000 where deployment.outcome == nil {
+            for command in deployment.supervise(cluster.snapshot) {
+                guard sent < limit else { return deployment }
+                sent += 1
+                let result = cluster.recorded(command)
+                deployment.receive(
+                    losesResponses ? .failure(EngineError(status: 0, message: "lost")) : result,
+                    now: cluster.now
+                )
+            }
+            _ = deployment.look(at: cluster.snapshot)
+            cluster.run(.milliseconds(500))
+        }
+        return deployment
+    }
+
+    private var migrations: Int { cluster.store.allTasks.count { $0.serviceName == "migrate" } }
+    private var images: Set<String> { Set(["db", "extra", "web"].flatMap { cluster.images($0) }) }
+
+    @Test(arguments: [false, true])
+    mutating func `each wave starts after the one before, and a job runs once`(losesResponses: Bool)
+        throws
+    {
+        try cluster.create("migrate") {
+            $0.mode = .replicatedJob(maxConcurrent: 1, totalCompletions: 1);
+            $0.task.container.image = "other:exit0"
+        }
+        let before = try cluster.service("migrate").jobStatus?.iteration
+        #expect(run(deployment(), losesResponses: losesResponses).outcome == .done)
+        let tasks = cluster.store.allTasks.filter {
+            $0.image.hasPrefix("plain:") && $0.image != "plain:1.0"
+        }
+        #expect(
+            tasks.sorted { $0.meta.createdAt < $1.meta.createdAt }.map(\.serviceName) == [
+                "db", "db", "migrate", "extra", "web", "web",
+            ]
+        )
+        #expect(
+            try cluster.service("migrate").jobStatus?.iteration == before.map { $0 + 1 }
+                && record == nil
+        )
+    }
+
+    @Test mutating func `a failure in the last wave undoes the others, but not the job`() throws {
+        let specs = cluster.store.services.map(\.spec)
+        let result = run(deployment(web: "plain:crash"))
+        #expect(result.outcome == .failed && result.isUndone && result.progress.jobs == ["migrate"])
+        #expect(cluster.store.services.map(\.spec).filter { !$0.mode.isJob } == specs)
+        #expect(images == ["plain:1.0"] && migrations == 1 && record == nil)
+    }
+
+    @Test mutating func `a failed migration stops the deployment, and runs again on a retry`()
+        throws
+    {
+        #expect(run(deployment(migration: "plain:exit1", isAtomic: false)).outcome == .failed)
+        #expect(
+            cluster.images("web") == ["plain:1.0", "plain:1.0"]
+                && record?.isActive(at: cluster.now) == false
+        )
+        let iteration = try cluster.service("migrate").jobStatus?.iteration
+        run(deployment(migration: "plain:exit1", by: "b"))
+        #expect(try cluster.service("migrate").jobStatus?.iteration != iteration)
+        #expect(images == ["plain:1.0"])
+    }
+
+    @Test(arguments: 1...9, [false, true])
+    mutating func `after a crash, another skep resumes or undoes the deployment`(
+        commands: Int,
+        undoes: Bool
+    ) throws {
+        try #require(run(deployment(), crashAfter: commands).outcome == nil)
+        #expect(run(deployment(by: "b")).failure?.contains("is being deployed by a") == true)
+        cluster.run(.seconds(60))
+        let result = run(
+            undoes
+                ? StagedDeployment(undoing: "s", runner: runner("c"), in: cluster.snapshot)
+                : deployment(by: "c")
+        )
+        #expect(result.outcome == .done && record == nil && migrations <= 1)
+        #expect(images == [undoes ? "plain:1.0" : "plain:2.0"])
+    }
+
+    @Test mutating func `an undo keeps a service that another client has deployed since`() throws {
+        run(deployment(), crashAfter: 3)
+        try cluster.docker(try cluster.update("db") { $0.task.container.image = "plain:9.0" })
+        run(StagedDeployment(undoing: "s", runner: runner("b"), in: cluster.snapshot))
+        cluster.run(.seconds(30))
+        #expect(cluster.images("db") == ["plain:9.0", "plain:9.0"])
+    }
+}

@@ -1,0 +1,62 @@
+import Basics
+import Operations
+import SwarmModel
+import SwarmStore
+
+// Checks canaries and staged deployments.
+extension OperationWatch {
+    /// Checks that skep's own write does not give a canary more tasks than its step has.
+    func checkBatch(_ after: Service, in store: Store, _ findings: inout Findings) {
+        guard let canary = ServiceCanary(after, in: store), !canary.state.isAtLastStep,
+            let config = after.spec.update
+        else { return }
+        let updated = Set(
+            store.tasks(of: after.id).filter {
+                $0.isDesired && $0.isLive && $0.image == after.image
+            }.map(\.slotKey)
+        ).count
+        let limit = (0..<canary.state.plan.count - 1).map(canary.target).max() ?? 0
+        let parallelism = (after.userSpec.update ?? .standard).parallelism
+        findings.expect(
+            updated + Int(config.parallelism) <= limit && config.parallelism <= parallelism,
+            .canaryKeepsItsShare,
+            "skep adds \(config.parallelism) tasks to the \(updated) of \(after.name), whose canary has at most \(limit)"
+        )
+    }
+
+    func checkWave(
+        after services: [ServiceID],
+        in store: Store,
+        now: Moment,
+        _ findings: inout Findings
+    ) {
+        guard let service = services.last.flatMap({ store.service($0) }),
+            let model = models[service.id],
+            model.lastClientWrite == model.lastDeployment, isUndisturbed(at: now)
+        else { return }
+        let tasks = store.tasks(of: service.id).filter { $0.isDesired && $0.state == .running }
+        findings.expect(
+            tasks.allSatisfy { $0.image == service.image }
+                && tasks.count >= service.spec.mode.replicas ?? 0 || !Self.isGood(service.image),
+            .wavesAreOrdered,
+            "a wave started while \(service.name) ran \(tasks.map(\.image))"
+        )
+    }
+
+    func checkUndo(
+        of baselines: [DeploymentRecord.Baseline],
+        in store: Store,
+        _ findings: inout Findings
+    ) {
+        for baseline in baselines {
+            guard let service = store.service(named: baseline.name), let model = models[service.id],
+                model.lastClientWrite == model.lastDeployment
+            else { continue }
+            findings.expect(
+                service.spec == baseline.spec,
+                .undoRestoresStack,
+                "the undo left \(service.name) with \(service.image)"
+            )
+        }
+    }
+}
