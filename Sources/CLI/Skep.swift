@@ -54,7 +54,7 @@ struct Skep: AsyncParsableCommand {
                 subcommands: [
                     DrainCommand.self, ActivateCommand.self, RebalanceCommand.self,
                     PromoteCommand.self, DemoteCommand.self, MaintenanceCommand.self,
-                    PruneCommand.self, CleanupCommand.self,
+                    PruneCommand.self, CleanupCommand.self, BackupCommand.self, RestoreCommand.self,
                 ]
             ),
             CommandGroup(name: "Learning", subcommands: [LearnCommand.self, ServeCommand.self]),

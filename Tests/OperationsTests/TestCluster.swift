@@ -17,8 +17,8 @@ struct TestCluster {
     private(set) var fewestRunning: [String: Int] = [:]
     private var requests: RequestID = 0
 
-    init(managers: Int = 1, workers: Int = 3) throws {
-        world = World(seed: 5, catalog: .standard, name: "test", preloadsImages: true)
+    init(managers: Int = 1, workers: Int = 3, seed: UInt64 = 5) throws {
+        world = World(seed: seed, catalog: .standard, name: "test", preloadsImages: true)
         for number in 1...(managers + workers) {
             try docker(
                 .addNode(

@@ -91,11 +91,15 @@ struct RolloutResult: Sendable {
     private func row(_ service: ServiceWatch) -> CommandReport.Row {
         let image = snapshot.store.service(service.id)?.spec.task.container.image ?? ""
         let (word, color) = service.state.mark
+        // The watch ended before the rollback, so its count is out of date.
+        let up =
+            isRolledBack && service.state != .done
+            ? snapshot.store.tally(of: service.id).running : service.up
         return CommandReport.Row(
             name: service.name,
             json: [
                 "Name": .string(service.name), "ID": .string("\(service.id)"),
-                "State": .string(word), "Running": .number("\(service.up)"),
+                "State": .string(word), "Running": .number("\(up)"),
                 "Wanted": .number("\(service.desired)"), "Image": .string(image),
                 "Reason": .string(service.state.reason), "Paused": .bool(service.isPaused),
                 "Canary": canaries[service.id]?.json ?? .null,
@@ -106,7 +110,7 @@ struct RolloutResult: Sendable {
                 service.isPaused && !service.hasFailed
                     ? .init(canaries[service.id] == nil ? "PAUSED" : "canary", .warning)
                     : .init(word, color),
-                .init("\(service.up)/\(service.desired)"), .init(ImageMessages.short(image)),
+                .init("\(up)/\(service.desired)"), .init(ImageMessages.short(image)),
             ]
         )
     }

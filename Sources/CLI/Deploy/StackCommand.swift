@@ -3,11 +3,11 @@ import Basics
 import Compose
 import SwarmModel
 
-/// `skep stack`: inspects Compose files without a cluster.
+/// `skep stack`: inspects and exports Compose files.
 struct StackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stack",
-        abstract: "Inspect Compose files without a cluster.",
+        abstract: "Inspect Compose files, or export a running stack.",
         discussion: """
             Use `skep plan` to compare Compose files with a running stack, and `skep deploy` to \
             deploy them.
@@ -16,7 +16,7 @@ struct StackCommand: AsyncParsableCommand {
               skep stack config -c base.yml -c prod.yml
               skep stack specs -c stack.yml shop
             """,
-        subcommands: [StackSpecsCommand.self, StackConfigCommand.self]
+        subcommands: [StackSpecsCommand.self, StackConfigCommand.self, StackExportCommand.self]
     )
 
     static func complain(_ text: String) { StandardOutput.writeError(TerminalText(text + "\n")) }

@@ -98,7 +98,7 @@ struct StackDeployOptions: ParsableArguments {
     func request(_ progress: ProgressLine) throws -> StackRequest {
         do {
             let stack = try StackFiles.load(input.files, rules: rules)
-            for warning in stack.warnings { progress.warn(warning.message) }
+            for warning in stack.warnings(isOrdered: ordered) { progress.warn(warning) }
             let options = StackOptions(
                 prune: prune,
                 resolveImage: resolveImage,
@@ -110,6 +110,19 @@ struct StackDeployOptions: ParsableArguments {
             return request
         } catch {
             throw Failure(error)
+        }
+    }
+}
+
+extension ComposeStack {
+    /// The warnings to print. `depends_on` has an effect in an ordered deployment.
+    func warnings(isOrdered: Bool) -> [String] {
+        warnings.compactMap { warning in
+            guard isOrdered, case .withoutEffect(let options) = warning else {
+                return warning.message
+            }
+            let others = options.filter { $0 != "depends_on" }
+            return others.isEmpty ? nil : ComposeWarning.withoutEffect(others).message
         }
     }
 }

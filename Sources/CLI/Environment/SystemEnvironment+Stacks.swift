@@ -28,7 +28,12 @@ extension SystemEnvironment {
             let plan = StackPlan(request, in: await session.snapshot().store)
             if let rejection = plan.rejection, !rejection.hasReplacement { throw rejection }
             if plan.successors.isEmpty { remember(request, for: operation) }
-            return .success(Self.text(of: plan, warnings: notes + stack.warnings.map(\.message)))
+            return .success(
+                Self.text(
+                    of: plan,
+                    warnings: notes + stack.warnings(isOrdered: call.rollout.isOrdered)
+                )
+            )
         } catch {
             return .failure(EngineError(status: 400, message: "\(error)"))
         }

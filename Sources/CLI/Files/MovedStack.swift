@@ -14,6 +14,24 @@ enum MovedStack {
     /// - Returns: notices for the user.
     /// - Throws: an error if a file conflicts or the destination lacks a secret.
     static func write(_ stack: StackSpecs, to file: String, for store: Store) throws -> [String] {
+        let export = try export(stack, to: file, for: store)
+        let missing = export.secrets.filter { store.secret(named: $0) == nil }
+        guard missing.isEmpty else {
+            let lines = missing.map { ":docker secret create \($0) FILE" }.joined(separator: ", ")
+            let message =
+                """
+                wrote \(file), but secrets cannot be exported. Create them in this cluster with \
+                \(lines)
+                """
+            throw Failure(([message] + export.warnings).joined(separator: "; "))
+        }
+        return ["wrote \(file); the stack keeps running in the source cluster"]
+            + export.warnings
+    }
+
+    /// Writes the files, in which the objects of `store` that belong to other stacks are external.
+    static func export(_ stack: StackSpecs, to file: String, for store: Store) throws -> StackExport
+    {
         func isOthers(_ labels: [String: String]) -> Bool {
             labels[StackLabel.namespace] != stack.name
         }
@@ -28,10 +46,7 @@ enum MovedStack {
         for (path, data) in files
         where manager.fileExists(atPath: path) && manager.contents(atPath: path) != data {
             throw Failure(
-                """
-                \(path) already exists with different contents: specify another directory after \
-                the tab name
-                """
+                "\(path) already exists with different contents: specify another directory"
             )
         }
         for (path, data) in files {
@@ -44,17 +59,6 @@ enum MovedStack {
             )
             try data.write(to: directory, options: .atomic)
         }
-        let missing = export.secrets.filter { store.secret(named: $0) == nil }
-        guard missing.isEmpty else {
-            let lines = missing.map { ":docker secret create \($0) FILE" }.joined(separator: ", ")
-            let message =
-                """
-                wrote \(file), but secrets cannot be exported. Create them in this cluster with \
-                \(lines)
-                """
-            throw Failure(([message] + export.warnings).joined(separator: "; "))
-        }
-        return ["wrote \(file); the stack keeps running in the source cluster"]
-            + export.warnings
+        return export
     }
 }

@@ -48,6 +48,8 @@ extension ClusterCommand {
         case .createConfig(let spec): store.config(named: spec.name) != nil
         case .createService(let spec): store.service(named: spec.name) != nil
         case .removeService(let id): store.service(id) == nil
+        case .createNetwork(let spec): store.network(named: spec.name) != nil
+        case .updateCluster(let version, _): store.cluster.meta.version != version
         case .removeConfig(let id): store.config(id) == nil
         default: true
         }

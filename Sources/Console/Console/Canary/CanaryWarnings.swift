@@ -41,3 +41,7 @@ extension ForecastWarning {
         }
     }
 }
+
+extension Forecast {
+    var endsInCanary: Bool { endsPaused && services.contains { $0.spec?.canary != nil } }
+}

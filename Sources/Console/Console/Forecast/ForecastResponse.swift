@@ -90,6 +90,7 @@ struct ForecastResponse {
                 "The change succeeds, but one more manager failure would break the quorum", .warn
             )
         }
+        if forecast.endsInCanary { return ("The canary waits at its step", .ok) }
         if forecast.endsPaused { return ("The update is paused until you resume it", .ok) }
         if forecast.replicas.isEmpty { return ("No tasks move", .ok) }
         let short = forecast.services.filter(\.isShort)

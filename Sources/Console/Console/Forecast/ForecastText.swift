@@ -297,6 +297,9 @@ struct ForecastText {
         }
         if forecast.endsPaused {
             let length = Self.length(forecast.lastMove)
+            if forecast.endsInCanary {
+                return Line("  Reaches the canary step in about \(length)", .ok)
+            }
             return Line("  Pauses after about \(length) until you resume the update", .ok)
         }
         if forecast.isStuck {

@@ -9,7 +9,7 @@ extension ProbeFeature.Run {
 
     var status: Span {
         Span(
-            isSimulated ? "\(log.summary) (simulated)" : log.summary,
+            log.summary,
             log.failed > 0 || log.succeeded == 0 ? .bad : .ok
         )
     }
@@ -30,9 +30,9 @@ extension Painter {
         )
         let length = (period.upperBound - period.lowerBound) / max(1, width)
         for bucket in run.log.buckets.reversed().prefix(while: { $0.start >= period.lowerBound }) {
-            // A bucket can be wider than a column.
+            // A bucket and the pause before the next request can be wider than a column.
             let first = Int((bucket.start - period.lowerBound) / length)
-            for index in first..<first + max(1, Int((.milliseconds(250) / length).rounded(.up)))
+            for index in first..<first + max(1, Int((.milliseconds(400) / length).rounded(.up)))
             where index < width {
                 cells[index] = (
                     cells[index].succeeded + bucket.succeeded, cells[index].failed + bucket.failed,
@@ -53,7 +53,10 @@ extension Painter {
             (requests, "probe", Line(marks), run.status),
             (
                 latency, "latency", Line(String(bars).safe, .accent),
-                Span("up to \(Int(slowest / .milliseconds(1))) ms", .dim)
+                Span(
+                    run.isSimulated ? "simulated" : "up to \(Int(slowest / .milliseconds(1))) ms",
+                    .dim
+                )
             ),
         ]
         for (rect, title, plot, status) in rows where !rect.isEmpty {

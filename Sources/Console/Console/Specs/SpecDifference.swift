@@ -19,6 +19,8 @@ extension ClusterState {
         SpecDifference.between(old, new) { store.network($0)?.name ?? $0.short }
             // The literal value "none" looks the same as an empty value, so hide that difference.
             .filter { $0.oldText != $0.newText }
+            // The update config already shows each change of the canary's state.
+            .filter { $0.field != "deploy.labels skep.canary" }
     }
 
     /// Describes how an object changed, so that the user can review an open confirmation dialog.

@@ -35,6 +35,8 @@ package struct Canary: Sendable {
     package let isManual: Bool
     /// Whether the step passes only when a skep that knows its gates has run them.
     package let hasGates: Bool
+    /// Whether the step's tasks have run for the update's monitor period.
+    private(set) var isMonitored = false
     private let isFull: Bool
 
     package init?(of service: Service, in store: Store, now: Moment) {
@@ -61,6 +63,7 @@ package struct Canary: Sendable {
         } else if arrivals.count == members.count, let arrival = arrivals.max() {
             let bake = isFull ? .zero : members.map(\.monitor).reduce(plan.bake, max)
             phase = now - arrival >= bake ? .baked : .baking(left: bake - (now - arrival))
+            isMonitored = members.allSatisfy { now - arrival >= $0.monitor }
         } else {
             phase = .updating
         }

@@ -26,10 +26,10 @@ package struct CanarySupervisor: Sendable {
         }
     }
 
-    /// Whether every canary has reached its step and stays there for now.
+    /// Whether every canary has reached its step, and has survived the monitor period.
     var isHolding: Bool {
         !canaries.isEmpty && decisions.isEmpty
-            && canaries.allSatisfy { $0.isHolding && !isAborting($0) }
+            && canaries.allSatisfy { $0.isMonitored && !isAborting($0) }
     }
 
     package mutating func passGates(of step: Canary.StepID) { passedGates.insert(step) }

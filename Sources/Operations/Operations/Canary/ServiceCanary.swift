@@ -123,7 +123,8 @@ package struct ServiceCanary: Sendable {
     /// When the service reached a step, or `nil` if it has not.
     func arrival(at step: Int, in store: Store, now: Moment) -> Moment? {
         let target = target(at: step)
-        guard starts.count >= target else { return nil }
+        // Swarm stops scheduling a pending task when the spec changes (NSN-3), so wait for all of them.
+        guard starts.count >= max(target, updated) else { return nil }
         if state.plan.isLast(step) {
             guard state.isAtLastStep, RolloutSupervisor.isComplete(service, in: store, now: now)
             else { return nil }

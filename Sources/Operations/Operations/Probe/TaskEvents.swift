@@ -60,6 +60,9 @@ struct TaskEvents: Sendable {
     mutating func record(_ store: Store, now: Moment, keeping time: Duration) {
         defer { self.store = store }
         for change in self.store.map({ store.differences(from: $0).tasks }) ?? [] {
+            if change.after == nil, let id = change.before?.id, lives[id]?.ended == nil {
+                lives[id]?.ended = now
+            }
             guard let task = change.after, task.state >= .running, task.jobIteration == nil else {
                 continue
             }
@@ -88,7 +91,7 @@ struct TaskEvents: Sendable {
         }
         lives = lives.filter {
             now - $0.value.task.meta.updatedAt < time
-                || $0.value.stopRequested != nil && $0.value.task.isLive
+                || $0.value.stopRequested != nil && $0.value.ended == nil
         }
     }
 
@@ -97,7 +100,7 @@ struct TaskEvents: Sendable {
         lives.values.contains { life in
             let limit =
                 (life.task.spec.value.container.stopGracePeriod ?? .seconds(10)) + .seconds(10)
-            return life.task.isLive && life.stopRequested.map { now - $0 < limit } == true
+            return life.ended == nil && life.stopRequested.map { now - $0 < limit } == true
         }
     }
 

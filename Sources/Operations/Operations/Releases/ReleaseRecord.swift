@@ -72,6 +72,36 @@ package struct ReleaseRecord: Codable, Sendable {
         }
     }
 
+    /// The command that stores the releases of a backup, or `nil` if the service has a history of
+    /// its own or is not at the last of those releases.
+    static func restoring(_ releases: [Release], of service: Service, in store: Store, now: Moment)
+        -> ClusterCommand?
+    {
+        guard releases.count > 1, var last = releases.last, service.previousSpec == nil,
+            configs(of: service.id, in: store).isEmpty,
+            last.spec.hasNoDifferences(from: service.spec)
+        else { return nil }
+        last.spec = service.spec
+        return Self(releases: releases.dropLast() + [last], now: now).creation(
+            for: service,
+            generation: 1
+        )
+    }
+
+    private init(releases: [Release], now: Moment) { (self.releases, writtenAt) = (releases, now) }
+
+    fileprivate func creation(for service: Service, generation: Int) -> ClusterCommand {
+        var labels = [Self.label: service.id.description]
+        labels[StackLabel.namespace] = service.stack
+        return .createConfig(
+            ConfigSpec(
+                name: "skep-releases.\(service.id).\(generation)",
+                labels: labels,
+                data: data
+            )
+        )
+    }
+
     fileprivate var data: [UInt8] { Array(((try? OrderedJSON.compact(self)) ?? "").utf8) }
 
     /// Returns the configs that hold a service's release history, oldest first.
@@ -158,15 +188,7 @@ package struct ReleaseBookkeeping: Sendable {
         let old = ReleaseRecord.configs(of: service.id, in: store)
         if old.contains(where: ReleaseRecord.isFromNewerSkep) { return [] }
         let generation = (old.last.map(ReleaseRecord.generation) ?? 0) + 1
-        var labels = [ReleaseRecord.label: service.id.description]
-        labels[StackLabel.namespace] = service.stack
-        write = .createConfig(
-            ConfigSpec(
-                name: "skep-releases.\(service.id).\(generation)",
-                labels: labels,
-                data: record.data
-            )
-        )
+        write = record.creation(for: service, generation: generation)
         return old
     }
 }

@@ -136,5 +136,11 @@ extension KoreanTexts {
             %@: 카나리가 끝나고 모든 태스크가 새 릴리스로 바뀝니다
         To try a canary of a bad release, use the tag v5-errors and choose Canary.
             잘못된 릴리스로 카나리를 시험하려면 태그 v5-errors를 입력하고 카나리를 선택하세요.
+        Reaches the canary step in about %@
+            약 %@ 뒤에 카나리 단계에 도달합니다
+        The canary waits at its step
+            카나리가 현재 단계에서 기다립니다
+        simulated
+            시뮬레이션
         """#
 }

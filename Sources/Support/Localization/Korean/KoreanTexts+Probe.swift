@@ -12,8 +12,6 @@ extension KoreanTexts {
             프로브: %@
         probe stopped: %@
             프로브 중지됨: %@
-        %@ (simulated)
-            %@ (시뮬레이션)
         no request has succeeded yet (%@ failed)
             아직 성공한 요청이 없습니다(실패 %@개)
         %@ requests, %@ failed

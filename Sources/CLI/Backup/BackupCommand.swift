@@ -1,0 +1,110 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import ContainerShell
+import FoundationEssentials
+import Glibc
+import Operations
+import POSIX
+import SwarmModel
+import SwarmStore
+
+/// `skep backup -o FILE`: saves a swarm's objects and settings.
+struct BackupCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "backup",
+        abstract: "Save the swarm's services, networks, configs and settings.",
+        discussion: """
+            Reads the swarm through the Engine API, so no manager is stopped. The backup does \
+            not contain secrets, volumes or registry credentials. Only you can read the file, \
+            because environment variables and configs can be sensitive.
+
+            Examples:
+              skep backup -o swarm.tar
+            """
+    )
+
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("File to write. An existing file is replaced.", valueName: "file"),
+        completion: .file()
+    )
+    var output: String
+
+    @Flag(name: .shortAndLong, help: "Print errors only.")
+    var quiet = false
+
+    @OptionGroup var target: TargetOptions
+
+    func run() async throws {
+        let progress = ProgressLine(isQuiet: quiet)
+        try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
+            let backup = try await Self.backup(of: session)
+            let json = Array((try OrderedJSON.indented(backup) + "\n").utf8)
+            try Self.writePrivately(
+                SingleFileArchive.bytes(of: json, named: SwarmBackup.fileName, at: .now),
+                to: output
+            )
+            let counts = [
+                (backup.services.count, "service"), (backup.networks.count, "network"),
+                (backup.configs.count, "config"), (backup.nodes.count, "node"),
+            ]
+            progress.note(
+                "wrote \(output): "
+                    + counts.map { "\($0) \($1)\($0 == 1 ? "" : "s")" }.joined(separator: ", ")
+            )
+            for (noun, names) in [("secrets", backup.secrets), ("volumes", backup.volumes)]
+            where !names.isEmpty {
+                progress.note(
+                    "these \(noun) are not in the backup: \(names.joined(separator: ", "))"
+                )
+            }
+            return .done
+        }
+    }
+
+    /// Fails instead of returning a backup that silently lacks objects.
+    private static func backup(of session: any ClusterSession) async throws -> SwarmBackup {
+        let snapshot = await session.snapshot()
+        if let lost = snapshot.lostContact {
+            throw Failure("the cluster is unreachable: \(lost.reason)")
+        }
+        guard snapshot.unreadable.isEmpty else {
+            throw Failure(
+                "skep cannot read \(snapshot.unreadable.count) of the swarm's objects. Run skep status to list them."
+            )
+        }
+        var specs: [ServiceID: JSONValue] = [:]
+        for service in snapshot.store.services {
+            guard let text = await session.json(of: .service(service.id)) else {
+                throw Failure(
+                    "cannot read service \(service.name). If it was just removed, try again."
+                )
+            }
+            specs[service.id] = try JSONValue(bytes: Array(text.utf8))["Spec"]
+        }
+        let store = try await session.addingPredefinedNetworks(to: snapshot.store)
+        return try SwarmBackup(store, specs: specs, now: snapshot.now, time: .now)
+    }
+
+    /// Replaces the file atomically, so that a failure leaves the previous backup intact.
+    private static func writePrivately(_ bytes: [UInt8], to path: String) throws {
+        var existing = stat()
+        guard stat(path, &existing) != 0 || existing.st_mode & S_IFMT == S_IFREG else {
+            throw Failure("cannot write \(path): it is not a regular file")
+        }
+        var template = Array((path + ".XXXXXX").utf8CString)
+        let descriptor = mkstemp(&template)
+        guard descriptor >= 0, let file = fdopen(descriptor, "w") else {
+            throw Failure("cannot write \(path): \(String(cString: strerror(errno)))")
+        }
+        defer { fclose(file) }
+        guard fwrite(bytes, 1, bytes.count, file) == bytes.count, fflush(file) == 0,
+            fsync(descriptor) == 0, rename(template, path) == 0
+        else {
+            let reason = String(cString: strerror(errno))
+            unlink(template)
+            throw Failure("cannot write \(path): \(reason)")
+        }
+    }
+}

@@ -1,0 +1,151 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import ContainerShell
+import Operations
+import POSIX
+import SwarmModel
+import SwarmStore
+
+/// `skep restore FILE`: adds the objects of a backup to a swarm.
+struct RestoreCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "restore",
+        abstract: "Create the objects of a backup that the swarm lacks.",
+        discussion: """
+            Works on any swarm, and can be repeated. It never replaces or removes a service, \
+            network or config. If a secret is missing, it names the secret and changes nothing.
+
+            Examples:
+              skep restore swarm.tar --dry-run
+              skep restore swarm.tar --rehearse --nodes 3
+              skep restore swarm.tar
+            """
+    )
+
+    @Argument(
+        help: ArgumentHelp("File that `skep backup` wrote.", valueName: "file"),
+        completion: .file()
+    )
+    var file: String
+
+    @Flag(name: .customLong("dry-run"), help: "Print the plan. Exits with 2 if there are changes.")
+    var isDryRun = false
+
+    @Flag(help: "Restore onto a temporary simulated cluster, and report what would not fit.")
+    var rehearse = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Number of simulated nodes for --rehearse. (default: as in the backup)",
+            valueName: "count"
+        )
+    )
+    var nodes: Int?
+
+    @Flag(help: "Also create the jobs, which runs them.")
+    var runJobs = false
+
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    private static let sizeLimit = 256 << 20
+
+    func validate() throws {
+        guard nodes == nil || rehearse else { throw ValidationError("--nodes requires --rehearse") }
+        guard (1...1_000).contains(nodes ?? 1) else {
+            throw ValidationError("--nodes must be from 1 to 1000")
+        }
+        guard !rehearse || !isDryRun else {
+            throw ValidationError("use either --dry-run or --rehearse")
+        }
+    }
+
+    func run() async throws {
+        let (progress, backup) = (output.progress, try read())
+        var options = RestorePlan.Options()
+        options.runsJobs = runJobs
+        if rehearse {
+            let rehearsal = try await RestoreRehearsal(of: backup, options, nodes: nodes)
+            try output.print(rehearsal.report, after: progress)
+            return try (rehearsal.problems.isEmpty ? CommandEnd.done : .failed).finish()
+        }
+        try await ScriptRun(target: target, progress: progress, onlyReads: isDryRun).run {
+            [options] session in
+            var options = options
+            for name in backup.usedNetworks {
+                if let found = try await session.network(called: name), found.scope == "swarm" {
+                    options.networks[name] = found.id
+                }
+            }
+            let snapshot = await session.snapshot()
+            let plan = try RestorePlan(backup, options, in: snapshot.store, now: snapshot.now)
+            try output.print(Self.report(of: plan, backup), after: progress)
+            guard plan.missing.isEmpty else {
+                throw Failure(
+                    "nothing was changed. First create: \(plan.missing.joined(separator: ", "))"
+                )
+            }
+            if isDryRun { return plan.hasChanges ? .changes : .done }
+            try await session.writeGate.check()
+            var restore = SwarmRestore(backup, options)
+            try await NodeWork(session: session, progress: progress, throwsRejections: false)
+                .follow(&restore, named: "restore") { "objects left: \($0.remaining)" }
+            if let failure = restore.failure {
+                throw Failure("\(failure). Fix the cause, and run the restore again.")
+            }
+            if plan.hasChanges {
+                progress.note(
+                    "The backup is restored. Run skep status to see whether its tasks start."
+                )
+            }
+            return .done
+        }
+    }
+
+    private func read() throws -> SwarmBackup {
+        let bytes = try InputFile.read(StackFiles.expanded(file), limit: Self.sizeLimit)
+        // An extracted file works too, so that it can be edited.
+        let json = SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes) ?? bytes
+        do { return try SwarmBackup(json: json) } catch { throw Failure("\(file): \(error)") }
+    }
+
+    private static func report(of plan: RestorePlan, _ backup: SwarmBackup) -> CommandReport {
+        var report = CommandReport(
+            schema: "skep.restore/1",
+            list: "Changes",
+            titles: plan.items.isEmpty ? [] : ["ACTION", "KIND", "NAME", "NOTE"]
+        )
+        report.facts = [
+            .init(key: "CreatedAt", value: .string(backup.createdAt)),
+            .init(key: "Missing", value: JSONValue(plan.missing)),
+            .init(key: "Volumes", value: JSONValue(backup.volumes)),
+        ]
+        report.rows = plan.items.map { item in
+            let isChange = item.action == .create || item.action == .update
+            return CommandReport.Row(
+                name: item.name,
+                json: [
+                    "Action": .string(item.action.rawValue), "Kind": .string(item.kind),
+                    "Name": .string(item.name), "Note": .string(item.note),
+                ],
+                cells: [
+                    .init(item.action.rawValue, isChange ? .good : .warning), .init(item.kind),
+                    .init(item.name), .init(item.note),
+                ]
+            )
+        }
+        if !plan.hasChanges {
+            report.remarks = [.init("No changes.")]
+        } else if !backup.volumes.isEmpty {
+            let names = backup.volumes.joined(separator: ", ")
+            report.remarks = [
+                .init(
+                    "The backup has no volume data. Restore these volumes before their services start: \(names)",
+                    .warning
+                )
+            ]
+        }
+        return report
+    }
+}

@@ -1,0 +1,51 @@
+import ArgumentParser
+import ClusterSession
+import Compose
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// `skep stack export STACK`: writes a running stack as a Compose file.
+struct StackExportCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "export",
+        abstract: "Write a running stack as a Compose file.",
+        discussion: """
+            Writes stack.yml and the stack's configs to a directory. Secrets are declared as \
+            external. A file with other contents is never overwritten.
+
+            Examples:
+              skep stack export shop
+              skep stack export shop -o exported
+            """
+    )
+
+    @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
+    var name: String
+
+    @Option(
+        name: .shortAndLong,
+        help: ArgumentHelp("Directory to write. (default: STACK-stack)", valueName: "directory"),
+        completion: .directory
+    )
+    var output: String?
+
+    @OptionGroup var target: TargetOptions
+
+    func run() async throws {
+        let progress = ProgressLine()
+        try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
+            let store = try await session.addingPredefinedNetworks(to: session.snapshot().store)
+            let services = store.services.filter { $0.stack == name }
+            guard !services.isEmpty else { throw Failure("no such stack: \(name)") }
+            var stack = store.stackSpecs(of: services, named: name)
+            stack.services = services.sorted { $0.name < $1.name }.map(\.userSpec)
+            let file =
+                (output ?? name.replacing("/", with: "_") + "-stack") + "/" + StackExport.fileName
+            let export = try MovedStack.export(stack, to: file, for: store)
+            for warning in export.warnings { progress.warn(warning) }
+            progress.note("wrote \(file)")
+            return .done
+        }
+    }
+}

@@ -1,0 +1,281 @@
+package import Basics
+import SwarmModel
+package import SwarmStore
+
+/// What a swarm lacks of a backup.
+///
+/// A restore only adds. An object that exists with other contents is kept and reported.
+package struct RestorePlan: Sendable {
+    package struct Options: Sendable {
+        /// Whether to create the jobs, which makes Swarm run them.
+        package var runsJobs = false
+        /// The IDs of networks that snapshots do not list, such as `host`.
+        package var networks: [String: NetworkID] = [:]
+
+        package init() {}
+    }
+
+    package struct Item: Sendable {
+        package enum Action: String, Sendable {
+            case create, update, keep
+            /// The object is not restored.
+            case skip
+        }
+
+        package let kind: String
+        package let name: String
+        package let action: Action
+        package let note: String
+        /// The command, or `nil` if there is none or it needs objects that do not exist yet.
+        var command: ClusterCommand?
+    }
+
+    /// The objects that are not already as in the backup, in the order in which they are restored.
+    package private(set) var items: [Item] = []
+    /// The objects that services need and that the restore cannot create, such as `secret db`.
+    package private(set) var missing: [String] = []
+
+    private let backup: SwarmBackup
+    private let store: Store
+    private let options: Options
+
+    package init(_ backup: SwarmBackup, _ options: Options, in store: Store, now: Moment)
+        throws(SwarmBackup.Invalid)
+    {
+        (self.backup, self.store, self.options) = (backup, store, options)
+        addSettings()
+        for node in backup.nodes where !node.labels.isEmpty { addLabels(of: node) }
+        for network in backup.networks { add(network) }
+        for config in backup.configs {
+            guard let stored = store.config(named: config.name), stored.name == config.name else {
+                add("config", config.name, .create, .createConfig(config))
+                continue
+            }
+            if stored.spec.data != config.data {
+                add("config", config.name, .keep, note: "exists with other data")
+            }
+        }
+        for service in backup.services { try add(service, now: now) }
+        missing = Set(missing).sorted()
+    }
+
+    package var hasChanges: Bool { items.contains { $0.action == .create || $0.action == .update } }
+
+    /// The commands to send now. Services wait for the node labels, networks and configs.
+    var commands: [ClusterCommand] {
+        let first = items.filter { $0.kind != "service" }.compactMap(\.command)
+        return first.isEmpty ? items.compactMap(\.command) : first
+    }
+
+    private mutating func add(
+        _ kind: String,
+        _ name: String,
+        _ action: Item.Action,
+        _ command: ClusterCommand? = nil,
+        note: String = ""
+    ) {
+        items.append(Item(kind: kind, name: name, action: action, note: note, command: command))
+    }
+
+    private mutating func addSettings() {
+        let cluster = store.cluster
+        if SwarmBackup.Settings(cluster.spec) != backup.settings {
+            add(
+                "swarm",
+                "settings",
+                .update,
+                .updateCluster(
+                    version: cluster.meta.version,
+                    spec: backup.settings.applied(to: cluster.spec)
+                )
+            )
+        }
+        if backup.hadAutolock, !cluster.spec.locksManagers {
+            add(
+                "swarm",
+                "autolock",
+                .skip,
+                note: "enable it with docker swarm update --autolock, and save the new key"
+            )
+        }
+    }
+
+    /// Finds a saved node by its ID, or else by its hostname if that is unique in both swarms.
+    private func counterpart(of saved: SwarmBackup.SavedNode) -> Node? {
+        if let node = NodeID(saved.id).flatMap({ store.node($0) }),
+            node.description.hostname == saved.hostname
+        {
+            return node
+        }
+        let matches = store.nodes.filter { $0.description.hostname == saved.hostname }
+        return matches.count == 1 && backup.nodes.count { $0.hostname == saved.hostname } == 1
+            ? matches[0] : nil
+    }
+
+    private mutating func addLabels(of saved: SwarmBackup.SavedNode) {
+        func text(_ labels: [String: String]) -> String {
+            labels.map { "\($0)=\($1)" }.sorted().joined(separator: " ")
+        }
+        guard let node = counterpart(of: saved) else {
+            return add(
+                "node",
+                saved.hostname,
+                .skip,
+                note: "no single node has this hostname; its labels were \(text(saved.labels))"
+            )
+        }
+        let new = saved.labels.filter { node.spec.labels[$0.key] == nil }
+        let different = saved.labels.filter { node.spec.labels[$0.key] ?? $0.value != $0.value }
+        if !new.isEmpty {
+            add(
+                "node",
+                saved.hostname,
+                .update,
+                node.updating { $0.labels.merge(new) { old, _ in old } },
+                note: text(new)
+            )
+        }
+        if !different.isEmpty {
+            add("node", saved.hostname, .keep, note: "has other values than \(text(different))")
+        }
+    }
+
+    private mutating func add(_ network: NetworkSpec) {
+        guard id(.network, network.name) == nil,
+            !network.ingress || !store.networks.contains(where: \.spec.ingress)
+        else { return }
+        guard !network.isNodeLocal else {
+            return add(
+                "network",
+                network.name,
+                .skip,
+                note: "a \(network.driverName) network must be created on the nodes"
+            )
+        }
+        let taken = store.networks.flatMap { $0.subnets + $0.spec.subnets }.compactMap {
+            InternetSubnet($0.subnet)
+        }
+        let addresses = store.nodes.compactMap { InternetAddress($0.status.address) }
+        let conflict = network.subnets.compactMap { InternetSubnet($0.subnet) }.first { subnet in
+            taken.contains(where: subnet.overlaps) || addresses.contains(where: subnet.contains)
+        }
+        var spec = network
+        if conflict != nil { spec.subnets = [] }
+        add(
+            "network",
+            spec.name,
+            .create,
+            .createNetwork(spec),
+            note: conflict.map { "gets a new subnet, because \($0) is in use" } ?? ""
+        )
+    }
+
+    // MARK: - Services
+
+    /// Looks up an object by its exact name, because the store also accepts ID prefixes.
+    private func id(_ kind: JSONValue.Reference, _ name: String) -> String? {
+        switch kind {
+        case .network:
+            (store.network(named: name).flatMap { $0.name == name ? $0.id : nil }
+                ?? options.networks[name])?.description
+        case .secret:
+            store.secret(named: name).flatMap { $0.name == name ? $0.id.description : nil }
+        case .config:
+            store.config(named: name).flatMap { $0.name == name ? $0.id.description : nil }
+        }
+    }
+
+    /// Decodes a saved spec. The objects in `unresolved` have placeholder IDs.
+    private func resolve(_ json: JSONValue) -> (
+        json: JSONValue, unresolved: [(kind: String, name: String)]
+    ) {
+        var unresolved: [(kind: String, name: String)] = []
+        let resolved = json.replacingReferences { kind, name in
+            if let id = id(kind, name) { return id }
+            unresolved.append((kind.rawValue, name))
+            return String(repeating: "0", count: 25)
+        }
+        return (resolved, unresolved)
+    }
+
+    private func withNewNodeIDs(_ saved: ServiceSpec) -> ServiceSpec {
+        var spec = saved
+        spec.task.placement.constraints = saved.task.placement.constraints.map { constraint in
+            guard
+                let old = backup.nodes.first(where: {
+                    !$0.id.isEmpty && constraint.hasSuffix($0.id)
+                }), let new = counterpart(of: old)
+            else { return constraint }
+            return constraint.dropLast(old.id.count) + new.id.description
+        }
+        return spec
+    }
+
+    private mutating func add(_ saved: SwarmBackup.SavedService, now: Moment) throws(SwarmBackup
+        .Invalid)
+    {
+        let (json, unresolved) = resolve(saved.spec)
+        let spec: ServiceSpec
+        do { spec = withNewNodeIDs(try json.decoded(ServiceSpec.self)) } catch {
+            throw .init(description: "the spec of service \(saved.name) cannot be read (\(error))")
+        }
+        if let stored = store.service(named: spec.name), stored.name == spec.name {
+            let fields = SpecDifference.between(spec, stored.userSpec) { $0.description }.map(
+                \.field
+            )
+            guard fields.isEmpty else {
+                return add(
+                    "service",
+                    spec.name,
+                    .keep,
+                    note: "exists, and differs in \(fields.joined(separator: ", "))"
+                )
+            }
+            if let write = ReleaseRecord.restoring(
+                releases(of: saved),
+                of: stored,
+                in: store,
+                now: now
+            ) {
+                add("history", spec.name, .create, write)
+            }
+            return
+        }
+        guard !spec.mode.isJob || options.runsJobs else {
+            return add(
+                "service",
+                spec.name,
+                .skip,
+                note: "creating a job would run it; add --run-jobs to do that"
+            )
+        }
+        missing += unresolved.filter { object in
+            !items.contains {
+                $0.action == .create && $0.kind == object.kind && $0.name == object.name
+            }
+        }.map { "\($0.kind) \($0.name)" }
+        let lost = json.paths(missingIn: try? JSONValue(encoding: spec))
+        add(
+            "service",
+            spec.name,
+            .create,
+            unresolved.isEmpty ? .createService(spec) : nil,
+            note: lost.isEmpty
+                ? "" : "without \(lost.joined(separator: ", ")), which this skep cannot send"
+        )
+    }
+
+    /// The releases whose networks, secrets and configs all exist, so that a rollback can work.
+    private func releases(of saved: SwarmBackup.SavedService) -> [Release] {
+        saved.releases.compactMap { json in
+            let (spec, unresolved) = resolve(json["spec"] ?? .null)
+            var json = json
+            json["spec"] = spec
+            guard unresolved.isEmpty, var release = try? json.decoded(Release.self) else {
+                return nil
+            }
+            release.spec = withNewNodeIDs(release.spec)
+            return release
+        }
+    }
+}

@@ -1,0 +1,58 @@
+import Foundation
+import ProgramKit
+import Testing
+
+struct BackupCommandTests {
+    private let source: ServedSwarm
+    private let file: String
+
+    init() async throws {
+        source = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "20"])
+        _ = try source.write("greeting", to: "page.txt")
+        let stack = """
+            services:
+              web:
+                image: myapp:v1
+                ports: ["80:80"]
+                configs: [page]
+                volumes: ["data:/data"]
+                deploy: {replicas: 3, placement: {max_replicas_per_node: 1}}
+            configs: {page: {file: page.txt}}
+            volumes: {data: {}}
+            """
+        file = try source.write(stack, to: "s.yml")
+        try #require(try await source.skep("deploy", "-c", file, "s", "--wait").code == 0)
+    }
+
+    @Test func `a backup is private, and restores the stack onto another swarm`() async throws {
+        let archive = file + ".tar"
+        #expect(
+            try await source.skep("backup", "-o", archive).errors.contains(
+                "volumes are not in the backup: s_data"
+            )
+        )
+        #expect(
+            try FileManager.default.attributesOfItem(atPath: archive)[.posixPermissions] as? Int
+                == 0o600
+        )
+        #expect(try await Command(["tar", "tf", archive]).run().output == "skep-backup.json\n")
+        #expect(try await source.skep("restore", archive, "--rehearse").code == 0)
+        let small = try await source.skep("restore", archive, "--rehearse", "--nodes", "2")
+        #expect(
+            small.code == 1 && small.output.contains("1 of 3 tasks stay pending"),
+            "\(small.output)"
+        )
+        let target = try await ServedSwarm(nodes: 4, managers: 3, flags: ["--speed", "20"])
+        #expect(try await target.skep("restore", archive, "--dry-run").code == 2)
+        #expect(try await target.skep("restore", archive).code == 0)
+        #expect(try await target.skep("restore", archive).output == "No changes.\n")
+        #expect(try await target.skep("plan", "-c", file, "s").code == 0)
+        #expect(try await target.skep("rollout", "history", "s", "-q").output == "1\n")
+    }
+
+    @Test func `the plan of an exported stack is empty`() async throws {
+        #expect(try await source.skep("stack", "export", "s", "-o", file + ".d").code == 0)
+        let plan = try await source.skep("plan", "-c", file + ".d/stack.yml", "s")
+        #expect(plan.code == 0, "\(plan.output)")
+    }
+}
