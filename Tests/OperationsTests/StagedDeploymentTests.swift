@@ -17,7 +17,9 @@ struct StagedDeploymentTests {
         .init(owner: name, author: name, describedBy: nil)
     }
 
-    /// Plans one wave for each of db, migrate, extra and web. Only db and web exist at first.
+    /// Plans one wave for each of db, migrate, extra and web.
+    ///
+    /// Only db and web exist at first.
     private func deployment(
         web: String = "plain:2.0",
         migration: String = "plain:exit0",

@@ -11,7 +11,9 @@ import SwarmStore
 
 /// The step of a service's canary, and the comparison of its releases.
 struct CanaryStatus: Sendable {
-    /// The time limit for reading logs and usage. An unreachable node takes seconds to detect.
+    /// The time limit for reading logs and usage.
+    ///
+    /// An unreachable node takes seconds to detect.
     private static let timeLimit = Duration.seconds(6)
 
     let canary: Canary

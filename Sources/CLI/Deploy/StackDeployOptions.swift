@@ -115,7 +115,9 @@ struct StackDeployOptions: ParsableArguments {
 }
 
 extension ComposeStack {
-    /// The warnings to print. `depends_on` has an effect in an ordered deployment.
+    /// The warnings to print.
+    ///
+    /// `depends_on` has an effect in an ordered deployment.
     func warnings(isOrdered: Bool) -> [String] {
         warnings.compactMap { warning in
             guard isOrdered, case .withoutEffect(let options) = warning else {

@@ -29,7 +29,9 @@ struct ChildCommand: Sendable {
         try await wait(for: try start(), whileWaiting)
     }
 
-    /// Runs the program, and returns its exit code and the end of its output. `input` must be set.
+    /// Runs the program, and returns its exit code and the end of its output.
+    ///
+    /// `input` must be set.
     func capture() async throws -> (status: Int32, output: String) {
         let file = try Self.file(holding: [])
         defer { fclose(file) }

@@ -38,7 +38,9 @@ extension StackRequest {
         return waves
     }
 
-    /// Follows dependencies until one repeats. Each of `services` depends on another of them.
+    /// Follows dependencies until one repeats.
+    ///
+    /// Each of `services` depends on another of them.
     private static func cycle(
         from first: ComposeStack.Service,
         among services: [ComposeStack.Service]

@@ -18,7 +18,9 @@ final class ServedSwarm: Sendable {
         )
     }
 
-    /// Serves a cluster whose replicas are processes. Call ``removeLocalCluster()`` to stop them.
+    /// Serves a cluster whose replicas are processes.
+    ///
+    /// Call ``removeLocalCluster()`` to stop them.
     convenience init(localNodes: Int) async throws {
         try await self.init(["local", "--plain", "--nodes", "\(localNodes)"])
     }

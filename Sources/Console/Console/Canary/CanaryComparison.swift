@@ -75,7 +75,9 @@ package struct CanaryComparison: Sendable {
     /// The table as plain text.
     package var text: [String] { lines.map(\.text.string) }
 
-    /// A heading and one row for each release. A value in which the new release is worse has a ▲.
+    /// A heading and one row for each release.
+    ///
+    /// A value in which the new release is worse has a ▲.
     var lines: [Line] {
         var table = TextColumns([
             "", "READY", "RESTARTS", "HEALTH", "CPU", "MEM", "ERRORS/MIN",

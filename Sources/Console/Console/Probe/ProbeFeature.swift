@@ -7,7 +7,9 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// The probe that measures lost requests. It runs until the user stops it.
+/// The probe that measures lost requests.
+///
+/// It runs until the user stops it.
 struct ProbeFeature: ConsoleFeature {
     struct Run: Sendable {
         let id: NodeCallID

@@ -61,7 +61,9 @@ package struct RestorePlan: Sendable {
 
     package var hasChanges: Bool { items.contains { $0.action == .create || $0.action == .update } }
 
-    /// The commands to send now. Services wait for the node labels, networks and configs.
+    /// The commands to send now.
+    ///
+    /// Services wait for the node labels, networks and configs.
     var commands: [ClusterCommand] {
         let first = items.filter { $0.kind != "service" }.compactMap(\.command)
         return first.isEmpty ? items.compactMap(\.command) : first
@@ -185,7 +187,9 @@ package struct RestorePlan: Sendable {
         }
     }
 
-    /// Decodes a saved spec. The objects in `unresolved` have placeholder IDs.
+    /// Decodes a saved spec.
+    ///
+    /// The objects in `unresolved` have placeholder IDs.
     private func resolve(_ json: JSONValue) -> (
         json: JSONValue, unresolved: [(kind: String, name: String)]
     ) {

@@ -54,7 +54,9 @@ package struct SwarmBackup: Codable, Sendable {
     package struct SavedService: Encodable, Sendable {
         /// The Engine API spec, with names in place of IDs.
         let spec: JSONValue
-        /// The release history, oldest first. Each release has such a spec too.
+        /// The release history, oldest first.
+        ///
+        /// Each release has such a spec too.
         let releases: [JSONValue]
 
         package var name: String { spec["Name"]?.text ?? "" }
@@ -81,6 +83,7 @@ package struct SwarmBackup: Codable, Sendable {
     ///     model.
     ///   - now: The cluster time.
     ///   - time: The real time.
+    /// - Throws: An encoding error if a spec cannot be written as JSON.
     package init(_ store: Store, specs: [ServiceID: JSONValue] = [:], now: Moment, time: WallTime)
         throws
     {

@@ -14,7 +14,7 @@ package enum DowntimeRisk: Hashable, CaseIterable, Sendable {
         case .noHealthCheck:
             return spec.endpoint?.ports.isEmpty == false && !spec.task.container.hasHealthCheck
         case .traefikBypass:
-            // Traefik 3.2.2 renamed the label (doc.traefik.io, "Traefik & Docker Swarm", lbswarm).
+            // The name of the label depends on the version of Traefik.
             let usesVirtualIP = ["traefik.docker.lbswarm", "traefik.swarm.lbswarm"].contains {
                 spec.labels[$0] == "true"
             }

@@ -49,14 +49,18 @@ package struct ProbeLog: Sendable {
         /// When the last of the failed requests was sent.
         fileprivate(set) var lastSent: Moment
         package fileprivate(set) var failures: [ProbeSample.Failure: Int] = [:]
-        /// The likely causes, starting with the most likely. It is empty if no task event fits.
+        /// The likely causes, starting with the most likely.
+        ///
+        /// It is empty if no task event fits.
         package fileprivate(set) var causes: [ProbeCause] = []
 
         package var count: Int { failures.values.reduce(0, +) }
     }
 
     private static let bucketLength = Duration.milliseconds(250)
-    /// The number of buckets and bursts to keep. The totals include those that were dropped.
+    /// The number of buckets and bursts to keep.
+    ///
+    /// The totals include those that were dropped.
     private static let limit = (buckets: 14_400, bursts: 1_000)
     /// How long after a burst an engine may still report the task event that caused it.
     private static let lateness = Duration.seconds(30)

@@ -34,7 +34,9 @@ extension RolloutWatch: RolloutFollowing {
     package var failure: String? { nil }
     package var sendsStackSpecs: Bool { false }
 
-    /// Aborts the canaries. Other updates continue.
+    /// Aborts the canaries.
+    ///
+    /// Other updates continue.
     package mutating func fail(_ reason: String) {
         for canary in canaries.canaries { canaries.abort(canary, because: reason) }
     }
