@@ -33,6 +33,7 @@ struct GoldenViewTests {
         ("services-using", .keys(":secrets<enter>u")),
         ("volumes-of-node", .command("volumes node4")),
         ("commands", .keys("^a")),
+        ("access", .command("access")),
         ("swarm-tokens", .keys(":swarm<enter>xG")),
         ("unlock-key", .command("unlock-key")),
         ("wide", .keys(":nodes<enter>^w")),
