@@ -142,13 +142,13 @@ let runtime = layer(
 let operations = layer(
     "Operations",
     [
-        library("Operations", session + ["Scheduling", hashTrees]),
+        library("Operations", session + ["EmbeddedFiles", "Scheduling", "YAMLText", hashTrees]),
         library("StackDeployment", session + ["Compose", "Operations"]),
         library("NodeCalls", store + ["Localization", "Operations"]),
         library(
             "NodeAccess",
             session + nio + [
-                "NodeCalls", "EngineAPI", "EngineClient", "EngineServer", "Localization",
+                "Ciphers", "NodeCalls", "EngineAPI", "EngineClient", "EngineServer", "Localization",
                 "Operations",
                 "PortBalancing", "StackDeployment",
             ]

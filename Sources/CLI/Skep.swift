@@ -46,7 +46,7 @@ struct Skep: AsyncParsableCommand {
                     StatusCommand.self, WhyCommand.self, WhatIfCommand.self, EventsCommand.self,
                     LogsCommand.self,
                     TopCommand.self, WatchCommand.self, ExecCommand.self, ForwardCommand.self,
-                    AccessCommand.self,
+                    AccessCommand.self, NetworkCommand.self,
                 ]
             ),
             CommandGroup(
@@ -54,7 +54,8 @@ struct Skep: AsyncParsableCommand {
                 subcommands: [
                     DrainCommand.self, ActivateCommand.self, RebalanceCommand.self,
                     PromoteCommand.self, DemoteCommand.self, MaintenanceCommand.self,
-                    PruneCommand.self, CleanupCommand.self, BackupCommand.self, RestoreCommand.self,
+                    UpgradeCommand.self, VolumeCommand.self, PruneCommand.self, CleanupCommand.self,
+                    BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
                 ]
             ),
             CommandGroup(name: "Learning", subcommands: [LearnCommand.self, ServeCommand.self]),

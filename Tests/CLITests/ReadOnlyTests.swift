@@ -24,13 +24,19 @@ struct ReadOnlyTests {
         "pull": [["plain:1.0"]],
         "prune": [["--force"]],
         "exec": [["--", "shop_web", "true"]],
+        "rollout promote": [["canary"]],
+        "rollout abort": [["canary"]],
+        "restore": [["BACKUP"]],
+        "volume move": [["data", "--to", "node2", "--force"], ["data", "--abort"]],
     ]
 
     /// Subcommands that must keep working in read-only mode.
     private static let readers: [String: [String]] = [
         "status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "access": [], "top": [],
         "plan": ["-c", "FILE", "shop"], "wait": ["shop"], "rollout status": ["shop"],
-        "rollout history": ["shop"], "logs": ["shop"],
+        "rollout history": ["shop"], "logs": ["shop"], "backup": ["-o", "COPY"],
+        "stack export": ["shop", "-o", "EXPORT"], "network check": [], "recover": [],
+        "upgrade plan": ["--to", "29.3.0"],
     ]
 
     /// Subcommands that open no cluster, run until interrupted, or have a test of their own.
@@ -75,11 +81,15 @@ struct ReadOnlyTests {
             try await run("deploy", "-c", try stack(3, 2, "delay: 10h"), name)
         }
         try await run("rollout", "pause", "paused_web")
+        try await run("deploy", "-c", try stack(3, 1, "delay: 0s"), "canary", "--wait")
+        try await run("deploy", "-c", try stack(3, 2, "delay: 0s"), "canary", "--canary", "1")
         for version in 1...2 {
             try await run("deploy", "-c", try stack(6, version, "parallelism: 0"), "shop", "--wait")
         }
         try await run("activate", "node3")
-        return try stack(6, 2, "parallelism: 0")
+        let file = try stack(6, 2, "parallelism: 0")
+        try await run("backup", "-o", file + ".BACKUP")
+        return file
     }
 
     @Test func `a read-only context rejects every writer and allows every reader`() async throws {
@@ -88,7 +98,12 @@ struct ReadOnlyTests {
         try swarm.configure("contexts:\n  \"\(swarm.address)\": {read-only: true}\n")
         func run(_ path: String, _ arguments: [String]) async throws -> Command.Output {
             let argv = path.split(separator: " ").map(String.init) + arguments
-            return try await swarm.skep(argv.map { $0 == "FILE" ? file : $0 })
+            return try await swarm.skep(
+                argv.map {
+                    $0 == "FILE"
+                        ? file : ["BACKUP", "COPY", "EXPORT"].contains($0) ? "\(file).\($0)" : $0
+                }
+            )
         }
         for (path, samples) in Self.writers.sorted(by: { $0.key < $1.key }) {
             for arguments in samples {

@@ -4,10 +4,15 @@ import Testing
 
 /// Tests the flags and exit codes of canaries and of ordered, atomic deployments.
 struct ReleaseCommandTests {
+    /// The finding whose suggested command these tests run.
+    static let check = "deployment"
+
     private let swarm: ServedSwarm
 
-    init() async throws {
-        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "20"])
+    init() async throws { try await self.init(speed: 20) }
+
+    private init(speed: Int) async throws {
+        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "\(speed)"])
     }
 
     private func deploy(_ services: String, _ flags: String...) async throws -> Command.Output {
@@ -122,6 +127,11 @@ struct ReleaseCommandTests {
     }
 
     @Test func `a second deployment is refused, and an abort undoes the first`() async throws {
+        // At a high speed, the first deployment's heartbeat expires on a busy machine.
+        try await Self(speed: 2).refuseSecondDeployment()
+    }
+
+    private func refuseSecondDeployment() async throws {
         _ = try await deploy(web("v1"), "--wait")
         let path = try swarm.write("services:\n" + web("v2"), to: "held.yml")
         let held = try swarm.start(["deploy", "-c", path, "s", "--atomic", "--canary", "1"])
@@ -132,7 +142,11 @@ struct ReleaseCommandTests {
             second.code == 1 && second.errors.contains("is being deployed by")
                 && second.errors.contains("--force")
         )
+        #expect(try await swarm.skep("status", "--format", "{{.Kind}}").output.contains(Self.check))
         #expect(try await swarm.skep("rollout", "abort", "s").code == 0)
+        #expect(
+            try await !swarm.skep("status", "--format", "{{.Kind}}").output.contains(Self.check)
+        )
         #expect(try await status() == "myapp:v1 4\n")
         #expect(try await deploy(web("v3"), "--wait").code == 0)
     }

@@ -95,6 +95,17 @@ struct SuggestedFixTests {
                 "\(create) --constraint node.labels.a==1 plain:1.0 && docker service scale -d web=2"
                 + " && docker node update --label-add a=1 node2"
         ),
+        Problem(check: "single-replica-stop-first", cause: "\(create) plain:1.0"),
+        Problem(
+            check: "port-without-health-check",
+            cause: "\(create) -p 80:80 plain:1.0",
+            choices: ["COMMAND": "true"]
+        ),
+        Problem(
+            check: "traefik-bypasses-vip",
+            cause:
+                "\(create) --label traefik.http.services.web.loadbalancer.server.port=80 plain:1.0"
+        ),
         Problem(check: "managers", managers: 2, choices: ["WORKER": "node3"]),
         Problem(check: "managers", managers: 3, choices: ["WORKER": "node4", "MANAGER": "node3"]) {
             try $0.power(false, "node3")
@@ -120,11 +131,14 @@ struct SuggestedFixTests {
     @Test func `every check and every kind of finding has a case`() {
         let withoutCommand = [
             "encrypted-networks", "contact", "availability",
-            "caution",
+            "caution", "network", "subnet",
         ]
         // The simulated cluster never keeps a live task on a removed node.
         let notSimulated = ["ghost-tasks"]
-        let tested = Self.problems.map(\.check) + SuggestedSkepCommandTests.checks
+        let tested =
+            Self.problems.map(\.check) + SuggestedSkepCommandTests.checks + [
+                ReleaseCommandTests.check
+            ]
         let all = SwarmCheck.all.map(\.name) + ClusterFinding.Kind.allCases.map(\.rawValue)
         #expect(Set(all) == Set(tested + withoutCommand + notSimulated))
     }

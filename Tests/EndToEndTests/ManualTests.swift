@@ -19,6 +19,8 @@ extension EndToEndTests {
             ":tab close": "Another tab must be open.",
             ":move shop 2": "Another tab must be open; see TabTests.",
             ":heal": "A link must have a fault; see partition.journey.",
+            ":rollout promote shop --full": "A canary must be running.",
+            ":rollout abort shop": "A canary or a deployment must be running.",
             ":cleanup": "An operation must have left a temporary change.",
             ":pause-update numbers_numbers-api": "An update must be in progress.",
             ":resume numbers_numbers-api": "An update must be paused.",

@@ -110,7 +110,8 @@ extension EndToEndTests {
                 try skep.open(screen)
                 try skep.type("d")
                 try skep.see("dashboard › \(screen) ›")
-                try skep.see("ID")
+                // A service's ID is below its usage, off the screen.
+                try skep.see(screen == "services" ? "Replicas" : "ID")
                 try skep.type("y")
                 try skep.see(json)
                 try skep.type("<esc>")

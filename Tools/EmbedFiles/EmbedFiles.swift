@@ -4,7 +4,7 @@ import PackagePlugin
 /// Generates `EmbeddedFiles.all` from the data directories, so that skep needs no files at run time.
 @main
 struct EmbedFiles: BuildToolPlugin {
-    private static let directories = ["images", "lessons", "stacks", "themes"]
+    private static let directories = ["images", "lessons", "stacks", "themes", "upgrades"]
 
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
         let root = context.package.directoryURL
@@ -16,7 +16,7 @@ struct EmbedFiles: BuildToolPlugin {
         try Data().write(to: stamp)
         return [
             .buildCommand(
-                displayName: "Embedding the lessons, stacks, themes and image catalog",
+                displayName: "Embedding the data files",
                 executable: URL(filePath: "/bin/sh"),
                 arguments: [script.path, root.path, output.path, stamp.path] + Self.directories,
                 inputFiles: [stamp],

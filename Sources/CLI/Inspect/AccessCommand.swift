@@ -114,4 +114,22 @@ extension NodeEngines {
             UserConfig.load().configuration.settings(for: $0).nodes
         }
     }
+
+    /// Runs work with the user's connections, and closes them afterward.
+    static func using<Value>(
+        _ session: any ClusterSession,
+        _ work: (NodeEngines) async throws -> Value
+    )
+        async rethrows -> Value
+    {
+        let engines = ofUser(session)
+        do {
+            let value = try await work(engines)
+            await engines.close()
+            return value
+        } catch {
+            await engines.close()
+            throw error
+        }
+    }
 }

@@ -65,7 +65,8 @@ extension ClusterFinding {
     var subject: String {
         switch kind {
         case .contact, .quorum, .managers: "swarm"
-        case .node, .availability, .drain, .maintenance: "node \(name)"
+        case .node, .availability, .drain, .maintenance, .network: "node \(name)"
+        case .subnet: "network \(name)"
         case .replicas, .rollout, .rebalance, .marker: "service \(name)"
         case .deployment: "stack \(name)"
         case .caution: name.isEmpty ? "engine" : name

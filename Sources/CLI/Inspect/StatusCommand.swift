@@ -4,6 +4,8 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import Localization
+import NodeAccess
+import NodeCalls
 import POSIX
 import SwarmModel
 
@@ -15,7 +17,8 @@ struct StatusCommand: AsyncParsableCommand {
         discussion: """
             Lists problems such as down nodes, a quorum at risk, missing replicas and failed \
             updates, with the most severe first. Run `skep why NAME` for details about a \
-            service. With --checks, it also reports potential risks, with reasons and fixes.
+            service. With --checks, it also reports potential risks, with reasons and fixes, \
+            and connects to the nodes to check service discovery.
 
             Without a quorum, it lists the unreachable managers and exits with 1. It also exits \
             with 1 if a simulated cluster cannot be saved.
@@ -50,7 +53,11 @@ struct StatusCommand: AsyncParsableCommand {
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
             if looksForRisks {
-                let checks = SwarmChecks(snapshot, at: .now)
+                let network = await NodeEngines.using(session) {
+                    try? await $0.check(NetworkCall())
+                }
+                let others = network.map { NetworkText($0, store: snapshot.store).findings }
+                let checks = SwarmChecks(snapshot, at: .now, adding: others ?? [])
                 let printing = PagePrinting(output: output, progress: progress)
                 try printing.print(checks.page(width: printing.width), or: Self.response(checks))
                 return end(checks.severity)
@@ -67,7 +74,12 @@ struct StatusCommand: AsyncParsableCommand {
             .init(key: "Status", value: .string(checks.severity?.rawValue ?? "well")),
             .init(key: "Answer", value: .string(checks.response.english)),
         ]
-        response.rows = checks.all.map { finding in
+        response.rows = rows(of: checks.all)
+        return response
+    }
+
+    static func rows(of findings: [CheckFinding]) -> [CommandReport.Row] {
+        findings.map { finding in
             CommandReport.Row(
                 name: finding.check,
                 json: [
@@ -89,7 +101,6 @@ struct StatusCommand: AsyncParsableCommand {
                 cells: []
             )
         }
-        return response
     }
 
     static func response(_ findings: ClusterFindings) -> CommandReport {

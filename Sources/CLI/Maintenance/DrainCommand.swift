@@ -92,6 +92,7 @@ struct DrainCommand: AsyncParsableCommand {
         guard refused.isEmpty else {
             progress.warn("skep: cannot drain \(node.displayName) safely:")
             for risk in refused { progress.warn("  \(risk.text)") }
+            for fix in refused.compactMap(\.fix) { progress.warn(fix) }
             let flags = DrainRisk.acceptFlags(for: refused, node: node.displayName)
             progress.warn("To drain it anyway, add \(flags)")
             return .failed

@@ -69,6 +69,7 @@ struct MaintenanceCheck {
                 "  Use --stop-in-place \(service) to stop the service and restart it on the same node."
             )
         }
+        for fix in rejected.compactMap(\.fix) { progress.warn("  \(fix)") }
         guard !rejected.isEmpty else { return }
         progress.warn(
             "  To continue anyway, add \(DrainRisk.acceptFlags(for: rejected, node: name))"

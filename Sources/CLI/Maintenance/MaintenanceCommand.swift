@@ -21,7 +21,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
         discussion: """
             Checks all nodes first. Then, for each node, it drains the node safely, runs the \
             command (such as an upgrade or a reboot), waits for the node to return, reactivates \
-            it, and waits until services have all their replicas.
+            it, and waits until services have all their replicas and the node is back in service \
+            discovery.
 
             The command runs on this machine. In the command, {} is the node's hostname, {id} \
             is its ID and {addr} is its address. A dropped connection (exit code 255) counts as \
@@ -106,6 +107,22 @@ struct MaintenanceCommand: AsyncParsableCommand {
     )
     var steadiness: TimeLimit?
 
+    @Option(
+        name: .customLong("expect-version"),
+        help: ArgumentHelp(
+            "Stop if a node does not run this Docker version after the command.",
+            valueName: "version"
+        ),
+        transform: DockerVersion.parse
+    )
+    var expectedVersion: DockerVersion?
+
+    @Flag(
+        name: .customLong("no-discovery-check"),
+        help: "Do not check that each node is back in service discovery."
+    )
+    var skipsDiscovery = false
+
     @Flag(name: .shortAndLong, help: "Print errors only.")
     var quiet = false
 
@@ -184,7 +201,9 @@ struct MaintenanceCommand: AsyncParsableCommand {
                 )
                 return .done
             }
-            let plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
+            var plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
+            if let expectedVersion { plan.manner.expectedVersion = "\(expectedVersion)" }
+            if skipsDiscovery { plan.manner.skipsDiscovery = true }
             if !plan.hasStarted, try await check(plan, nodes) != .done {
                 // Save the plan, so that `--resume --accept RISK` can start it later.
                 try file.write(plan)

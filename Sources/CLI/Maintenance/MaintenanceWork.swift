@@ -6,6 +6,7 @@ import Operations
 import POSIX
 import SwarmModel
 import SwarmStore
+import Synchronization
 
 /// Drives a ``Maintenance`` from the command line: sends its commands and prints its progress.
 struct MaintenanceWork {
@@ -64,6 +65,7 @@ struct MaintenanceWork {
             switch maintenance.request {
             case .checkRisks(let id): try await checkRisks(of: id)
             case .runCommand(let id): try await runCommand(on: id)
+            case .verify(let id): try await verify(id)
             case nil: break
             }
             progress.show(status)
@@ -147,6 +149,27 @@ struct MaintenanceWork {
         if check.passes { maintenance.approve() } else { maintenance.stop(because: .risks) }
     }
 
+    private mutating func verify(_ id: NodeID) async throws {
+        let check = NodeVerification(node: id, manner: maintenance.plan.manner, nodes: nodes)
+        // The check can take longer than the record's heartbeat may pause.
+        let result = Mutex<Result<String?, any Error>?>(nil)
+        let task = Task {
+            do {
+                let problem = try await check.problem()
+                result.withLock { $0 = .success(problem) }
+            } catch { result.withLock { $0 = .failure(error) } }
+        }
+        defer { task.cancel() }
+        while maintenance.failure == nil {
+            if let outcome = result.withLock({ $0 }) {
+                guard let problem = try outcome.get() else { return maintenance.approve() }
+                return maintenance.stop(because: .verificationFailed(problem))
+            }
+            try await nodes.pause()
+            try await step()
+        }
+    }
+
     private mutating func runCommand(on id: NodeID) async throws {
         let store = await nodes.session.snapshot().store
         guard let node = store.node(id) else { return }
@@ -195,6 +218,7 @@ struct MaintenanceWork {
             for (service, obstacle) in blocked.sorted(by: { $0.key < $1.key }) {
                 progress.warn("  \(service): \(obstacle.message)")
             }
+        case .verificationFailed(let problem): progress.warn("skep: \(problem)")
         case .takenOver:
             return progress.warn(
                 "skep: another skep process has resumed or discarded this maintenance"

@@ -86,17 +86,12 @@ struct PruneCommand: AsyncParsableCommand {
     ///
     /// The user must type the volume names, because their data cannot be recovered.
     private func agrees(to plan: PrunePlan) throws -> Bool {
-        guard OutputTerminal.standardInput.isTerminal else {
-            throw Failure(
-                "cannot prompt for confirmation because stdin is not a terminal: use --force"
-            )
-        }
         let names = plan.volumeNames.joined(separator: " ")
-        let question =
-            names.isEmpty ? "Remove these items? [y/N]" : "Type \(names) to confirm the removal:"
-        try StandardOutput.write(TerminalText(SafeText(sanitizing: question)) + " ")
-        let response = readLine() ?? ""
-        return names.isEmpty ? ["y", "yes"].contains(response.lowercased()) : response == names
+        guard !names.isEmpty else { return try Confirmation.ask("Remove these items?") }
+        return try Confirmation.response(
+            to: "Type \(names) to confirm the removal:",
+            flag: "--force"
+        ) == names
     }
 }
 

@@ -20,15 +20,16 @@ struct ScriptRun {
     ///
     /// By default, the command prints the report and fails.
     var withoutLeader: (@Sendable (QuorumReport) async throws -> CommandEnd)?
+    /// Whether the work needs the cluster's state, which a manager without a leader cannot report.
+    var needsState = true
+    /// The time that canceled work gets to clean up and close the cluster.
+    var shutdownTime = Duration.seconds(5)
 
     private enum Outcome {
         case ended(CommandEnd)
         case interrupted
         case timedOut(TimeLimit)
     }
-
-    /// The time that canceled work gets to close the cluster.
-    private static let timeLimit = Duration.seconds(5)
 
     /// Performs the work and ends the command with its exit code.
     ///
@@ -64,7 +65,7 @@ struct ScriptRun {
     ) async throws -> CommandEnd {
         let session: any ClusterSession
         do {
-            session = try await target.open(progress)
+            session = try await target.open(progress, needsState: needsState)
         } catch AttachFailure.noLeader(let report) {
             if let withoutLeader { return try await withoutLeader(report) }
             report.warn(progress)
@@ -109,8 +110,8 @@ struct ScriptRun {
         progress.warn("skep: \(message)\(last)\(rest)")
         let code = Self.end(of: outcome).rawValue
         // Force an exit, so that an unresponsive engine cannot block the shutdown.
-        Task.detached {
-            try? await Task.sleep(for: Self.timeLimit)
+        Task.detached { [shutdownTime] in
+            try? await Task.sleep(for: shutdownTime)
             _exit(code)
         }
     }

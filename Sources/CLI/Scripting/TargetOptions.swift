@@ -54,13 +54,17 @@ struct TargetOptions: ParsableArguments {
     /// Connects to an engine, or runs the cluster from `--state` in this process.
     ///
     /// - Throws: an error with a user-facing message if the cluster cannot be opened.
-    func open(_ progress: ProgressLine) async throws -> any ClusterSession {
+    func open(_ progress: ProgressLine, needsState: Bool = true) async throws -> any ClusterSession
+    {
         guard cluster.statePath == nil else {
             return await readOnly.restrict(try await openDirectory())
         }
         let choice: EngineChoice =
             if let host { .host(host) } else if let context { .context(context) } else { .usual }
-        let session = try await choice.attach { progress.note("skep: \($0)") }
+        let session =
+            needsState
+            ? try await choice.attach { progress.note("skep: \($0)") }
+            : try await choice.attachConsole()
         return await readOnly.restrict(session)
     }
 

@@ -171,7 +171,9 @@ extension HealthMemory.Problem {
         case .rollout: "update has resumed or completed"
         case .maintenance: "maintenance was resumed or canceled"
         case .deployment: "the deployment was resumed or undone"
-        case .managers, .availability, .drain, .rebalance, .marker, .caution, nil: "resolved"
+        case .network: "service discovery works again"
+        case .managers, .availability, .drain, .rebalance, .marker, .subnet, .caution, nil:
+            "resolved"
         }
     }
 
@@ -193,7 +195,7 @@ extension ClusterFinding {
     /// An existing alert is tracked until it is resolved, even if its severity changes.
     fileprivate var isReportable: Bool {
         switch kind {
-        case .contact: true
+        case .contact, .network, .subnet: true
         // Replicas that are missing during an update also count if the shortage lasts.
         case .replicas: !isPlanned
         case .quorum, .node, .caution: severity == .failure

@@ -17,8 +17,9 @@ struct WatchCommand: AsyncParsableCommand {
         abstract: "Send alerts to a webhook or a command.",
         discussion: """
             Sends an alert when a service lacks replicas for longer than --after, an update \
-            stops or is rolled back, a node goes down, the quorum is lost or the cluster is \
-            unreachable. Each problem is reported once when it starts and once when it is \
+            stops or is rolled back, a node goes down, the quorum is lost, service \
+            discovery breaks or the cluster is unreachable. \
+            Each problem is reported once when it starts and once when it is \
             resolved. Problems that occur together are grouped. Sent alerts are saved, so a \
             restart does not repeat them.
 

@@ -21,6 +21,9 @@ struct WatchWork {
     /// Watches until the task is canceled.
     mutating func run(_ session: any ClusterSession) async throws {
         try notices.begin()
+        let network = NetworkWatch()
+        let progress = notices.progress
+        async let _ = network.run(session, progress: progress)
         var seen: (snapshot: ClusterSnapshot, time: WallTime)?
         while true {
             let snapshot = await session.snapshot()
@@ -30,7 +33,7 @@ struct WatchWork {
             if notices.isDue(at: now) || isKnown != true {
                 seen = (snapshot, now)
                 let findings = ClusterFindings(snapshot, at: now)
-                try notices.read(findings.all, at: now, isThere: findings.knows)
+                try notices.read(findings.all + network.findings, at: now, isThere: findings.knows)
             }
             let cost = ContinuousClock.now - start
             try await notices.deliver(at: now)

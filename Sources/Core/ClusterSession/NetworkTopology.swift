@@ -37,19 +37,39 @@ package struct NetworkTopology: Hashable, Codable, Sendable {
     package var isolated: [NodeID]
     /// The powered-on machines that cannot reach any manager that can reach the leader.
     package var strayed: [NodeID]
+    /// Optional, because recordings of earlier releases do not have it.
+    private var overlay: [OverlayFault]?
+
+    package var overlayFaults: [OverlayFault] { overlay ?? [] }
+    package var faultCount: Int { troubled.count + isolated.count + overlayFaults.count }
 
     package init(
         zones: [Zone] = [],
         defaults: LinkDefaults = LinkDefaults(),
         troubled: [Link] = [],
         isolated: [NodeID] = [],
-        strayed: [NodeID] = []
+        strayed: [NodeID] = [],
+        overlay: [OverlayFault]? = nil
     ) {
+        self.overlay = overlay
         self.zones = zones
         self.defaults = defaults
         self.troubled = troubled
         self.isolated = isolated
         self.strayed = strayed
+    }
+
+    /// Whether the engines of two machines exchange service discovery records.
+    package func gossips(between one: NodeID, and other: NodeID) -> Bool {
+        if one == other || faultCount == 0 { return true }
+        if isolated.contains(one) || isolated.contains(other) { return false }
+        let ends = [one, other].map { [LinkEnd.node($0), .zone(zone(of: $0) ?? "")] }
+        return !overlayFaults.blockGossip(between: one, and: other)
+            && !troubled.contains { link in
+                link.quality.isCut
+                    && (ends[0].contains(link.one) && ends[1].contains(link.other)
+                        || ends[1].contains(link.one) && ends[0].contains(link.other))
+            }
     }
 
     /// Returns a node's zone, or `nil` if it has none.

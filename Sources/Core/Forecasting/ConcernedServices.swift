@@ -41,8 +41,8 @@ struct ConcernedServices {
         case .powerOn(let id):
             addTasks(id)
             addThoseThatMayGain()
-        // A slow disk or a skewed clock alone does not move any task.
-        case .slowDisk, .skewClock: break
+        // These faults alone do not move any task.
+        case .slowDisk, .skewClock, .overlay: break
         case .cut, .link, .mend, .heal: ids.formUnion(store.services.map(\.id))
         }
     }

@@ -43,7 +43,12 @@ extension World {
                     OutsideWorld.has(address)
                     ? true : owners[address] ?? store.hasOwner(ofAddress: address)
                 owners[address] = isThere
-                return ShellOutput(code: isThere ? 0 : 1)
+                let isDropped = store.drops(
+                    pingFrom: question.task,
+                    to: address,
+                    topology.overlayFaults
+                )
+                return ShellOutput(code: isThere && !isDropped ? 0 : 1)
             case .fetch(let fetch): return try page(fetch, for: question.task)
             case .secret(let id):
                 // Secrets stay encrypted inside the simulation. Only `docker exec` shows the

@@ -16,7 +16,7 @@ extension World {
             managers.start(id, now: now)
             // An engine does not start while its manager is locked (LCK-3).
             if !managers.isLocked(id) { agents.powerOn(id, now: now) }
-        case .cut, .link, .isolate, .mend, .heal: try alterLinks(by: fault)
+        case .cut, .link, .overlay, .isolate, .mend, .heal: try alterLinks(by: fault)
         case .slowDisk(let id, let delay):
             _ = try existing(id)
             guard delay >= .zero else { throw .impossibleMachine }

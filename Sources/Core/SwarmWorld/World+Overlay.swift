@@ -14,6 +14,7 @@ private struct Environment: OverlayState {
 
     func reaches(_ node: NodeID, from other: NodeID) -> Bool {
         isUp(node) && !world.topology.quality(between: node, and: other).isCut
+            && !world.topology.overlayFaults.blockGossip(between: node, and: other)
     }
 
     func serves(_ task: TaskID) -> Bool { world.agents.serves(task, now: world.now) }
@@ -112,6 +113,14 @@ extension World {
             }
             let index = locations[id] ?? 0
             let others = report.shares[index].count
+            let network = route.network.flatMap { store.network($0) }
+            let faults = network.map {
+                topology.overlayFaults.kinds(from: report.entry, to: backend.task, on: $0)
+            }
+            if faults?.isEmpty == false {
+                report.failure = .timedOut("\(backend.task.rowName) sent no complete response")
+                break
+            }
             let status = agents.status(of: id, after: others, now: now) ?? 200
             report.shares[index].count += 1
             if status >= 500 { report.shares[index].failed += 1 }

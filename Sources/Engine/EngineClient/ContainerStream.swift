@@ -195,7 +195,7 @@ extension EngineConnection {
 
 extension EngineTransport {
     /// Connects and returns the raw byte channel.
-    fileprivate func openBytes() async throws -> ByteChannel {
+    func openBytes() async throws -> ByteChannel {
         let taken = Mutex<ByteChannel?>(nil)
         _ = try await connect { channel in
             try channel.syncOptions?.setOption(ChannelOptions.allowRemoteHalfClosure, value: true)

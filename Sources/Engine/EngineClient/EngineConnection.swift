@@ -183,15 +183,18 @@ extension EngineConnection {
     /// Returns the head and body of a request that upgrades its connection to a raw stream.
     func upgradeHead(_ request: EngineRequest) throws -> [UInt8] {
         let body = try request.body.map { Array(try OrderedJSON.compact($0).utf8) } ?? []
+        let headers = [
+            "Connection: Upgrade", "Upgrade: tcp", "Content-Type: application/json",
+            "Content-Length: \(body.count)",
+        ]
+        return rawHead(request, headers) + body
+    }
+
+    func rawHead(_ request: EngineRequest, _ headers: [String]) -> [UInt8] {
         let machine = target.machine.map { ["\(Self.machineHeader): \($0)"] } ?? []
-        let lines =
-            [
-                "\(request.method.rawValue) \(pathPrefix)/v\(version)\(request.target) HTTP/1.1",
-                "Host: docker",
-                "User-Agent: skep", "Connection: Upgrade", "Upgrade: tcp",
-                "Content-Type: application/json", "Content-Length: \(body.count)",
-            ] + machine + ["", ""]
-        return Array(lines.joined(separator: "\r\n").utf8) + body
+        let start = "\(request.method.rawValue) \(pathPrefix)/v\(version)\(request.target) HTTP/1.1"
+        let lines = [start, "Host: docker", "User-Agent: skep"] + headers + machine + ["", ""]
+        return Array(lines.joined(separator: "\r\n").utf8)
     }
 }
 

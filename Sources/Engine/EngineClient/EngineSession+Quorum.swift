@@ -30,6 +30,28 @@ extension EngineSession {
         if known.managers.count > 1 { known.cache(for: attached) }
     }
 
+    /// Returns the managers that the engine lists, or else the managers that skep remembers.
+    ///
+    /// This works without a leader, and on a locked engine.
+    package func listManagers() async -> [QuorumReport.Member] {
+        let connection = connection.unverified
+        if let status = await Self.firstStatus(of: connection, every: timeout / 2),
+            !status.managers.isEmpty
+        {
+            return await ManagerProbe(connection: connection, status: status).report(
+                known: knownManagers
+            ).managers
+        }
+        return knownManagers.managers.map {
+            QuorumReport.Member(
+                id: $0.id,
+                address: $0.address,
+                hostname: $0.hostname,
+                wasLeader: knownManagers.leader == $0.id
+            )
+        }
+    }
+
     private func followMissingManagers() async {
         repeat {
             guard quorum == nil else { continue }

@@ -19,9 +19,13 @@ package struct QuorumReport: Hashable, Sendable, CustomStringConvertible {
         package var status = Status.unknown
         /// The evidence for the status.
         package var reason = ""
+        /// Whether the manager's Raft port accepts connections from this machine.
+        package var isListening = false
+        /// Whether it was the leader when skep last read the swarm.
+        package var wasLeader = false
 
         package var name: String { hostname ?? host }
-        var host: String { EngineAddress.hostAndPort(address)?.host ?? address }
+        package var host: String { EngineAddress.hostAndPort(address)?.host ?? address }
     }
 
     /// The engine that has no leader.
@@ -67,7 +71,7 @@ package struct QuorumReport: Hashable, Sendable, CustomStringConvertible {
             "If they are running, check TCP port \(port) between the managers, and try skep on "
                 + "one of them.",
             "Only if a majority is permanently lost, run docker swarm init --force-new-cluster "
-                + "on \(name).",
+                + "on \(name). skep recover checks first whether that is safe.",
         ]
     }
 

@@ -41,6 +41,13 @@ extension NodeEngines {
             } catch {
                 report(.probe(.failure(error)))
             }
+        case .network(let call):
+            do throws(EngineError) {
+                report(.network(.success(try await check(call))))
+            } catch {
+                report(.network(.failure(error)))
+            }
+        case .managers: report(.managers(await surveyManagers()))
         case .shell: break
         }
     }

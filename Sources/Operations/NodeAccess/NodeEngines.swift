@@ -271,7 +271,7 @@ extension NodeEngines {
 
     // MARK: - Transports
 
-    private var attached: (connection: EngineConnection, node: NodeID?)? {
+    var attached: (connection: EngineConnection, node: NodeID?)? {
         get async { await (session as? EngineSession)?.engine }
     }
 
@@ -301,7 +301,7 @@ extension NodeEngines {
         )
     }
 
-    private func transports(to node: Node) async throws(AttachFailure) -> [EngineTarget] {
+    func transports(to node: Node) async throws(AttachFailure) -> [EngineTarget] {
         let source = await session.snapshot().source
         if source.isEmbedded { return [try await simulated.target(of: node.description.hostname)] }
         guard let attached = await attached else {

@@ -26,6 +26,10 @@ package enum NodeCall: Hashable, Sendable {
     case storage(StorageCall)
     /// Sends HTTP requests, and streams their results.
     case probe(ProbeCall)
+    /// Checks the overlay networks.
+    case network(NetworkCall)
+    /// Asks each manager for its state, which works without a quorum.
+    case managers
 }
 
 /// A complete or partial response to a ``NodeCall``.
@@ -38,6 +42,8 @@ package enum NodeReply: Sendable {
     case usage(UsageReply)
     case storage(StorageReply)
     case probe(Result<ProbeLog, EngineError>)
+    case network(Result<NetworkReport, EngineError>)
+    case managers(RecoveryPlan)
 }
 
 /// Identifies a ``NodeCall`` so that its responses can be matched to it.

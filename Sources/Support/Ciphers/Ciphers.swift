@@ -17,16 +17,34 @@ package enum OpenSSL {
 }
 
 package enum SHA256 {
+    /// Computes the digest of data that arrives in pieces.
+    package final class Hasher {
+        private let context = EVP_MD_CTX_new()
+
+        package init() {
+            _ = OpenSSL.isReady
+            EVP_DigestInit_ex(context, EVP_sha256(), nil)
+        }
+
+        deinit { EVP_MD_CTX_free(context) }
+
+        package func update(_ bytes: ArraySlice<UInt8>) {
+            _ = bytes.withUnsafeBytes { EVP_DigestUpdate(context, $0.baseAddress, $0.count) }
+        }
+
+        /// Returns the digest, after which the hasher must not be used.
+        package func finish() -> [UInt8] {
+            var digest = [UInt8](repeating: 0, count: 32)
+            EVP_DigestFinal_ex(context, &digest, nil)
+            return digest
+        }
+    }
+
     /// Returns the digest of the concatenated pieces.
     package static func digest(of pieces: [UInt8]...) -> [UInt8] {
-        _ = OpenSSL.isReady
-        let context = EVP_MD_CTX_new()
-        defer { EVP_MD_CTX_free(context) }
-        var digest = [UInt8](repeating: 0, count: 32)
-        EVP_DigestInit_ex(context, EVP_sha256(), nil)
-        for piece in pieces { EVP_DigestUpdate(context, piece, piece.count) }
-        EVP_DigestFinal_ex(context, &digest, nil)
-        return digest
+        let hasher = Hasher()
+        for piece in pieces { hasher.update(piece[...]) }
+        return hasher.finish()
     }
 
     /// Derives 32 bytes with PBKDF2 (RFC 8018), whose rounds make each guess of the secret slow.

@@ -14,7 +14,7 @@ extension Scenario {
         self.init(seed: seed, nodes: writer.machines, steps: writer.setup())
         // Each operation takes minutes of simulated time, so these scenarios have fewer steps.
         while self.steps.count < steps / 2 { self.steps += writer.episode() }
-        self.steps += writer.release()
+        self.steps += writer.release() + writer.volumeMove()
     }
 }
 
@@ -167,6 +167,18 @@ private struct OperationScenarioWriter {
         steps += interference(with: plan)
         if draw.oneIn(3) { steps.append(soon(.operate(.rollBack(service: name)))) }
         return steps
+    }
+
+    /// A move of a database's volume, and events that interfere with it.
+    mutating func volumeMove() -> [ScenarioStep] {
+        var spec = ServiceSpec(name: "db")
+        spec.task.container.image = image(isGood: true)
+        spec.task.container.mounts = [Mount(source: spec.name, target: "/data")]
+        spec.mode = .replicated(replicas: 1)
+        let plan = ServicePlan(spec: spec)
+        let target = (draw.element(machines) ?? machines[0]).name
+        return [later(.createService(plan)), later(.operate(.moveVolume(spec.name, to: target)))]
+            + interference(with: plan) + interference(with: plan)
     }
 
     private mutating func interference(with plan: ServicePlan) -> [ScenarioStep] {

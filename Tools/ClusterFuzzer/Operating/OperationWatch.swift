@@ -17,6 +17,8 @@ struct OperationWatch {
         case rollback
         /// A staged deployment sends or restores this spec.
         case deployment(ServiceSpec)
+        /// A step of a volume move, which may change only the placement.
+        case volumeMove(VolumeMovePlan?)
         /// A step of an operation, which must not change what the user asked for.
         case operation
     }
@@ -53,6 +55,7 @@ struct OperationWatch {
     private(set) var touchedNodes: [NodeID: Moment] = [:]
     /// Services that the current maintenance must keep on their nodes.
     var pinned: [String] = []
+    var volumes: [ServiceID: VolumeCopies] = [:]
     private var sent: [(command: ClusterCommand, purpose: Purpose)] = []
     private var failedImages: Set<String> = []
     private var hasOpenFault = false
@@ -116,6 +119,7 @@ struct OperationWatch {
             failedImages.insert(task.image)
         }
         checkTasks(changes, &findings)
+        checkVolumes(changes, &findings)
     }
 
     /// Applies a committed write to the model.
@@ -164,6 +168,11 @@ struct OperationWatch {
             (model.lastClientWrite, model.lastDeployment, model.lastWriteWasSkeps) = (
                 changes.now, changes.now, false
             )
+        case .volumeMove(let plan):
+            if let plan, !plan.isSwitched, after.spec.marker?.node == plan.target.id {
+                model.spec = plan.moved(old)
+            }
+            (model.lastClientWrite, model.lastWriteWasSkeps) = (changes.now, false)
         case .rollback:
             (model.lastGoodImage, model.lastClientWrite) = (nil, changes.now)
             guard !isSwap else { break }
@@ -265,6 +274,9 @@ struct OperationWatch {
         case .waveStarted(let services):
             checkWave(after: services, in: store, now: snapshot.now, &findings)
         case .deploymentUndone(let baselines): checkUndo(of: baselines, in: store, &findings)
+        case .copyStarted(let id, let source):
+            volumes[id]?.startCopy(from: source, of: id, in: store)
+        case .copyEnded(let id, let target): volumes[id]?.endCopy(to: target)
         case .commandStarted(let id):
             let managers = snapshot.managers
             let lost = store.node(id)?.manager?.reachability == .reachable ? 1 : 0

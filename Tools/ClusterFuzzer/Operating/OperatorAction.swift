@@ -10,6 +10,7 @@ package enum OperatorAction: Hashable, Codable, Sendable {
     case rebalance(service: String?)
     case maintain(nodes: [String], stopInPlace: [String])
     case release(ReleaseAction)
+    case moveVolume(String, to: String)
     /// Cancels the drains and rebalances that are running.
     case cancel
     /// skep exits without any cleanup after it has sent this many more requests.

@@ -25,6 +25,8 @@ struct SimulatedOperator {
         case commandStarted(on: NodeID)
         case waveStarted(after: [ServiceID])
         case deploymentUndone([DeploymentRecord.Baseline])
+        case copyStarted(ServiceID, from: NodeID)
+        case copyEnded(ServiceID, to: NodeID)
     }
 
     enum Job {
@@ -36,6 +38,7 @@ struct SimulatedOperator {
         case cleanup(MarkerCleanup)
         case staged(StagedDeployment)
         case maintenance(Maintenance, rebootEnds: Moment?)
+        case volume(VolumeMove, VolumeMovePlan?, copyEnds: Moment?)
     }
 
     static let interval = Duration.milliseconds(500)
@@ -93,6 +96,11 @@ struct SimulatedOperator {
             )
             maintain(plan, now)
         case .release(let action): return perform(action, snapshot)
+        case .moveVolume(let volume, let name):
+            guard let node = NameBindings.node(name, in: store),
+                let plan = try? VolumeMovePlan(volume: volume, to: node, in: store)
+            else { break }
+            add(.volume(VolumeMove(plan, owner: "skep-\(jobCount)"), plan, copyEnds: nil), now)
         case .cancel: cancelMoves()
         case .crash(let count):
             requestsUntilCrash = count
@@ -131,6 +139,20 @@ struct SimulatedOperator {
             )
         }
         add(.cleanup(MarkerCleanup(store)), now)
+        for service in store.services where service.spec.marker?.kind == .volume {
+            if !cancels, let node = service.spec.marker?.destination.flatMap({ store.node($0) }) {
+                _ = perform(.moveVolume(service.name, to: node.displayName), snapshot)
+            } else {
+                add(
+                    .volume(
+                        VolumeMove(aborting: service, owner: "skep-\(jobCount)"),
+                        nil,
+                        copyEnds: nil
+                    ),
+                    now
+                )
+            }
+        }
         _ = perform(.undoDeployment, snapshot)
         for service in store.services where service.spec.canary != nil {
             add(
@@ -163,6 +185,9 @@ struct SimulatedOperator {
             case .rebalance(var rebalance):
                 rebalance.cancel()
                 jobs[id]?.job = .rebalance(rebalance)
+            case .volume(var move, let plan, _):
+                move.abort(because: "canceled")
+                jobs[id]?.job = .volume(move, plan, copyEnds: nil)
             default: break
             }
         }
@@ -246,6 +271,9 @@ struct SimulatedOperator {
         case .maintenance(var maintenance, let end):
             maintenance.receive(result, now: now)
             jobs[id]?.job = .maintenance(maintenance, rebootEnds: end)
+        case .volume(var move, let plan, let end):
+            move.receive(result, now: now)
+            jobs[id]?.job = .volume(move, plan, copyEnds: end)
         case nil: break
         }
     }
@@ -265,6 +293,7 @@ struct SimulatedOperator {
                 if case .staged = job, case .updateService(_, _, let spec) = command {
                     purpose = .deployment(spec.withoutMarker)
                 }
+                if case .volume(_, let plan, _) = job { purpose = .volumeMove(plan) }
                 let request = Request(command: command, purpose: purpose, job: isFault ? nil : id)
                 requests += recorded(request, snapshot)
             }
@@ -312,6 +341,19 @@ struct SimulatedOperator {
             commands = cleanup.step(store, now: now)
             return cleanup.isOver ? nil : .cleanup(cleanup)
         case .staged(let deployment): return advance(deployment, snapshot, &commands)
+        case .volume(var move, let plan, var end):
+            // As in the real command, the move takes no step during the copy.
+            if let plan, move.phase == .copying {
+                if end == nil { reports.append(.copyStarted(move.service, from: plan.source.id)) }
+                end = end ?? now + .seconds(8)
+                guard end.map({ $0 <= now }) == true else {
+                    return .volume(move, plan, copyEnds: end)
+                }
+                reports.append(.copyEnded(move.service, to: plan.target.id))
+                move.finishCopy()
+            }
+            commands = move.step(store, now: now)
+            return move.isOver ? nil : .volume(move, plan, copyEnds: end)
         case .sending, .maintenance: return job
         }
     }
@@ -326,7 +368,7 @@ struct SimulatedOperator {
         var (maintenance, end) = (maintenance, rebootEnds)
         commands = maintenance.step(snapshot)
         switch maintenance.request {
-        case .checkRisks: maintenance.approve()
+        case .checkRisks, .verify: maintenance.approve()
         case .runCommand(let node):
             maintenance.commandStarted()
             reports.append(.commandStarted(on: node))

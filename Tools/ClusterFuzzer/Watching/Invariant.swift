@@ -48,6 +48,7 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case canaryKeepsItsShare = "canary-keeps-its-share"
     case wavesAreOrdered = "waves-are-ordered"
     case undoRestoresStack = "undo-restores-stack"
+    case movedVolumeIsComplete = "moved-volume-is-complete"
 
     // Checked periodically and at the end.
     case indexesAgree = "indexes-agree"

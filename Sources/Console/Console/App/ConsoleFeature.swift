@@ -41,7 +41,7 @@ extension ConsoleModel {
         StorageFeature.self, UsageFeature.self, ForecastFeature.self, PostMortemFeature.self,
         ForwardFeature.self, NetworkFeature.self, PluginFeature.self, PromptFeature.self,
         PresenterFeature.self, ReplayFeature.self, TypingFeature.self, CanaryFeature.self,
-        ProbeFeature.self,
+        ProbeFeature.self, DiagnosticsFeature.self,
     ]
 
     /// Sends an event to every feature, and returns their effects.

@@ -207,7 +207,7 @@ extension TextPage.Content {
         case .why: .why
         case .safeDrain: .safeDrain
         case .rebalance: .rebalance
-        case .checks: .checks
+        case .checks, .diagnostics: .checks
         case .access: .access
         case .forwards: .forwards
         case .storage: .disks
@@ -225,7 +225,7 @@ extension TextPage.Content {
         case .safeDrain(let id), .access(.node(let id)): .node(id)
         case .help, .operations, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey,
             .swarm, .events, .aliases, .messages, .docker, .plugin, .whatIf, .raw, .rebalance,
-            .checks, .forwards, .lessons, .access, .storage(.pull), .storage(.prune):
+            .checks, .diagnostics, .forwards, .lessons, .access, .storage(.pull), .storage(.prune):
             nil
         case .storage(.disks(let node)): node.map { .node($0) }
         }

@@ -62,6 +62,7 @@ package struct ConsoleModel: Sendable {
     var background = BackgroundFeature()
     var canaries = CanaryFeature()
     var probe = ProbeFeature()
+    var diagnostics = DiagnosticsFeature()
     var docker = DockerFeature()
     var drains = DrainFeature()
     var emptying = EmptyingFeature()

@@ -14,7 +14,7 @@ struct ChecksText {
     func lines() -> [Line] {
         var text = Description()
         text.respond(checks.response, checks.severity?.slot ?? .ok)
-        for finding in checks.all { write(finding, into: &text) }
+        for finding in checks.all { Self.write(finding, into: &text) }
         return text.lines(width: width)
     }
 
@@ -27,7 +27,7 @@ struct ChecksText {
         return text.replacing("SERVICE", with: QuotedCommand.quoted(only.name))
     }
 
-    private func write(_ finding: CheckFinding, into text: inout Description) {
+    static func write(_ finding: CheckFinding, into text: inout Description) {
         text.line(Line())
         let only = finding.subjects.count == 1 ? finding.subjects.first : nil
         var head: Line = [Span(finding.severity.symbol.safe + " ", finding.severity.slot)]

@@ -30,6 +30,10 @@ package struct ClusterFinding: Hashable, Sendable {
         case maintenance
         /// A deployment with `--ordered` or `--atomic` is in progress, or has stopped.
         case deployment
+        /// Service discovery is broken between a node and others.
+        case network
+        /// An overlay network's subnet overlaps other addresses.
+        case subnet
         /// A warning about the engine that skep is connected to.
         case caution
     }

@@ -57,6 +57,15 @@ extension ClusterFinding {
                 "is pinned to \(node) by a maintenance run that did not finish",
                 "run skep activate \(QuotedCommand.quoted(argument)), then skep cleanup"
             )
+        case .volume:
+            let volume = service.spec.task.container.mounts.first {
+                $0.kind == .volume && !$0.source.isEmpty
+            }
+            return finding(
+                .marker,
+                "is pinned to \(node) by a volume move that is in progress or was interrupted",
+                "repeat the move, or run skep volume move \(QuotedCommand.quoted(volume?.source ?? "VOLUME")) --abort"
+            )
         // The finding for the node or for the rollout already reports these temporary changes.
         case .drain, .rebalance, .maintenance, .pause, .canary: return nil
         }

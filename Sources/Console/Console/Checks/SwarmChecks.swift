@@ -11,11 +11,13 @@ package struct SwarmChecks: Sendable {
     /// - Parameters:
     ///   - snapshot: The cluster state.
     ///   - now: The real time.
-    package init(_ snapshot: ClusterSnapshot, at now: WallTime) {
-        self.init(ClusterState(snapshot, receivedAt: now))
+    ///   - others: Findings that need the nodes' engines.
+    package init(_ snapshot: ClusterSnapshot, at now: WallTime, adding others: [CheckFinding] = [])
+    {
+        self.init(ClusterState(snapshot, receivedAt: now), adding: others)
     }
 
-    init(_ cluster: ClusterState) {
+    init(_ cluster: ClusterState, adding others: [CheckFinding] = []) {
         let context = CheckContext(cluster)
         let found = SwarmCheck.all.compactMap { $0.look(context) }
         // Drop the generic finding for a drained or paused node if `forgottenNodes` already reports
@@ -25,7 +27,7 @@ package struct SwarmChecks: Sendable {
         let problems = ClusterFindings(cluster).all
             .filter { $0.kind != .availability || !ids.contains($0.id) }
             .map { CheckFinding($0, in: cluster) }
-        all = (problems + found).enumerated()
+        all = (problems + others + found).enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
             .map(\.element)
     }
@@ -102,7 +104,7 @@ extension ClusterFinding {
             let removal = QuotedCommand(removing: node, in: cluster.store).text
             return "check the machine; if it is permanently lost, remove it with \(removal)"
         case .replicas, .rollout, .availability, .drain, .rebalance, .marker, .maintenance,
-            .deployment,
+            .deployment, .network, .subnet,
             .caution:
             return ""
         }

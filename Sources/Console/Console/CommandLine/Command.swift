@@ -104,7 +104,8 @@ enum CommandRegistry {
         + LabelCommand.all
         + SwarmCommands.all
         + FaultCommands.all + NetworkCommands.all + ForecastCommands.all + RebalanceCommands.all
-        + CheckCommands.all + AccessCommands.all + ForwardCommands.all + OpenCommands.all
+        + CheckCommands.all + DiagnosticsFeature.commands + AccessCommands.all + ForwardCommands.all
+        + OpenCommands.all
         + NodeStorageCommands.all + UsageCommands.all
         + CreateCommands.all + EditCommands.all + TaskCommands.all + PictureCommands.all
         + TabCommands.all + TimeCommands.all + DeployCommands.all + DockerLineCommands.all

@@ -213,6 +213,8 @@ struct DialogContent: Sendable {
     var title: LocalizedText
     /// Warnings, which are shown first.
     var dangers: [Line] = []
+    /// Commands that avoid a risk, which are shown below the risks.
+    var suggestions: [LocalizedText] = []
     /// A description of the change's effects.
     var lines: [Line] = []
     /// The equivalent docker command.

@@ -25,7 +25,9 @@ struct DialogText {
         let contents = forecast?.entry.forecast?.isRejected == true ? nil : chosenContents
         let summary = forecast.map { DialogSummary($0, contents: contents) }
         let warnings = model.showsDialogDetails ? forecast?.warningLines : summary?.risks
-        let risks = (warnings ?? []) + (contents?.dangers ?? [])
+        let risks =
+            (warnings ?? []) + (contents?.dangers ?? [])
+            + (contents?.suggestions ?? []).map { Line($0, .accent) }
         let head = wrapped(notices + [summary?.verdict].compactMap(\.self) + risks + reminders)
         let description = contents?.lines ?? []
         if model.showsDialogDetails { return head + wrapped(command + description + details) }

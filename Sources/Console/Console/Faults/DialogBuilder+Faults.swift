@@ -27,6 +27,7 @@ extension DialogBuilder {
         case .links(let left, let right, .cut): "Partition \(names(left)) from \(names(right))"
         case .links(let left, let right, _):
             "Degrade the links between \(names(left)) and \(names(right))"
+        case .overlay(let fault): "Break the overlay networks of \(names([fault.node]))"
         case .restore(let ends, let others):
             others.isEmpty
                 ? "Reconnect \(names(ends))"
@@ -41,7 +42,7 @@ extension DialogBuilder {
         case .start: "Power on"
         case .isolate: "Isolate"
         case .links(_, _, .cut): "Partition"
-        case .links: "Degrade"
+        case .links, .overlay: "Degrade"
         case .restore: "Restore"
         case .heal: "Restore"
         }
@@ -91,10 +92,16 @@ extension DialogBuilder {
             )
         case .links(let left, let right, let problem):
             addLine(problem, left, right, links, into: &contents)
+        case .overlay(let fault):
+            contents.addLine(cluster.text(of: fault))
+            contents.addLine(
+                "Nodes stay ready and tasks keep running. :netcheck --probe finds the cause.",
+                .dim
+            )
         case .restore: contents.addLine("The faults on these links are removed.")
         case .heal:
             let topology = links.topology
-            guard !topology.troubled.isEmpty || !topology.isolated.isEmpty else {
+            guard topology.faultCount > 0 else {
                 contents.rejection = "no link has a fault"
                 return
             }
@@ -102,6 +109,7 @@ extension DialogBuilder {
                 let ends = "\(cluster.name(of: link.one)) – \(cluster.name(of: link.other))"
                 contents.addLine("\(ends): restored (was \(link.quality.text))")
             }
+            for fault in topology.overlayFaults { contents.addLine(cluster.text(of: fault)) }
             if !topology.isolated.isEmpty {
                 contents.addLine("reconnected: \(names(topology.isolated))")
             }
@@ -172,6 +180,9 @@ extension DialogBuilder {
             contents.docker = .joining(["tc qdisc add dev eth0 root netem delay"] + arguments)
         case .links(_, _, .loss(let loss)):
             contents.docker = "tc qdisc add dev eth0 root netem loss \(LinkQuality.percent(loss))"
+        case .overlay(let fault) where fault.kind == .vxlan && fault.peer == nil:
+            contents.docker = "iptables -I INPUT -p udp --dport 4789 -j DROP"
+        case .overlay: break
         // Show no command, because flushing all rules would also remove Docker's own rules.
         case .restore, .heal: contents.docker = ""
         }

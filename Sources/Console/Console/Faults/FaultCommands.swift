@@ -2,13 +2,17 @@ import Basics
 import ClusterSession
 import Localization
 import SwarmModel
+import SwarmStore
 
 /// Commands that inject and remove machine and link faults in a simulated cluster.
 enum FaultCommands {
-    static let verbs = ["isolate", "kill", "latency", "loss", "partition", "start"]
+    static let verbs =
+        (["isolate", "kill", "latency", "loss", "partition", "start"]
+        + OverlayFault.Kind.allCases.map(\.rawValue)).sorted()
     private static let usage =
         "fault kill|start|isolate NODE[,NODE …], fault partition A B, "
-        + "fault latency A B 400ms [jitter 50ms], fault loss A B 20%"
+        + "fault latency A B 400ms [jitter 50ms], fault loss A B 20%, "
+        + "fault gossip NODE, fault vxlan|mtu|offload NODE [NODE], fault stale NODE NODE"
 
     static let all: [Command] = [
         Command(
@@ -62,8 +66,39 @@ private struct FaultReader {
             return .links(left, right, .cut)
         case "latency": return try latency()
         case "loss": return try loss()
-        default: return try power()
+        case let word:
+            // A node can have the name of a fault.
+            guard let kind = OverlayFault.Kind(rawValue: word),
+                !["on", "up", "off", "down"].contains(call.word(1))
+            else { return try power() }
+            return try overlay(kind)
         }
+    }
+
+    private func overlay(_ kind: OverlayFault.Kind) throws(CommandRejection) -> FaultPlan {
+        // Gossip is relayed by other nodes, so blocking it between two nodes has no effect.
+        let (counts, usage) =
+            switch kind {
+            case .gossip: (2...2, "fault gossip NODE")
+            case .stale: (3...3, "fault stale NODE NODE")
+            case .vxlan, .mtu, .offload: (2...3, "fault \(kind.rawValue) NODE [NODE]")
+            }
+        guard counts.contains(call.arguments.count) else {
+            throw CommandRejection("usage: \(usage)")
+        }
+        let node = try resolver.node(call.word(1)).id
+        let peer = call.arguments.count == 3 ? try resolver.node(call.word(2)).id : nil
+        guard peer != node else { throw CommandRejection("usage: \(usage)") }
+        guard kind == .stale, let peer else {
+            return .overlay(OverlayFault(kind, node: node, peer: peer))
+        }
+        let tasks = resolver.cluster.store.tasks(on: peer).filter {
+            $0.state == .running && !$0.spec.value.networks.isEmpty
+        }
+        guard let task = tasks.map(\.id).max() else {
+            throw CommandRejection("\(call.word(2)) runs no task on an overlay network")
+        }
+        return .overlay(OverlayFault(kind, node: node, peer: peer, task: task))
     }
 
     /// Parses the older syntax, `fault NODE on|off`.
@@ -92,7 +127,9 @@ private struct FaultReader {
                 }
             }
             let links = LinkStatus(resolver.cluster.snapshot.topology)
-            if let end = ends.first(where: { !links.isIsolated($0) }) {
+            if let end = ends.first(where: {
+                !links.isIsolated($0) && !links.hasOverlayFault($0, $0)
+            }) {
                 throw CommandRejection(
                     "\(resolver.cluster.name(of: end)) is not isolated; run heal without arguments to restore all links"
                 )
@@ -103,7 +140,9 @@ private struct FaultReader {
             let right = try ends(call.word(1))
             let links = LinkStatus(resolver.cluster.snapshot.topology)
             let isTroubled = left.contains { one in
-                right.contains { links.problem(between: one, and: $0) != nil }
+                right.contains {
+                    links.problem(between: one, and: $0) != nil || links.hasOverlayFault(one, $0)
+                }
             }
             guard isTroubled else {
                 throw CommandRejection(
@@ -202,6 +241,13 @@ private struct FaultReader {
 }
 
 extension LinkStatus {
+    /// Whether exactly this pair has an overlay fault, where one node twice means all of its links.
+    fileprivate func hasOverlayFault(_ one: LinkEnd, _ other: LinkEnd) -> Bool {
+        topology.overlayFaults.contains {
+            Set<LinkEnd>([.node($0.node), .node($0.peer ?? $0.node)]) == [one, other]
+        }
+    }
+
     fileprivate func isIsolated(_ end: LinkEnd) -> Bool {
         if case .node(let node) = end { return topology.isolated.contains(node) }
         return false

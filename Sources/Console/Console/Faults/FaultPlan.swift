@@ -16,6 +16,7 @@ enum FaultPlan: Hashable, Sendable {
     case isolate([NodeID])
     /// Applies a fault to every link between the two sides.
     case links([LinkEnd], [LinkEnd], Problem)
+    case overlay(OverlayFault)
     /// Removes the faults on exactly these links.
     ///
     /// If the second list is empty, the isolated nodes in the first list are reconnected.
@@ -32,6 +33,7 @@ enum FaultPlan: Hashable, Sendable {
             return Self.pairs(left, right).map { one, other in
                 Self.fault(one, other, problem, now: links.quality(between: one, and: other))
             }
+        case .overlay(let fault): return [.overlay(fault)]
         case .restore(let left, let right):
             if right.isEmpty { return left.map { .mend($0, $0) } }
             return Self.pairs(left, right).map { .mend($0, $1) }
@@ -68,7 +70,7 @@ extension FaultPlan {
     var isAboutLinks: Bool {
         switch self {
         case .kill, .start, .isolate: false
-        case .links, .restore, .heal: true
+        case .links, .overlay, .restore, .heal: true
         }
     }
 }

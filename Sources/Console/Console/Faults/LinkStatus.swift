@@ -88,6 +88,19 @@ extension LinkQuality {
 }
 
 extension ClusterState {
+    func text(of fault: OverlayFault) -> LocalizedText {
+        let node = nodeName(fault.node).string
+        let ends: LocalizedText =
+            fault.peer.map { "\(node) and \(nodeName($0).string)" } ?? "\(node) and all other nodes"
+        return switch fault.kind {
+        case .gossip: "Port 7946 is blocked between \(ends)."
+        case .vxlan: "UDP 4789 is blocked between \(ends)."
+        case .mtu: "The MTU is \(OverlayFault.pathMTU) between \(ends)."
+        case .offload: "Checksum offload corrupts TCP packets between \(ends)."
+        case .stale: "A stale forwarding entry hides one task between \(ends)."
+        }
+    }
+
     /// Returns the display name of a link endpoint.
     func name(of end: LinkEnd) -> String {
         switch end {

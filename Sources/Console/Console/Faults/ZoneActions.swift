@@ -45,7 +45,7 @@ enum ZoneActions {
                     return reason
                 }
                 let topology = situation.cluster?.snapshot.topology
-                return topology.map { $0.troubled.isEmpty && $0.isolated.isEmpty } ?? true
+                return topology?.faultCount ?? 0 == 0
                     ? "no link has a fault" : nil
             },
             perform: { $0.ask(.fault(.heal)) }

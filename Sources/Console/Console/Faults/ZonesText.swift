@@ -38,7 +38,7 @@ struct ZonesText {
 
     /// Adds the summary, which reports link faults and the nodes that the leader cannot reach.
     private func report(into text: inout Description) {
-        let count = topology.troubled.count + topology.isolated.count
+        let count = topology.faultCount
         if !topology.strayed.isEmpty {
             let names = Amount.list(topology.strayed.map { cluster.nodeName($0).string })
             text.respond("Unreachable from the leader: \(names)", .bad, help: Self.help)
@@ -129,7 +129,7 @@ struct ZonesText {
     }
 
     private func problems(into text: inout Description) {
-        let count = topology.troubled.count + topology.isolated.count
+        let count = topology.faultCount
         text.section("Faults (\(count))")
         if count == 0 { text.line(Line("  none", .dim)) }
         for link in topology.troubled {
@@ -137,6 +137,9 @@ struct ZonesText {
                 Span("  \(cluster.name(of: link.one)) – \(cluster.name(of: link.other))  ", .text),
                 Span(link.quality.text, link.quality.isCut ? .bad : .warn),
             ])
+        }
+        for fault in topology.overlayFaults {
+            text.line([Span("  ", .text), Span(cluster.text(of: fault), .bad)])
         }
         for node in topology.isolated {
             text.line([

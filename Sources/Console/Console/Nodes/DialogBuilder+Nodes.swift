@@ -51,6 +51,7 @@ extension DialogBuilder {
                 let role: LocalizedText = manager.isLeader ? "leader" : "manager"
                 contents.addLine("The node keeps its \(role) role and its vote.", .dim)
             }
+            addVolumeMoves(from: node, to: &contents)
             if leaving.count == 1 {
                 contents.alternative = .safeDrain(node.id, docker: safeDrainDocker(node))
             }
@@ -68,12 +69,22 @@ extension DialogBuilder {
             "Replacements start first, \(parallelism) at a time per service, except for services that write data."
         )
         contents.addLine("skep pauses the node and changes each service's spec temporarily.", .dim)
+        addVolumeMoves(from: node, to: &contents)
         contents.action = .safeDrain(node.id, parallelism: parallelism)
         if node.spec.availability == .drain {
             contents.rejection =
                 "the node's availability is already \(NodeAvailability.drain.rawValue)"
         }
         return contents
+    }
+
+    private func addVolumeMoves(from node: Node, to contents: inout DialogContent) {
+        let services = store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }.map(
+            \.serviceID
+        ).uniqued()
+        let moves = services.compactMap { store.service($0) }.sorted { $0.name < $1.name }
+            .compactMap { DrainRisk.volumeMove(of: $0, on: node.id, in: store) }
+        contents.suggestions = Array(moves.prefix(2))
     }
 
     private func safeDrainDocker(_ node: Node) -> QuotedCommand {

@@ -9,6 +9,8 @@ import SwarmStore
 package struct DrainRisk: Hashable, Sendable {
     package let kind: RiskKind
     package let text: String
+    /// How to avoid the risk, if a command can.
+    package private(set) var fix: String?
 
     package init(_ kind: RiskKind, _ message: String) {
         self.kind = kind
@@ -58,13 +60,27 @@ package struct DrainRisk: Hashable, Sendable {
                 let message =
                     data.localVolumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
                 let location = node.displayName
-                risks.append(DrainRisk(.data, "\(service.name): \(message) behind on \(location)"))
+                var risk = DrainRisk(.data, "\(service.name): \(message) behind on \(location)")
+                risk.fix = volumeMove(of: service, on: node.id, in: store)?.english
+                risks.append(risk)
             }
             if !data.allowsOverlap, reduced.contains(service.id) {
                 risks.append(DrainRisk(.downtime, downtime(of: service, data)))
             }
         }
         return risks + quorum(without: node, snapshot.managers)
+    }
+
+    /// Suggests the command that moves a service together with its volumes, if it can.
+    static func volumeMove(of service: Service, on node: NodeID, in store: Store) -> LocalizedText?
+    {
+        guard let volume = DataUse(of: service, on: node, in: store).localVolumes.first,
+            store.nodes.contains(where: {
+                (try? VolumeMovePlan(volume: volume, to: $0, in: store)) != nil
+            })
+        else { return nil }
+        return
+            "To keep the data, first run: skep volume move \(QuotedCommand.quoted(volume)) --to NODE"
     }
 
     /// Returns the risk to the quorum if the node is shut down after its drain.

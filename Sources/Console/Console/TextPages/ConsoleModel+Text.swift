@@ -37,7 +37,7 @@ extension ConsoleModel {
         case .raw(.event), .raw(.events): return goBack()
         case .help, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey, .events, .messages,
             .lessons, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .forwards,
-            .docker, .access, .storage:
+            .docker, .access, .storage, .diagnostics:
             break
         }
         return loadJSONIfNeeded()
@@ -206,6 +206,11 @@ extension ConsoleModel {
                 checks: checks.look(at: cluster, now: now),
                 width: layout.logArea.columns
             ).lines()
+        case .diagnostics(let topic):
+            guard let cluster,
+                let lines = diagnostics.lines(about: topic, cluster, width: layout.logArea.columns)
+            else { return }
+            page.lines = lines
         case .access(let topic): page.lines = lines(about: topic)
         case .forwards:
             page.lines = forwards.list.lines()

@@ -100,6 +100,8 @@ extension Painter {
         case .safeDrain(let id): localized("safe drain of \(name(of: .node(id)))").safe
         case .rebalance: localized("rebalance").safe
         case .checks: localized("swarm checks").safe
+        case .diagnostics(.network): localized("network check").safe
+        case .diagnostics(.managers): localized("quorum recovery").safe
         case .access(.shells): localized("detached shells").safe
         case .access(.everyNode): localized("node connections").safe
         case .access(.node(let id)): localized("connections to \(name(of: .node(id)))").safe

@@ -21,6 +21,7 @@ struct TextPage: Sendable {
         case rebalance
         /// The problems that the swarm checks found.
         case checks
+        case diagnostics(DiagnosticsFeature.Topic)
         case access(AccessTopic)
         /// The container ports that are forwarded to this machine.
         case forwards

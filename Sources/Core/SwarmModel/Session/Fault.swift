@@ -10,6 +10,8 @@ package enum Fault: Hashable, Codable, Sendable {
     case cut(LinkEnd, LinkEnd)
     /// Sets the latency and packet loss between two endpoints.
     case link(LinkEnd, LinkEnd, LinkQuality)
+    /// Breaks the overlay networks between machines.
+    case overlay(OverlayFault)
     /// Isolates a machine from all other machines.
     case isolate(NodeID)
     /// Clears the faults on exactly this pair.

@@ -30,12 +30,15 @@ package enum RequestFailure: Error, Hashable, Codable, Sendable {
     case noRoute(String)
     /// The name does not resolve.
     case unknownName(String)
+    /// Packets are lost on the overlay network.
+    case timedOut(String)
 
     /// The error message that a client prints.
     package var message: String {
         switch self {
         case .refused: "connection refused"
         case .noRoute: "no route to host"
+        case .timedOut: "connection timed out"
         case .unknownName: "could not resolve host"
         }
     }
@@ -43,7 +46,9 @@ package enum RequestFailure: Error, Hashable, Codable, Sendable {
     /// The underlying cause, for display.
     package var reason: String {
         switch self {
-        case .refused(let reason), .noRoute(let reason), .unknownName(let reason): reason
+        case .refused(let reason), .noRoute(let reason), .unknownName(let reason),
+            .timedOut(let reason):
+            reason
         }
     }
 }

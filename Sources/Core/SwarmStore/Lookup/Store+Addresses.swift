@@ -18,6 +18,22 @@ extension Store {
             }
     }
 
+    /// Whether faults drop the pings from a task to an address.
+    package func drops(pingFrom id: TaskID, to address: String, _ faults: [OverlayFault]) -> Bool {
+        guard !faults.isEmpty, let node = task(id)?.nodeID else { return false }
+        return allTasks.contains { task in
+            task.networks.contains { attachment in
+                guard task.state == .running,
+                    attachment.addresses.contains(where: { $0.hasPrefix(address + "/") }),
+                    let network = network(attachment.network)
+                else { return false }
+                return !faults.kinds(from: node, to: task, on: network).isDisjoint(with: [
+                    .gossip, .vxlan, .stale,
+                ])
+            }
+        }
+    }
+
     /// Returns the node with an address or hostname.
     ///
     /// A machine that rejoined has several entries, and only the newest is its current one.

@@ -28,6 +28,10 @@ package struct Topology: Codable, Sendable {
     private var zones: [NodeID: String] = [:]
     private var altered: [Pair: LinkQuality] = [:]
     private var isolated: Set<NodeID> = []
+    /// Optional, so that a cluster without such faults has the same stored form in all releases.
+    private var overlay: [OverlayFault]?
+
+    var overlayFaults: [OverlayFault] { overlay ?? [] }
 
     init(defaults: LinkDefaults) { self.defaults = defaults }
 
@@ -42,6 +46,7 @@ package struct Topology: Codable, Sendable {
     mutating func forget(_ node: NodeID) {
         zones[node] = nil
         isolated.remove(node)
+        overlay?.removeAll { $0.node == node || $0.peer == node }
         for pair in altered.keys where pair.one == .node(node) || pair.other == .node(node) {
             altered[pair] = nil
         }
@@ -55,7 +60,12 @@ package struct Topology: Codable, Sendable {
 
     mutating func isolate(_ node: NodeID) { isolated.insert(node) }
 
+    mutating func add(_ fault: OverlayFault) { overlay = (overlayFaults + [fault]).uniqued() }
+
     mutating func repair(_ one: LinkEnd, _ other: LinkEnd) {
+        overlay?.removeAll {
+            Pair(.node($0.node), .node($0.peer ?? $0.node)) == Pair(one, other)
+        }
         if one == other, case .node(let node) = one { isolated.remove(node) }
         altered[Pair(one, other)] = nil
     }
@@ -63,6 +73,7 @@ package struct Topology: Codable, Sendable {
     mutating func heal() {
         altered = [:]
         isolated = []
+        overlay = nil
     }
 
     /// Whether there are no link faults and the default links are fast enough for agent sessions.
@@ -109,7 +120,8 @@ package struct Topology: Codable, Sendable {
             troubled: altered.sorted { $0.key < $1.key }
                 .map { .init($0.key.one, $0.key.other, $0.value) },
             isolated: isolated.sorted(),
-            strayed: strayed
+            strayed: strayed,
+            overlay: overlay
         )
     }
 }

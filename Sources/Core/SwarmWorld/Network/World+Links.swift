@@ -29,6 +29,9 @@ extension World {
             try check(one, other)
             try check(quality)
             topology.alter(one, other, quality)
+        case .overlay(let fault):
+            try check(.node(fault.node), .node(fault.peer ?? fault.node))
+            topology.add(fault)
         case .isolate(let node):
             try check(.node(node), .node(node))
             topology.isolate(node)

@@ -81,17 +81,9 @@ struct NetworkDetails {
     /// Whether gossip with a node works, which does not depend on the swarm having a leader.
     private func isInContact(with other: NodeID) -> Bool {
         if other == node.id { return true }
-        let topology = view.snapshot.topology
         let status = view.snapshot.managers.members.first { $0.node == other }?.standing
-        if status == .down || status == .locked { return false }
-        if topology.isolated.contains(node.id) || topology.isolated.contains(other) { return false }
-        let sides = [node.id, other].map { [LinkEnd.node($0), .zone(topology.zone(of: $0) ?? "")] }
-        return !topology.troubled.contains { link in
-            link.quality.isCut
-                && [sides, sides.reversed()].contains {
-                    $0[0].contains(link.one) && $0[1].contains(link.other)
-                }
-        }
+        return status != .down && status != .locked
+            && view.snapshot.topology.gossips(between: node.id, and: other)
     }
 
     /// The services on the network by name, with their backend tasks.
@@ -100,6 +92,7 @@ struct NetworkDetails {
             .compactMap { service -> JSONValue.Member? in
                 let tasks = view.store.tasks(of: service.id).filter {
                     $0.state == .running && address(of: $0) != nil
+                        && $0.nodeID.map(isInContact) == true
                 }
                 guard !tasks.isEmpty else { return nil }
                 let virtual = service.endpoint?.virtualIPs.first { $0.network == network.id }

@@ -63,10 +63,15 @@ struct ServiceContainerContext: ContainerContext {
                     try await session.resolve(NameQuery(host, from: task))
                 )
             case .echo(let address):
+                if OutsideWorld.has(address) { return ShellOutput() }
+                let snapshot = await session.snapshot()
                 let isThere =
-                    if OutsideWorld.has(address) { true } else {
-                        await session.snapshot().store.hasOwner(ofAddress: address)
-                    }
+                    snapshot.store.hasOwner(ofAddress: address)
+                    && !snapshot.store.drops(
+                        pingFrom: task,
+                        to: address,
+                        snapshot.topology.overlayFaults
+                    )
                 return ShellOutput(code: isThere ? 0 : 1)
             case .fetch(let fetch): return try await self.fetch(fetch)
             case .secret(let id):

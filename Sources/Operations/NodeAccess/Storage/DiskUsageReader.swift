@@ -23,7 +23,7 @@ struct DiskUsageReader {
         guard usage["Containers"] ?? usage["ContainerUsage"] != nil else {
             throw EngineError(status: 502, message: "the engine did not list its containers")
         }
-        let volumes = try await response(EngineRequest(.get, "/volumes"))
+        let volumes = try await engine.json(EngineRequest(.get, "/volumes"))
         var diskUsage = NodeDiskUsage(usage: usage)
         // Global volumes of a driver or the swarm are not on the node's disk, and other nodes may
         // mount them.
@@ -57,15 +57,7 @@ struct DiskUsageReader {
     ///   daemon/server/router/system/system_routes.go).
     private func usage(of types: [String]) async throws(EngineError) -> JSONValue {
         let query = types.map { (name: "type", value: $0) } + [(name: "verbose", value: "1")]
-        return try await response(EngineRequest(.get, "/system/df", query: query))
-    }
-
-    private func response(_ request: EngineRequest) async throws(EngineError) -> JSONValue {
-        let bytes = try await engine.send(request)
-        guard let response = try? JSONValue(bytes: bytes) else {
-            throw EngineError(status: 502, message: "the engine's response is not JSON")
-        }
-        return response
+        return try await engine.json(EngineRequest(.get, "/system/df", query: query))
     }
 }
 

@@ -14,6 +14,10 @@ package struct Maintenance: Sendable {
         case checkRisks(NodeID)
         /// Call ``commandStarted()``, run the command, then call ``commandEnded(status:now:)``.
         case runCommand(NodeID)
+        /// Check that the node works, then call ``approve()`` or ``stop(because:)``.
+        ///
+        /// This is requested before the node gets tasks again, and once more afterward.
+        case verify(NodeID)
     }
 
     package enum Failure: Hashable, Sendable {
@@ -23,6 +27,7 @@ package struct Maintenance: Sendable {
         /// The drain was canceled because of these services, or by another client.
         case drainCanceled(blocked: [String: MoveObstacle])
         case commandFailed
+        case verificationFailed(String)
         case timedOut, interrupted
         /// Another skep process has resumed or discarded this maintenance run.
         case takenOver
@@ -163,7 +168,8 @@ package struct Maintenance: Sendable {
             } else {
                 request = .runCommand(node.id)
             }
-        case .returning: if isBack { advance(to: .settling) }
+        case .returning:
+            if isApproved { advance(to: .settling) } else if isBack { request = .verify(node.id) }
         case .settling: return restore(node, as: stop.availability ?? .active, snapshot)
         case .done: break
         }
@@ -286,7 +292,9 @@ package struct Maintenance: Sendable {
             .filter { !plan.lame.contains($0.id.description) }.map(\.name)
         if node.status.state != .ready { unhealthy.append(node.displayName) }
         settledSince = unhealthy.isEmpty && !hasPinned ? settledSince ?? snapshot.now : nil
-        if let settledSince, snapshot.now - settledSince >= Self.settleTime { advance(to: .done) }
+        if let settledSince, snapshot.now - settledSince >= Self.settleTime {
+            if isApproved { advance(to: .done) } else { request = .verify(node.id) }
+        }
         return unpinServices(from: node, in: store)
     }
 }

@@ -45,6 +45,10 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         package var accepted: [String]
         /// The names of the services that stop and later start on the same node.
         package var stoppedInPlace: [String]?
+        /// The engine version that each node must run after the command.
+        package var expectedVersion: String?
+        /// Set if the user turned off the check of service discovery.
+        package var skipsDiscovery: Bool?
 
         package init(parallelism: UInt64, accepted: [String], stoppedInPlace: [String]? = nil) {
             self.parallelism = parallelism

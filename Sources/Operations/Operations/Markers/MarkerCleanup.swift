@@ -104,6 +104,7 @@ extension Store {
         case .supervise, .rollback:
             let state = service.updateStatus?.state
             return state == .completed || state == .rollbackCompleted
+        case .volume: return VolumeMove.isRunning(service, in: self)
         case .pause, .canary: return false
         }
     }

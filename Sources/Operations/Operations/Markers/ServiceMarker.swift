@@ -19,6 +19,8 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         case rollback
         /// The update is a ``Canary``.
         case canary
+        /// A ``VolumeMove`` keeps the service on the node that has the complete data.
+        case volume
 
         package var isMove: Bool { self == .drain || self == .rebalance }
         package var isRollout: Bool { self == .pause || self == .supervise || self == .rollback }
@@ -30,6 +32,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
             case .maintenance: "skep.maintenance"
             case .pause, .supervise, .rollback: "skep.rollout"
             case .canary: "skep.canary"
+            case .volume: "skep.volume-move"
             }
         }
     }
@@ -41,7 +44,8 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// The marker labels in order of precedence.
     ///
     /// skep's first release wrote both the rebalance label and the drain label during a rebalance.
-    private static let labels = [Kind.rebalance, .drain, .maintenance, .pause, .canary].map(\.label)
+    private static let labels = [Kind.rebalance, .drain, .maintenance, .pause, .canary, .volume]
+        .map(\.label)
 
     package let kind: Kind
     package var node: NodeID?
@@ -57,6 +61,12 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     ///
     /// Only skep's first release added a replica during a rebalance.
     var savedReplicas: UInt64?
+    /// The replica count of a service that a volume move has stopped.
+    package internal(set) var stoppedReplicas: UInt64?
+    /// The node that the volumes are copied to, which may have an incomplete copy.
+    package internal(set) var destination: NodeID?
+    /// The skep process that runs the volume move.
+    var owner: String?
 
     init(_ kind: Kind, node: NodeID? = nil, constraints: [String] = []) {
         self.kind = kind
@@ -126,6 +136,9 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
             replicas - 1 == savedReplicas
         {
             spec.mode = .replicated(replicas: savedReplicas)
+        }
+        if let stoppedReplicas, spec.mode.replicas == 0 {
+            spec.mode = .replicated(replicas: stoppedReplicas)
         }
         return spec
     }

@@ -54,7 +54,7 @@ package struct DataUse: Hashable, Sendable {
     /// An engine lists only its own node's volumes.
     ///
     /// For volumes on other nodes, the mount's driver and options in the service spec are used.
-    private static func isLocal(_ mount: Mount, on node: NodeID, in store: Store) -> Bool {
+    static func isLocal(_ mount: Mount, on node: NodeID, in store: Store) -> Bool {
         guard mount.kind == .volume else { return false }
         let known = store.volume(named: mount.source, on: node)
         let driver = known?.driver ?? mount.volumeDriver?.name ?? ""

@@ -172,5 +172,9 @@ extension KoreanTexts {
             머신을 확인합니다. 복구할 수 없다면 제거합니다: %@
         stale entry %@
             이전 항목 %@
+        is pinned to %@ by a volume move that is in progress or was interrupted
+            진행 중이거나 중단된 볼륨 이동 때문에 %@에 고정됨
+        To keep the data, first run: skep volume move %@ --to NODE
+            데이터를 유지하려면 먼저 실행하세요: skep volume move %@ --to NODE
         """#
 }

@@ -138,5 +138,23 @@ extension KoreanTexts {
             Swarm이 교체하더라도 양쪽의 컨테이너는 계속 실행됩니다.
         Old tasks that were already replaced are then stopped.
             그사이 대체 태스크가 생겨 남는 태스크는 중지됩니다.
+        Break the overlay networks of %@
+            %@의 오버레이 네트워크 장애
+        Nodes stay ready and tasks keep running. :netcheck --probe finds the cause.
+            노드는 준비 상태이고 태스크도 계속 실행됩니다. :netcheck --probe로 원인을 찾을 수 있습니다.
+        %@ and all other nodes
+            %@{과} 다른 모든 노드
+        Port 7946 is blocked between %@.
+            %@ 사이에 7946 포트가 막힙니다.
+        UDP 4789 is blocked between %@.
+            %@ 사이에 UDP 4789가 막힙니다.
+        The MTU is %@ between %@.
+            %2$@ 사이의 MTU가 %1$@입니다.
+        Checksum offload corrupts TCP packets between %@.
+            %@ 사이에서 체크섬 오프로드가 TCP 패킷을 손상합니다.
+        A stale forwarding entry hides one task between %@.
+            %@ 사이에서 오래된 포워딩 항목 때문에 태스크 하나에 연결되지 않습니다.
+        %@ runs no task on an overlay network
+            %@에는 오버레이 네트워크를 쓰는 태스크가 없습니다
         """#
 }

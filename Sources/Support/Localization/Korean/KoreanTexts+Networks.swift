@@ -116,5 +116,97 @@ extension KoreanTexts {
             %2$@건 중 %1$@건이 오류로 응답했습니다: %3$@
         %@ served by %@
             %@에 응답했습니다: %@
+        network check
+            네트워크 점검
+        check service discovery and subnets; --probe also sends packets from temporary containers
+            서비스 디스커버리와 서브넷 점검. --probe는 임시 컨테이너에서 패킷도 전송
+        a recording has no engines to connect to
+            녹화에는 연결할 엔진이 없습니다
+        connecting to the nodes …
+            노드에 연결하는 중 …
+        Service discovery was not checked on these nodes
+            다음 노드의 서비스 디스커버리는 점검하지 못했습니다
+        run skep access for help with the connection
+            연결 방법은 skep access로 확인하세요
+        The probe could not run on these nodes
+            다음 노드에서는 프로브를 실행하지 못했습니다
+        use --image to name an image with BusyBox that the nodes have
+            노드에 있는 BusyBox 이미지를 --image로 지정하세요
+        Service discovery is broken between %@ and %@
+            %@{과} %@ 사이의 서비스 디스커버리가 끊겼습니다
+        the engines do not share their records, usually because port 7946 is blocked
+            엔진이 레코드를 공유하지 않습니다. 보통 7946 포트가 막힌 경우입니다
+        allow TCP and UDP port 7946 between the nodes. If the port is open, drain %@ and restart its Docker.
+            노드 사이에 TCP와 UDP 7946 포트를 허용하세요. 이미 열려 있으면 %@ 노드를 드레인하고 Docker를 재시작하세요.
+        IP protocol 50 (ESP) or UDP 4789 is blocked between %@ and %@
+            %@{과} %@ 사이에 IP 프로토콜 50(ESP) 또는 UDP 4789가 막혀 있습니다
+        names resolve, but no packet passes between the tasks
+            이름은 조회되지만 태스크 사이에 패킷이 지나가지 않습니다
+        allow both between the nodes, in host firewalls and in security groups
+            호스트 방화벽과 보안 그룹에서 둘 다 허용하세요
+        UDP 4789 is blocked between %@ and %@
+            %@{과} %@ 사이에 UDP 4789가 막혀 있습니다
+        allow UDP 4789, or the swarm's --data-path-port, in host firewalls and in security groups
+            호스트 방화벽과 보안 그룹에서 UDP 4789(또는 스웜의 --data-path-port)를 허용하세요
+        The MTU is too small between %@ and %@
+            %@{과} %@ 사이의 MTU가 너무 작습니다
+        small packets pass, but full-size packets are lost, so large responses hang
+            작은 패킷은 지나가지만 최대 크기 패킷이 유실되어 큰 응답이 멈춥니다
+        recreate the network with --opt %@=%@, or raise the MTU between the nodes
+            --opt %@=%@ 옵션으로 네트워크를 다시 만들거나 노드 사이의 MTU를 높이세요
+        TCP fails between %@ and %@, although ping works
+            %@{과} %@ 사이에 핑은 되지만 TCP가 실패합니다
+        checksum offload often corrupts overlay packets, especially on VMware
+            체크섬 오프로드가 오버레이 패킷을 손상하는 경우가 많습니다. 특히 VMware에서 그렇습니다
+        run ethtool -K INTERFACE tx-checksum-ip-generic off on the nodes
+            노드에서 ethtool -K INTERFACE tx-checksum-ip-generic off를 실행하세요
+        Some tasks are unreachable between %@ and %@
+            %@{과} %@ 사이에 일부 태스크가 응답하지 않습니다
+        other tasks on the same node respond, so a kernel forwarding entry is probably stale
+            같은 노드의 다른 태스크는 응답하므로 커널의 포워딩 항목이 오래되었을 수 있습니다
+        replace the tasks with docker service update --force
+            docker service update --force로 태스크를 교체하세요
+        Stopped tasks are still in service discovery between %@ and %@
+            %@{과} %@ 사이의 서비스 디스커버리에 중지된 태스크가 남아 있습니다
+        some requests go to addresses that no task has
+            일부 요청이 태스크가 없는 주소로 갑니다
+        check port 7946. If the records stay, drain the node that has them and restart its Docker.
+            7946 포트를 확인하세요. 레코드가 계속 남으면 해당 노드를 드레인하고 Docker를 재시작하세요.
+        overlay network
+            오버레이 네트워크
+        affected tasks: %@
+            영향받는 태스크: %@
+        Overlapping subnets
+            겹치는 서브넷
+        tasks on these networks are rejected, or cannot reach the other addresses
+            이 네트워크의 태스크는 거부되거나 겹치는 주소에 접근하지 못합니다
+        recreate the network with a --subnet that nothing else uses
+            다른 곳에서 쓰지 않는 --subnet으로 네트워크를 다시 만드세요
+        %@ contains the address of %@
+            %@에 %@의 주소가 포함됩니다
+        %@ overlaps network %@
+            %@ 서브넷이 %@ 네트워크와 겹칩니다
+        %@ overlaps network %@ on %@
+            %1$@ 서브넷이 %3$@의 %2$@ 네트워크와 겹칩니다
+        Network problems found: %@
+            발견된 네트워크 문제: %@개
+        No problems found, but some nodes were not checked
+            문제는 없지만 일부 노드는 점검하지 못했습니다
+        No network problems found
+            네트워크 문제가 없습니다
+        Probed %@ paths with a name lookup, a small packet, a full-size packet and TCP.
+            경로 %@개를 이름 조회, 작은 패킷, 최대 크기 패킷, TCP로 시험했습니다.
+        Only service discovery and subnets were checked. Add --probe to send test packets.
+            서비스 디스커버리와 서브넷만 점검했습니다. 패킷을 보내려면 --probe를 추가하세요.
+        This is a sample: each node probed %@ other nodes.
+            표본 검사입니다. 노드마다 다른 노드 %@개를 시험했습니다.
+        This is a sample: %@ of %@ engines were not read.
+            표본 검사입니다. 엔진 %2$@개 중 %1$@개는 읽지 않았습니다.
+        These results are simulated.
+            이 결과는 시뮬레이션입니다.
+        Each row is the view from one node. ? not checked, - not tested
+            각 행은 한 노드에서 본 결과입니다. ? 점검 못 함, - 시험 안 함
+        The matrix shows %@ of %@ nodes.
+            표에는 노드 %2$@개 중 %1$@개만 표시됩니다.
         """#
 }

@@ -196,5 +196,59 @@ extension KoreanTexts {
             다시 시작한 매니저는 그 매니저에서 :unlock 키 로 풀어야 합니다. 키는 :unlock-key 로 봅니다.
         Press c to copy it.
             c로 복사합니다.
+        quorum recovery
+            쿼럼 복구
+        ask each manager for its state, and list the ways to restore the quorum
+            각 매니저의 상태를 확인하고 쿼럼을 복구할 방법 표시
+        The group of %@ has a quorum, so forcing a new cluster would split the swarm.
+            %@ 그룹에 쿼럼이 있으므로 새 클러스터를 강제하면 스웜이 둘로 나뉩니다.
+        %@ are running and may have a quorum. Run skep recover on one of them.
+            %@ 매니저가 실행 중이며 쿼럼이 있을 수 있습니다. 그중 하나에서 skep recover를 실행하세요.
+        A new cluster needs a manager that is running and unlocked.
+            새 클러스터에는 실행 중이고 잠기지 않은 매니저가 필요합니다.
+        Start Docker on %@. This loses nothing.
+            %@에서 Docker를 시작하세요. 잃는 것이 없습니다.
+        Run docker swarm unlock on %@. This loses nothing.
+            %@에서 docker swarm unlock을 실행하세요. 잃는 것이 없습니다.
+        Check that %@ can reach each other on their manager port (TCP 2377 by default).
+            %@ 사이에 매니저 포트(기본값 TCP 2377)가 연결되는지 확인하세요.
+        It was the last known leader.
+            마지막으로 확인된 리더입니다.
+        It may lack the latest changes.
+            최신 변경이 빠져 있을 수 있습니다.
+        Only if the other managers are lost for good, run %@. %@
+            다른 매니저를 영구히 잃은 경우에만 %@ 명령을 실행하세요. %@
+        If %@ is lost for good, remove it: %@
+            %@ 노드를 영구히 잃었다면 삭제하세요: %@
+        Return to three managers: skep promote %@
+            매니저를 다시 세 대로 만드세요: skep promote %@
+        Add nodes until you have three managers. To get the join command, run docker swarm join-token manager.
+            매니저가 세 대가 될 때까지 노드를 추가하세요. 가입 명령은 docker swarm join-token manager로 확인합니다.
+        This engine does not know the managers
+            이 엔진에는 매니저 목록이 없습니다
+        Unlock it, or connect to another manager.
+            잠금을 해제하거나 다른 매니저에 연결하세요.
+        The swarm has a quorum
+            스웜에 쿼럼이 있습니다
+        No manager that skep can reach has a leader. A quorum needs %@ of %@ managers.
+            연결되는 매니저 중 리더가 있는 곳이 없습니다. 쿼럼에는 매니저 %2$@대 중 %1$@대가 필요합니다.
+        Some managers are cut off from the quorum
+            일부 매니저가 쿼럼에서 끊겼습니다
+        Next steps, safest first
+            다음 단계(안전한 순)
+        running, with a leader
+            실행 중, 리더 있음
+        running, without a leader
+            실행 중, 리더 없음
+        locked
+            잠김
+        cannot start its manager: %@
+            매니저를 시작할 수 없음: %@
+        no longer a manager of this swarm
+            더 이상 이 스웜의 매니저가 아님
+        running, but skep cannot reach its engine: %@
+            실행 중이지만 엔진에 연결할 수 없음: %@
+        unreachable: %@
+            연결 불가: %@
         """#
 }

@@ -151,7 +151,7 @@ package struct PropertyForm: Sendable {
         .network: [
             PropertyForm("driver", .text), PropertyForm("attachable", .flag),
             PropertyForm("internal", .flag), PropertyForm("stack", .text),
-            PropertyForm("services", .texts),
+            PropertyForm("services", .texts), PropertyForm("mtu", .number),
         ],
         .secret: [PropertyForm("stack", .text), PropertyForm("services", .texts)],
         .config: [

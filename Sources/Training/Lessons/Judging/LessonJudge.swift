@@ -163,17 +163,7 @@ private struct SnapshotContext: OverlayState {
     func isUp(_ node: NodeID) -> Bool { store.node(node)?.status.state == .ready }
 
     func reaches(_ node: NodeID, from other: NodeID) -> Bool {
-        if node == other { return true }
-        let topology = snapshot.topology
-        if topology.isolated.contains(node) || topology.isolated.contains(other) { return false }
-        let ends = [node, other].map { id in
-            [LinkEnd.node(id)] + (topology.zone(of: id).map { [.zone($0)] } ?? [])
-        }
-        return !topology.troubled.contains { link in
-            link.quality.isCut
-                && (ends[0].contains(link.one) && ends[1].contains(link.other)
-                    || ends[1].contains(link.one) && ends[0].contains(link.other))
-        }
+        snapshot.topology.gossips(between: node, and: other)
     }
 
     func serves(_ task: TaskID) -> Bool {

@@ -43,6 +43,7 @@ extension LessonScene {
         switch name {
         case "driver": .text(network.spec.driverName)
         case "attachable": .flag(network.spec.attachable)
+        case "mtu": .number(network.spec.mtu, of: network.spec.mtu)
         case "internal": .flag(network.spec.isInternal)
         case "stack": .text(network.stack ?? "")
         case "services":

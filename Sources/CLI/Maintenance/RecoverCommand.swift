@@ -1,0 +1,162 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import Console
+import EngineClient
+import Localization
+import NodeAccess
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// `skep recover`: explains and repairs a lost quorum.
+struct RecoverCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "recover",
+        abstract: "Recover from a lost quorum.",
+        discussion: """
+            Asks each manager for its state, and lists the ways to restore the quorum, with the \
+            safest first. Exits with 1 if a manager has no leader. Without --force-new-cluster, \
+            it changes nothing.
+
+            Examples:
+              skep recover
+              skep recover --force-new-cluster manager1
+            """
+    )
+
+    @Option(
+        name: .customLong("force-new-cluster"),
+        help: ArgumentHelp(
+            "Make this manager the only manager. Refused if other managers have a quorum.",
+            valueName: "node"
+        )
+    )
+    var survivor: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Confirm without a prompt, by repeating the manager's name.",
+            valueName: "node"
+        )
+    )
+    var confirm: String?
+
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func validate() throws {
+        if confirm != nil, survivor == nil {
+            throw ValidationError("--confirm requires --force-new-cluster")
+        }
+    }
+
+    func run() async throws {
+        let progress = output.progress
+        var run = ScriptRun(target: target, progress: progress, onlyReads: survivor == nil)
+        run.needsState = false
+        try await run.run { session in
+            try await NodeEngines.using(session) { engines in
+                progress.show("asking the managers for their state")
+                let plan = await engines.surveyManagers()
+                try Task.checkCancellation()
+                let text = RecoveryText(plan, store: await session.snapshot().store)
+                guard let survivor else {
+                    let printing = PagePrinting(output: output, progress: progress)
+                    try printing.print(
+                        text.page(width: printing.width),
+                        or: Self.response(plan, text)
+                    )
+                    return plan.managers(.noLeader).isEmpty && !plan.managers(.hasLeader).isEmpty
+                        ? .done : .failed
+                }
+                let manager = try agreedManager(survivor, plan, text, progress)
+                progress.show("forcing a new cluster on \(manager.name)")
+                let engine = try await engines.forceNewCluster(on: manager.id)
+                try await guide(after: manager, on: engine, session, progress)
+                return .done
+            }
+        }
+    }
+
+    private func agreedManager(
+        _ name: String,
+        _ plan: RecoveryPlan,
+        _ text: RecoveryText,
+        _ progress: ProgressLine
+    )
+        throws -> RecoveryPlan.Manager
+    {
+        let matches = plan.managers.filter { $0.name == name || $0.id.description == name }
+        guard let manager = matches.first, matches.count == 1 else {
+            let known = plan.managers.map { "\($0.name) (\($0.id))" }.joined(separator: ", ")
+            throw Failure("\(name) does not identify one manager. The managers are \(known).")
+        }
+        if let rejection = text.rejection(ofForcing: manager) {
+            throw Failure("cannot force a new cluster on \(name). \(rejection.english)")
+        }
+        let others = plan.managers.filter { $0.id != manager.id }.map(\.name).joined(
+            separator: ", "
+        )
+        progress.warn(
+            "\(name) becomes the only manager, and changes that it has not received are lost."
+        )
+        progress.warn(
+            "If these managers still run behind a network partition, the swarm splits in two: \(others)"
+        )
+        let typed =
+            try confirm
+            ?? Confirmation.response(to: "Type \(name) to confirm:", flag: "--confirm \(name)")
+        guard typed == name else {
+            throw Failure("the confirmation does not match \(name), so nothing was changed")
+        }
+        return manager
+    }
+
+    private func guide(
+        after manager: RecoveryPlan.Manager,
+        on engine: EngineTarget,
+        _ session: any ClusterSession,
+        _ progress: ProgressLine
+    ) async throws {
+        progress.warn("\(manager.name) is now the only manager.")
+        let isEmbedded = await session.snapshot().source.isEmbedded
+        let recovered: any ClusterSession =
+            isEmbedded ? session : try await EngineSession.attach(to: engine)
+        // A new leader marks every node as unknown until the node registers again.
+        let deadline = ContinuousClock.now + .seconds(45)
+        let nodes = NodeWork(session: recovered, progress: progress)
+        progress.show("waiting for the nodes to reconnect")
+        try await nodes.pause()
+        try await nodes.wait {
+            .now > deadline || !$0.store.nodes.contains { $0.status.state == .unknown }
+        }
+        let steps =
+            RecoveryText.rebuilding(await recovered.snapshot().store).map(\.english) + [
+                "If a former manager returns, run docker swarm leave --force on it, and join it again.",
+                "Docker turns autolock off when it forces a new cluster. If you used it, run docker swarm update --autolock.",
+            ]
+        if !isEmbedded { await recovered.close() }
+        for (index, step) in steps.enumerated() { progress.warn("\(index + 1). \(step)") }
+    }
+
+    private static func response(_ plan: RecoveryPlan, _ text: RecoveryText) -> CommandReport {
+        var response = CommandReport(schema: "skep.recover/1", list: "Managers", titles: [])
+        response.facts = [
+            .init(key: "HasQuorum", value: .bool(!plan.managers(.hasLeader).isEmpty)),
+            .init(key: "Steps", value: .strings(text.steps.map(\.english))),
+        ]
+        response.rows = plan.managers.map { manager in
+            CommandReport.Row(
+                name: manager.name,
+                json: [
+                    "ID": .string("\(manager.id)"), "Name": .string(manager.name),
+                    "Address": .string(manager.address),
+                    "State": .string(manager.state.rawValue), "Detail": .string(manager.detail),
+                ],
+                cells: []
+            )
+        }
+        return response
+    }
+}

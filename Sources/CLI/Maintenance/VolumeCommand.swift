@@ -1,0 +1,126 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import FoundationEssentials
+import NodeAccess
+import Operations
+import SwarmModel
+import SwarmStore
+
+struct VolumeCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "volume",
+        abstract: "Move a service's volumes to another node.",
+        discussion: """
+            Examples:
+              skep volume move shop_data --to node3
+            """,
+        subcommands: [VolumeMoveCommand.self]
+    )
+}
+
+/// `skep volume move`: moves a service to another node together with its data.
+struct VolumeMoveCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "move",
+        abstract: "Move a volume and its service to another node.",
+        discussion: """
+            Stops the service, copies all of its local volumes, verifies them by checksum, and \
+            starts the service on the other node. The service is down during the copy. skep never \
+            removes the source or overwrites a volume.
+
+            After an interruption, run the same command again, or use --abort.
+
+            Examples:
+              skep volume move shop_data --to node3 --dry-run
+              skep volume move shop_data --to node3
+              skep volume move shop_data --abort
+            """
+    )
+
+    @Argument(help: "Name of the volume.")
+    var volume: String
+
+    @Option(help: ArgumentHelp("Node to move the volume to.", valueName: "node"))
+    var to: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Node that has the data. (default: the node of the service's tasks)",
+            valueName: "node"
+        )
+    )
+    var from: String?
+
+    @Flag(
+        help: "End an interrupted move, and start the service on the node with the complete data."
+    )
+    var abort = false
+
+    @Flag(
+        name: .customLong("ignore-binds"),
+        help: "Move the service even if it writes to a bind mount."
+    )
+    var ignoresBinds = false
+
+    @Flag(
+        name: .customLong("dry-run"),
+        help: "Check the move and estimate the downtime without making changes."
+    )
+    var isDryRun = false
+
+    @Flag(help: "Do not prompt for confirmation.")
+    var force = false
+
+    @Flag(name: .shortAndLong, help: "Print errors only.")
+    var quiet = false
+
+    @OptionGroup var target: TargetOptions
+
+    func validate() throws {
+        guard abort ? to == nil && from == nil && !isDryRun : to != nil else {
+            throw ValidationError("specify either --to NODE, or --abort without other options")
+        }
+    }
+
+    func run() async throws {
+        let progress = ProgressLine(isQuiet: quiet)
+        var run = ScriptRun(target: target, progress: progress, onlyReads: isDryRun)
+        run.shutdownTime = VolumeWork.abortTime
+        try await run.run { session in
+            if !isDryRun { try await session.writeGate.check() }
+            guard await !session.snapshot().hasRealReplicas else {
+                throw Failure(
+                    "the nodes of a local cluster have no engines to copy volumes between"
+                )
+            }
+            return try await NodeEngines.using(session) { engines in
+                let work = VolumeWork(
+                    nodes: NodeWork(session: session, progress: progress),
+                    engines: engines,
+                    volume: volume
+                )
+                guard let to else { return try await work.abort() }
+                var source: Node?
+                if let from { source = try await work.nodes.node(called: from) }
+                let plan = try VolumeMovePlan(
+                    volume: volume,
+                    to: try await work.nodes.node(called: to),
+                    from: source,
+                    ignoresBinds: ignoresBinds,
+                    in: await session.snapshot().store
+                )
+                let size = plan.isSwitched ? nil : try await work.describe(plan)
+                if isDryRun { return .done }
+                guard
+                    try force || plan.isSwitched
+                        || Confirmation.ask("Stop \(plan.service.name) and move it?")
+                else {
+                    progress.note("nothing was changed")
+                    return .failed
+                }
+                return try await work.move(plan, size: size)
+            }
+        }
+    }
+}

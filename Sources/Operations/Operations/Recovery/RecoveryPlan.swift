@@ -1,0 +1,86 @@
+package import Basics
+package import SwarmModel
+
+/// The state of each manager, and the ways to restore a lost quorum.
+package struct RecoveryPlan: Sendable {
+    package struct Manager: Sendable {
+        package enum State: String, Sendable {
+            case hasLeader = "has-leader"
+            case noLeader = "no-leader"
+            case locked
+            /// The engine responds, but its manager does not run, as with an expired certificate.
+            case failed
+            /// The engine has left the swarm, or is a worker.
+            case notManager = "not-manager"
+            /// The manager runs, but skep cannot reach its Engine API.
+            case running
+            case unreachable
+        }
+
+        package let id: NodeID
+        package var name: String
+        /// The address of the manager's Raft port.
+        package let address: String
+        /// Whether it was the leader when skep last read the swarm.
+        package let wasLeader: Bool
+        package var state = State.unreachable
+        /// The engine's error, or the reason why it is unreachable.
+        package var detail = ""
+
+        package init(id: NodeID, name: String, address: String, wasLeader: Bool) {
+            (self.id, self.name, self.address, self.wasLeader) = (id, name, address, wasLeader)
+        }
+
+        /// Updates the state from an `/info` response, or returns `false` if the response is from
+        /// another node.
+        package mutating func read(_ info: JSONValue) -> Bool {
+            let swarm = info["Swarm"]
+            // An engine that is locked or has failed to start its manager reports no ID.
+            guard [id.description, ""].contains(swarm?["NodeID"]?.text ?? "") else { return false }
+            (name, detail) = (info["Name"]?.text ?? name, swarm?["Error"]?.text ?? "")
+            state =
+                switch (swarm?["LocalNodeState"]?.text, swarm?["ControlAvailable"]?.flag) {
+                case ("locked", _): .locked
+                case ("inactive", _): .notManager
+                case ("active", true) where detail.isEmpty: .hasLeader
+                case ("active", true), ("pending", _): .noLeader
+                case ("active", _): .notManager
+                default: .failed
+                }
+            return true
+        }
+    }
+
+    /// Why a new cluster must not be forced on a manager.
+    package enum Rejection: Hashable, Sendable {
+        case quorumExists
+        /// Enough managers run to have a quorum, but skep cannot ask them whether they do.
+        case quorumPossible
+        case notSurvivor
+    }
+
+    package let managers: [Manager]
+
+    package init(_ managers: [Manager]) { self.managers = managers.sorted { $0.name < $1.name } }
+
+    package var quorum: Int { managers.count / 2 + 1 }
+
+    package func managers(_ states: Manager.State...) -> [Manager] {
+        managers.filter { states.contains($0.state) }
+    }
+
+    /// The manager that most likely has the newest state.
+    ///
+    /// Without a leader, the Engine API does not report a Raft index. A leader has every committed
+    /// entry, so the last known leader is the best choice.
+    package var bestSurvivor: Manager? {
+        let survivors = managers(.noLeader).isEmpty ? managers(.failed) : managers(.noLeader)
+        return survivors.first(where: \.wasLeader) ?? survivors.first
+    }
+
+    package func rejection(ofForcing manager: Manager?) -> Rejection? {
+        if !managers(.hasLeader).isEmpty { return .quorumExists }
+        if managers(.running).count >= quorum { return .quorumPossible }
+        return manager?.state == .noLeader || manager?.state == .failed ? nil : .notSurvivor
+    }
+}

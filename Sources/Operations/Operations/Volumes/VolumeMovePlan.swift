@@ -1,0 +1,160 @@
+import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// Which service and volumes a ``VolumeMove`` changes, according to the managers' state.
+package struct VolumeMovePlan: Sendable {
+    package struct Rejection: Error, CustomStringConvertible {
+        package let description: String
+
+        init(_ description: String) { self.description = description }
+    }
+
+    package let service: Service
+    /// All of the service's local volumes, because it would lose any that stayed behind.
+    package let volumes: [String]
+    package let source: Node
+    package let target: Node
+    /// The constraint that keeps the service on the target afterward.
+    package let constraint: String
+
+    /// Whether an interrupted move has already switched the service to the target.
+    package var isSwitched: Bool { source.id == target.id }
+
+    /// Returns the only service that mounts a volume.
+    package static func service(of volume: String, in store: Store) throws(Rejection) -> Service {
+        let users = store.services.filter { service in
+            service.spec.task.container.mounts.contains {
+                $0.kind == .volume && $0.source == volume
+            }
+        }
+        guard let service = users.first else {
+            throw Rejection(
+                "no service mounts volume \(volume). A stack's volume has the name STACK_VOLUME."
+            )
+        }
+        guard users.count == 1 else {
+            let names = users.map(\.name).sorted().joined(separator: ", ")
+            throw Rejection(
+                "several services mount volume \(volume): \(names). Remove the mount from all but one of them first."
+            )
+        }
+        return service
+    }
+
+    /// - Parameters:
+    ///   - volume: The name of a volume.
+    ///   - target: The node to move it to.
+    ///   - from: The node that has the data, which is required only if no task runs.
+    ///   - ignoresBinds: Whether the service may leave the data of bind mounts behind.
+    ///   - store: The cluster.
+    /// - Throws: The reason why the move is not safe, and what to do about it.
+    package init(
+        volume: String,
+        to target: Node,
+        from: Node? = nil,
+        ignoresBinds: Bool = false,
+        in store: Store
+    )
+        throws(Rejection)
+    {
+        let service = try Self.service(of: volume, in: store)
+        let (name, marker) = (service.name, service.spec.marker)
+        guard service.isReplicated else {
+            throw Rejection("\(name) is not a replicated service, so it cannot move to one node")
+        }
+        guard marker?.kind ?? .volume == .volume, !UpdatePause.isPaused(service),
+            marker != nil || service.updateStatus?.state.isActive != true
+        else {
+            throw Rejection(
+                "\(name) has an unfinished update or operation. Run skep status for details."
+            )
+        }
+        let source = try Self.source(of: service, from: from, in: store)
+        guard source.id != target.id || marker != nil else {
+            throw Rejection("\(name) already runs on \(target.displayName)")
+        }
+        guard source.status.state == .ready else {
+            throw Rejection(
+                "\(source.displayName) is down. Start it, so that skep can read the volume."
+            )
+        }
+        guard target.acceptsNewTasks else {
+            throw Rejection(
+                "\(target.displayName) does not accept tasks. Choose a node that is ready and active."
+            )
+        }
+        let mounts = service.spec.task.container.mounts
+        volumes = mounts.filter {
+            !$0.source.isEmpty && DataUse.isLocal($0, on: source.id, in: store)
+        }
+        .map(\.source).uniqued()
+        guard volumes.contains(volume), !volumes.contains(where: { $0.contains("{{") }) else {
+            throw Rejection(
+                "skep can move only local volumes that have a fixed name, and \(name) mounts another kind"
+            )
+        }
+        for other in volumes { _ = try Self.service(of: other, in: store) }
+        let shared = DataUse(of: service, on: source.id, in: store).sharedMounts
+        if !ignoresBinds,
+            let bind = mounts.first(where: { $0.kind == .bind && shared.contains($0.source) })
+        {
+            throw Rejection(
+                "\(name) also writes to the host path \(bind.source), which skep does not copy. "
+                    + "If \(target.displayName) has the same data there, add --ignore-binds."
+            )
+        }
+        let hostname = target.description.hostname
+        // Swarm compares hostnames without regard to case.
+        let byName = (try? Constraint(parsing: "node.hostname == \(hostname)")).flatMap {
+            constraint in
+            store.nodes.filter(constraint.matches).map(\.id) == [target.id] ? constraint : nil
+        }
+        constraint = byName?.description ?? "node.id == \(target.id)"
+        (self.service, self.source, self.target) = (service, source, target)
+        if let unmet = moved(service.userSpec).task.placement.parsedConstraints.first(where: {
+            !$0.matches(target)
+        }) {
+            throw Rejection(
+                "\(target.displayName) does not meet the constraint \(unmet) of \(name). Change the node's labels or the constraint first."
+            )
+        }
+    }
+
+    private static func source(of service: Service, from: Node?, in store: Store) throws(Rejection)
+        -> Node
+    {
+        let running = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }.compactMap(
+            \.nodeID
+        )
+        let ids = service.spec.marker?.node.map { [$0] } ?? running.uniqued()
+        guard ids.count <= 1 else {
+            throw Rejection(
+                "\(service.name) runs on several nodes, and each node has its own copy of the volume"
+            )
+        }
+        guard let node = ids.first.map({ store.node($0) }) ?? from else {
+            throw Rejection(
+                "\(service.name) has no task on a node. Name the node that has the data with --from."
+            )
+        }
+        guard from?.id ?? node.id == node.id else {
+            throw Rejection(
+                "\(service.name) uses the volume on \(node.displayName). Remove --from."
+            )
+        }
+        return node
+    }
+
+    /// Replaces the constraints that select one node with the constraint for the target.
+    package func moved(_ spec: ServiceSpec) -> ServiceSpec {
+        var spec = spec
+        spec.task.placement.constraints.removeAll { text in
+            guard let constraint = try? Constraint(parsing: text) else { return false }
+            return constraint.comparison == .equal
+                && ["node.id", "node.hostname"].contains(constraint.key.lowercased())
+        }
+        spec.task.placement.constraints.append(constraint)
+        return spec
+    }
+}

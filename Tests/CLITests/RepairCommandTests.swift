@@ -1,0 +1,98 @@
+import Foundation
+import ProgramKit
+import Testing
+
+/// Tests `volume move`, `upgrade plan`, `recover` and the checks after maintenance.
+struct RepairCommandTests {
+    private let swarm: ServedSwarm
+
+    init() async throws {
+        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "20"])
+    }
+
+    @Test func `a moved volume has its data, and an existing volume is never overwritten`()
+        async throws
+    {
+        let stack = """
+            services:
+              db:
+                image: redis:7
+                volumes: ["data:/data"]
+                deploy: {placement: {constraints: [node.hostname == node2]}}
+            volumes: {data: {}}
+            """
+        try #require(
+            try await swarm.skep("deploy", "-c", try swarm.write(stack, to: "s.yml"), "s", "--wait")
+                .code == 0
+        )
+        try #require(
+            try await swarm.skep("exec", "--", "s_db", "sh", "-c", "echo kept > /data/a").code == 0
+        )
+        #expect(
+            try await swarm.skep("drain", "node2", "--safe").errors.contains(
+                "skep volume move s_data --to NODE"
+            )
+        )
+        let move = try await swarm.skep("volume", "move", "s_data", "--to", "node3", "--force")
+        #expect(
+            move.code == 0 && move.errors.contains("s_db is running on node3"),
+            "\(move.errors)"
+        )
+        #expect(try await swarm.skep("exec", "--", "s_db", "cat", "/data/a").output == "kept\n")
+        let back = try await swarm.skep("volume", "move", "s_data", "--to", "node2", "--force")
+        #expect(
+            back.code == 1 && back.errors.contains("node2 already has a volume s_data"),
+            "\(back.errors)"
+        )
+    }
+
+    @Test func `an upgrade plan lists the target's problems and puts the leader last`() async throws
+    {
+        #expect(
+            try await swarm.skep("upgrade", "plan", "--to", "28.0.0", "-q").output
+                == "node2\nnode3\nnode1\n"
+        )
+        #expect(
+            try await swarm.skep("upgrade", "plan", "--to", "28.0.0").output.contains(
+                "New in 28.0.0: Published ports"
+            )
+        )
+        #expect(
+            try await !swarm.skep("upgrade", "plan", "--to", "28.0.1").output.contains(
+                "Published ports"
+            )
+        )
+        #expect(try await swarm.skep("upgrade", "plan", "--to", "28").code == 64)
+    }
+
+    @Test func `maintenance stops at a node that runs another version`() async throws {
+        let result = try await swarm.skep(
+            "maintenance",
+            "node2",
+            "node3",
+            "--steady",
+            "1s",
+            "--expect-version",
+            "99.0.0",
+            "--",
+            "true"
+        )
+        #expect(
+            result.code == 1 && result.errors.contains("not 99.0.0")
+                && result.errors.contains("0 of 2 nodes are done"),
+            "\(result.errors)"
+        )
+    }
+
+    @Test func `a new cluster is not forced on a swarm that has a quorum`() async throws {
+        let result = try await swarm.skep(
+            "recover",
+            "--force-new-cluster",
+            "node1",
+            "--confirm",
+            "node1"
+        )
+        #expect(result.code == 1 && result.errors.contains("has a quorum"), "\(result.errors)")
+        #expect(try await swarm.skep("recover").output.contains("skep promote node2 node3"))
+    }
+}

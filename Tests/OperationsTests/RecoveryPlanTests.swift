@@ -1,0 +1,47 @@
+import Basics
+import Operations
+import SwarmModel
+import SwarmStore
+import Testing
+
+struct RecoveryPlanTests {
+    typealias State = RecoveryPlan.Manager.State
+
+    /// The second manager was the leader.
+    private func plan(_ states: [State]) throws -> RecoveryPlan {
+        let nodes = try TestCluster(managers: 1, workers: 4).store.nodes
+        return RecoveryPlan(
+            zip(nodes, states).enumerated().map { index, pair in
+                var manager = RecoveryPlan.Manager(
+                    id: pair.0.id,
+                    name: "m\(index)",
+                    address: "",
+                    wasLeader: index == 1
+                )
+                manager.state = pair.1
+                return manager
+            }
+        )
+    }
+
+    @Test(arguments: [
+        ([State.noLeader, .unreachable, .unreachable], RecoveryPlan.Rejection?.none),
+        ([.noLeader, .hasLeader, .unreachable], .quorumExists),
+        ([.noLeader, .running, .running], .quorumPossible),
+        ([.locked, .unreachable, .unreachable], .notSurvivor),
+    ])
+    func `forcing is refused unless no quorum can exist`(
+        states: [State],
+        expected: RecoveryPlan.Rejection?
+    ) throws {
+        let plan = try plan(states)
+        #expect(plan.rejection(ofForcing: plan.managers[0]) == expected)
+    }
+
+    @Test func `the last leader is the best survivor`() throws {
+        #expect(
+            try plan([.noLeader, .noLeader, .unreachable, .locked, .locked]).bestSurvivor?.name
+                == "m1"
+        )
+    }
+}

@@ -1,0 +1,53 @@
+# Known Swarm problems in Docker Engine versions, for `skep upgrade plan`.
+#
+# A problem applies from the version in `from` up to, but not including, the version in `before`.
+# Distributions backport fixes, so a patched package can differ.
+updated: 2026-12-28
+
+problems:
+  - from: 20.10.0
+    before: 21.0.0
+    problem: On VMware hosts with vmxnet3 adapters, overlay traffic can stop.
+    advice: Run `ethtool -K INTERFACE tx-checksum-ip-generic off` on those hosts.
+    source: https://github.com/moby/moby/issues/41775
+
+  - from: 25.0.13
+    before: 25.0.14
+    problem: On Amazon Linux 2023, containers cannot communicate over overlay networks.
+    advice: Choose another version. The report confirms that 25.0.8 works.
+    source: https://github.com/moby/moby/issues/51341
+
+  - from: 28.0.0
+    before: 28.0.1
+    problem: Published ports can stop working, because firewall rules are in the wrong order.
+    advice: Choose 28.0.1 or later.
+    source: https://github.com/moby/moby/pull/49538
+
+  - from: 28.2.2
+    before: 28.3.0
+    problem: Some services do not resolve or cannot be reached from other nodes.
+    advice: Choose 28.3.0 or later.
+    source: https://github.com/moby/moby/issues/50129
+
+  - from: 29.0.0
+    before: 29.3.0
+    problem: The engine rejects API versions before 1.44, which breaks clients such as Traefik before 3.6.1.
+    advice: Upgrade the services that use the Docker socket first, or choose 29.3.0 or later.
+    affects: docker-socket
+    source: https://github.com/traefik/traefik/issues/12253
+
+  - from: 29.0.0
+    problem: A new installation stores images in containerd's directory, not under `data-root`.
+    advice: If you reinstall a node, check the free space in /var/lib/containerd.
+    source: https://github.com/docker/docs/issues/23717
+
+  - from: 29.0.0
+    before: 29.8.0
+    problem: Service names can stay unresolvable after a short network partition.
+    advice: Choose 29.8.0 or later. To repair a service, run `docker service update --force`.
+    source: https://github.com/moby/moby/issues/53141
+
+  - before: 29.9.0
+    problem: A restarted engine can drop out of the other nodes' service discovery.
+    advice: Upgrade with `skep maintenance`, which checks service discovery after each node.
+    source: https://github.com/moby/moby/pull/53688
