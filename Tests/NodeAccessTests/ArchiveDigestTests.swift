@@ -29,6 +29,16 @@ struct ArchiveDigestTests {
         }
     }
 
+    @Test(arguments: [("0004755", "a"), ("0000755", nil)])
+    func `finds a hard link whose setuid bit Docker would drop`(mode: String, expected: String?) {
+        var link = archive("")
+        link.replaceSubrange(100..<107, with: mode.utf8)
+        link[156] = UInt8(ascii: "1")
+        var digest = ArchiveDigest()
+        digest.update(link)
+        #expect(digest.setuidLink == expected)
+    }
+
     @Test func `a file of zeros is not mistaken for the end of a truncated archive`() {
         #expect(
             checksum(Array(archive(String(repeating: "\0", count: 2_000)).prefix(2_048))) == nil

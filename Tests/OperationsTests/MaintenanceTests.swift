@@ -34,7 +34,7 @@ struct MaintenanceTests {
                 maintenance.receive(.success(CommandOutcome()), now: cluster.now)
             }
             if case .runCommand = maintenance.request { return }
-            if case .checkRisks = maintenance.request { maintenance.approve() }
+            if maintenance.request != nil { maintenance.approve() }
             cluster.run(.milliseconds(500))
         }
     }

@@ -5,14 +5,14 @@ import SwarmStore
 import Testing
 
 struct RecoveryPlanTests {
-    typealias State = RecoveryPlan.Manager.State
+    typealias State = RecoveryPlan.Member.State
 
     /// The second manager was the leader.
     private func plan(_ states: [State]) throws -> RecoveryPlan {
         let nodes = try TestCluster(managers: 1, workers: 4).store.nodes
         return RecoveryPlan(
             zip(nodes, states).enumerated().map { index, pair in
-                var manager = RecoveryPlan.Manager(
+                var manager = RecoveryPlan.Member(
                     id: pair.0.id,
                     name: "m\(index)",
                     address: "",
@@ -28,7 +28,8 @@ struct RecoveryPlanTests {
         ([State.noLeader, .unreachable, .unreachable], RecoveryPlan.Rejection?.none),
         ([.noLeader, .hasLeader, .unreachable], .quorumExists),
         ([.noLeader, .running, .running], .quorumPossible),
-        ([.locked, .unreachable, .unreachable], .notSurvivor),
+        ([.notManager, .unreachable, .unreachable], .notSurvivor),
+        ([.noLeader, .locked, .unreachable], .autolock),
     ])
     func `forcing is refused unless no quorum can exist`(
         states: [State],

@@ -85,7 +85,7 @@ struct RecoverCommand: AsyncParsableCommand {
         _ text: RecoveryText,
         _ progress: ProgressLine
     )
-        throws -> RecoveryPlan.Manager
+        throws -> RecoveryPlan.Member
     {
         let matches = plan.managers.filter { $0.name == name || $0.id.description == name }
         guard let manager = matches.first, matches.count == 1 else {
@@ -99,10 +99,13 @@ struct RecoverCommand: AsyncParsableCommand {
             separator: ", "
         )
         progress.warn(
-            "\(name) becomes the only manager, and changes that it has not received are lost."
+            "\(name) becomes the only manager, its tasks restart, and changes that it has not received are lost."
         )
         progress.warn(
             "If these managers still run behind a network partition, the swarm splits in two: \(others)"
+        )
+        progress.warn(
+            "If the swarm uses autolock, stop here: Docker fails, and \(name) then needs a restart and the unlock key."
         )
         let typed =
             try confirm
@@ -114,7 +117,7 @@ struct RecoverCommand: AsyncParsableCommand {
     }
 
     private func guide(
-        after manager: RecoveryPlan.Manager,
+        after manager: RecoveryPlan.Member,
         on engine: EngineTarget,
         _ session: any ClusterSession,
         _ progress: ProgressLine
@@ -133,8 +136,7 @@ struct RecoverCommand: AsyncParsableCommand {
         }
         let steps =
             RecoveryText.rebuilding(await recovered.snapshot().store).map(\.english) + [
-                "If a former manager returns, run docker swarm leave --force on it, and join it again.",
-                "Docker turns autolock off when it forces a new cluster. If you used it, run docker swarm update --autolock.",
+                "If a former manager returns, run docker swarm leave --force on it, and join it again."
             ]
         if !isEmbedded { await recovered.close() }
         for (index, step) in steps.enumerated() { progress.warn("\(index + 1). \(step)") }

@@ -47,7 +47,10 @@ struct VolumeWork: Sendable {
             "\(name): move \(plan.volumes.joined(separator: ", ")) (\(size)) from \(plan.source.displayName) to \(plan.target.displayName)"
         )
         guard let bytes = estimate.bytes, let rate = estimate.rate else {
-            progress.note("expected downtime: unknown, because skep could not measure the volume")
+            let cause =
+                estimate.bytes == nil
+                ? "the engine did not report the size" : "no task is running to read from"
+            progress.note("expected downtime: unknown, because \(cause)")
             return estimate.bytes
         }
         // The data is read, written, and read again for the checksum.
@@ -156,7 +159,7 @@ struct VolumeWork: Sendable {
             Self.text(Int64(Double(bytes) / max(0.001, time / .seconds(1)))) + "/s"
         }
         let totals = try await copy.run { next, bytes in
-            if next != stage { (stage, copyTime, began) = (next, .now - began, .now) }
+            if next != stage { (stage, copyTime, began, shown) = (next, .now - began, .now, .now) }
             guard .now - shown >= .seconds(1) else { return }
             shown = .now
             let total = size.map { " of \(Self.text(max($0, bytes)))" } ?? ""

@@ -12,7 +12,14 @@ extension NodeEngines {
     private static let responseTime = Duration.seconds(25)
 
     package func surveyManagers() async -> RecoveryPlan {
-        RecoveryPlan(await survey().map(\.manager))
+        await plan(survey().map(\.manager))
+    }
+
+    private func plan(_ managers: [RecoveryPlan.Member]) async -> RecoveryPlan {
+        RecoveryPlan(
+            managers,
+            hasAutolock: await session.snapshot().store.cluster.spec.locksManagers
+        )
     }
 
     /// Makes one manager the only member of the Raft cluster, and returns its engine.
@@ -24,7 +31,7 @@ extension NodeEngines {
         let surveyed = await survey()
         guard let (manager, found) = surveyed.first(where: { $0.manager.id == id }),
             let target = found,
-            RecoveryPlan(surveyed.map(\.manager)).rejection(ofForcing: manager) == nil
+            await plan(surveyed.map(\.manager)).rejection(ofForcing: manager) == nil
         else {
             throw EngineError(
                 status: 409,
@@ -42,19 +49,25 @@ extension NodeEngines {
             _ = try await engine.send(EngineRequest(.post, "/swarm/init", body: body))
         } catch {
             await engine.close()
-            throw error
+            guard error.message.contains("needs to be unlocked") else { throw error }
+            throw EngineError(
+                status: error.status,
+                message:
+                    "Docker cannot force a new cluster on a swarm with autolock. \(manager.name) still has its data: "
+                    + "restart Docker on it, run docker swarm unlock, and start the other managers."
+            )
         }
         await engine.close()
         return target
     }
 
-    private func survey() async -> [(manager: RecoveryPlan.Manager, target: EngineTarget?)] {
+    private func survey() async -> [(manager: RecoveryPlan.Member, target: EngineTarget?)] {
         let store = await session.snapshot().store
         var managers = store.nodes.compactMap { node in
             node.manager.map {
                 (
                     node,
-                    RecoveryPlan.Manager(
+                    RecoveryPlan.Member(
                         id: node.id,
                         name: node.displayName,
                         address: $0.address,
@@ -68,7 +81,7 @@ extension NodeEngines {
                 guard let id = NodeID(member.id) else { return nil }
                 var node = Node(id: id, spec: NodeSpec(), status: NodeStatus(address: member.host))
                 node.description.hostname = member.hostname ?? ""
-                var manager = RecoveryPlan.Manager(
+                var manager = RecoveryPlan.Member(
                     id: id,
                     name: member.name,
                     address: member.address,

@@ -139,7 +139,10 @@ struct CommandLineTests {
     @Test func `shows errors inline and keeps the typed command`() {
         let cases = [
             ("fly", "unknown command fly; press ^a to list all commands"),
-            ("re", "re is ambiguous: resume, requests, request, rebalance, refresh, redraw"),
+            (
+                "re",
+                "re is ambiguous: resume, requests, request, rebalance, recover, refresh, redraw"
+            ),
             ("scale", "usage: scale SERVICE N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),
             ("scale shop_web many", "invalid replica count: many"),

@@ -86,7 +86,7 @@ struct FaultCommandTests {
         ("fault", "usage: fault kill|start|isolate NODE"),
         (
             "fault explode node1",
-            "the choices are isolate, kill, latency, loss, partition and start"
+            "the choices are gossip, isolate, kill, latency, loss, mtu"
         ),
         ("fault kill", "missing node; usage: fault kill NODE"),
         ("fault kill node9", "node node9 not found"),

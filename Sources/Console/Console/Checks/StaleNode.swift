@@ -60,11 +60,11 @@ struct StaleNode {
 extension QuotedCommand {
     /// Removes a node that is down.
     ///
-    /// Swarm does not remove a manager, so a manager is demoted first.
+    /// Swarm removes a Raft member only after a demotion, and cannot demote a manager that has left the Raft cluster.
     init(removing node: Node, in store: Store) {
         let argument = store.argument(for: node.id)
         self =
-            node.spec.role == .manager
+            node.spec.role == .manager && node.manager != nil
             ? "docker node demote \(argument) && docker node rm \(argument)"
             : "docker node rm \(argument)"
     }

@@ -16,7 +16,7 @@ package struct RecoveryText {
     ///   - store: The cluster, which is used only if the swarm has a quorum.
     package init(_ plan: RecoveryPlan, store: Store) { (self.plan, self.store) = (plan, store) }
 
-    private func names(_ managers: [RecoveryPlan.Manager]) -> String {
+    private func names(_ managers: [RecoveryPlan.Member]) -> String {
         managers.map(\.name).joined(separator: ", ")
     }
 
@@ -25,13 +25,14 @@ package struct RecoveryText {
     }
 
     /// Returns why forcing a new cluster on a manager is refused, or `nil` if it is allowed.
-    package func rejection(ofForcing manager: RecoveryPlan.Manager?) -> LocalizedText? {
+    package func rejection(ofForcing manager: RecoveryPlan.Member?) -> LocalizedText? {
         switch plan.rejection(ofForcing: manager) {
         case .quorumExists:
             "The group of \(names(plan.managers(.hasLeader))) has a quorum, so forcing a new cluster would split the swarm."
         case .quorumPossible:
             "\(names(plan.managers(.running))) are running and may have a quorum. Run skep recover on one of them."
         case .notSurvivor: "A new cluster needs a manager that is running and unlocked."
+        case .autolock: "The swarm uses autolock, so Docker cannot force a new cluster."
         case nil: nil
         }
     }
@@ -126,7 +127,7 @@ package struct RecoveryText {
         return text.lines(width: width)
     }
 
-    private static func status(of manager: RecoveryPlan.Manager) -> (LocalizedText, StyleRole) {
+    private static func status(of manager: RecoveryPlan.Member) -> (LocalizedText, StyleRole) {
         switch manager.state {
         case .hasLeader: ("running, with a leader", .ok)
         case .noLeader: ("running, without a leader", .warn)

@@ -18,6 +18,10 @@ struct ArchiveDigest {
     private(set) var entries = 0
     /// Whether the marker at the end of the archive has arrived.
     private(set) var isComplete = false
+    /// The name of a hard link to a setuid or setgid file.
+    ///
+    /// Docker clears those bits when it extracts the link.
+    private(set) var setuidLink: String?
 
     mutating func update(_ bytes: [UInt8]) {
         var rest = bytes[...]
@@ -43,6 +47,9 @@ struct ArchiveDigest {
         // The last four digits of the mode are the permissions.
         for field in [0..<100, 103..<107, 108..<136, 156..<257, 345..<500] {
             hasher.update(header[field])
+        }
+        if header[156] == UInt8(ascii: "1"), Self.number(header[100..<108]) & 0o6000 != 0 {
+            setuidLink = String(decoding: header.prefix(100).prefix { $0 != 0 }, as: UTF8.self)
         }
         // The size of a file of 8 GiB or more is in the preceding extended header (POSIX pax).
         let extended = records.flatMap {

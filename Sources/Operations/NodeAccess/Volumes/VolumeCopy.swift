@@ -174,7 +174,7 @@ package struct VolumeCopy: Sendable {
             return digest
         }
         var (copied, verified, entries) = (Int64(0), Int64(0), 0)
-        var checksums: [[UInt8]] = []
+        var originals: [(checksum: [UInt8], setuidLink: String?)] = []
         for index in plan.volumes.indices {
             try await target.engine.upload(
                 .archive(.put, of: target.container, path: Self.directory)
@@ -185,16 +185,21 @@ package struct VolumeCopy: Sendable {
                     report(.copying, copied)
                 }
                 entries += digest.entries
-                checksums.append(digest.finish())
+                originals.append((digest.finish(), digest.setuidLink))
             }
         }
-        for (index, checksum) in checksums.enumerated() {
+        for (index, original) in originals.enumerated() {
             let digest = try await read(target, index) { piece in
                 verified += Int64(piece.count)
                 report(.verifying, verified)
             }
-            guard digest.finish() == checksum else {
-                throw Self.rejection("the copy of \(plan.volumes[index]) has a different checksum")
+            guard digest.finish() == original.checksum else {
+                let cause = original.setuidLink.map {
+                    ", because Docker drops the setuid and setgid bits of the hard link \($0.trimmingPrefix("\(index)/")). Replace the link with a copy."
+                }
+                throw Self.rejection(
+                    "the copy of \(plan.volumes[index]) has a different checksum\(cause ?? "")"
+                )
             }
         }
         return (copied, entries)

@@ -3,7 +3,7 @@ package import SwarmModel
 
 /// The state of each manager, and the ways to restore a lost quorum.
 package struct RecoveryPlan: Sendable {
-    package struct Manager: Sendable {
+    package struct Member: Sendable {
         package enum State: String, Sendable {
             case hasLeader = "has-leader"
             case noLeader = "no-leader"
@@ -57,15 +57,25 @@ package struct RecoveryPlan: Sendable {
         /// Enough managers run to have a quorum, but skep cannot ask them whether they do.
         case quorumPossible
         case notSurvivor
+        /// Docker restarts the manager without its unlock key, which fails and leaves it stopped (moby/moby#36852).
+        case autolock
     }
 
-    package let managers: [Manager]
+    package let managers: [Member]
 
-    package init(_ managers: [Manager]) { self.managers = managers.sorted { $0.name < $1.name } }
+    /// Whether the swarm is known to use autolock.
+    ///
+    /// An engine without a leader does not report it.
+    private let hasAutolock: Bool
+
+    package init(_ managers: [Member], hasAutolock: Bool = false) {
+        self.managers = managers.sorted { $0.name < $1.name }
+        self.hasAutolock = hasAutolock || managers.contains { $0.state == .locked }
+    }
 
     package var quorum: Int { managers.count / 2 + 1 }
 
-    package func managers(_ states: Manager.State...) -> [Manager] {
+    package func managers(_ states: Member.State...) -> [Member] {
         managers.filter { states.contains($0.state) }
     }
 
@@ -73,14 +83,15 @@ package struct RecoveryPlan: Sendable {
     ///
     /// Without a leader, the Engine API does not report a Raft index. A leader has every committed
     /// entry, so the last known leader is the best choice.
-    package var bestSurvivor: Manager? {
+    package var bestSurvivor: Member? {
         let survivors = managers(.noLeader).isEmpty ? managers(.failed) : managers(.noLeader)
         return survivors.first(where: \.wasLeader) ?? survivors.first
     }
 
-    package func rejection(ofForcing manager: Manager?) -> Rejection? {
+    package func rejection(ofForcing manager: Member?) -> Rejection? {
         if !managers(.hasLeader).isEmpty { return .quorumExists }
         if managers(.running).count >= quorum { return .quorumPossible }
+        if hasAutolock { return .autolock }
         return manager?.state == .noLeader || manager?.state == .failed ? nil : .notSurvivor
     }
 }

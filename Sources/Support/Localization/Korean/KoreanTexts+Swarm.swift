@@ -204,6 +204,8 @@ extension KoreanTexts {
             %@ 그룹에 쿼럼이 있으므로 새 클러스터를 강제하면 스웜이 둘로 나뉩니다.
         %@ are running and may have a quorum. Run skep recover on one of them.
             %@ 매니저가 실행 중이며 쿼럼이 있을 수 있습니다. 그중 하나에서 skep recover를 실행하세요.
+        The swarm uses autolock, so Docker cannot force a new cluster.
+            스웜이 자동 잠금을 사용하므로 Docker가 새 클러스터를 강제로 만들 수 없습니다.
         A new cluster needs a manager that is running and unlocked.
             새 클러스터에는 실행 중이고 잠기지 않은 매니저가 필요합니다.
         Start Docker on %@. This loses nothing.
