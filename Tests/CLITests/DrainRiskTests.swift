@@ -23,8 +23,14 @@ struct DrainRiskTests {
             $0.task.placement.constraints = ["node.hostname == node1"]
             $0.task.container.mounts = [Mount(source: "data", target: "/data")]
         }
+        let risks = try swarm.risks(of: "node1")
         #expect(
-            try swarm.risks(of: "node1") == [
+            risks.compactMap(\.fix) == [
+                "To keep the data, first run: skep volume move data --to NODE"
+            ]
+        )
+        #expect(
+            risks.map { DrainRisk($0.kind, $0.text) } == [
                 DrainRisk(.constraint, "db: no other node meets its constraints"),
                 DrainRisk(.data, "db: volume data stays behind on node1"),
                 DrainRisk(

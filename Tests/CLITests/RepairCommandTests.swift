@@ -1,13 +1,41 @@
+import Basics
+import ContainerShell
+import EngineClient
 import Foundation
 import ProgramKit
+import SwarmModel
 import Testing
 
 /// Tests `volume move`, `upgrade plan`, `recover` and the checks after maintenance.
 struct RepairCommandTests {
     private let swarm: ServedSwarm
+    private let sockets: ScratchDirectory
 
     init() async throws {
-        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "20"])
+        sockets = try ScratchDirectory("nodes")
+        swarm = try await ServedSwarm(
+            nodes: 3,
+            managers: 1,
+            flags: ["--speed", "20", "--listen-all", sockets.path]
+        )
+    }
+
+    /// Reads or writes the volume `s_data` on a node, as `docker cp` does.
+    private func copy(_ method: EngineRequest.Method, on node: String, archive: [UInt8]? = nil)
+        async throws -> [UInt8]
+    {
+        let engine = try await EngineConnection.open(
+            EngineTarget(address: .socket(path: "\(sockets.path)/\(node).sock"), name: node)
+        )
+        let config: JSONValue = ["Image": "redis:7", "HostConfig": ["Binds": ["s_data:/v"]]]
+        _ = try await engine.send(
+            EngineRequest(.post, "/containers/create", query: [("name", "copy")], body: config)
+        )
+        var request = EngineRequest(method, "/containers/copy/archive", query: [("path", "/v")])
+        request.archive = archive
+        let response = try await engine.send(request)
+        await engine.close()
+        return response
     }
 
     @Test func `a moved volume has its data, and an existing volume is never overwritten`()
@@ -25,8 +53,11 @@ struct RepairCommandTests {
             try await swarm.skep("deploy", "-c", try swarm.write(stack, to: "s.yml"), "s", "--wait")
                 .code == 0
         )
-        try #require(
-            try await swarm.skep("exec", "--", "s_db", "sh", "-c", "echo kept > /data/a").code == 0
+        let data = Array("kept".utf8)
+        _ = try await copy(
+            .put,
+            on: "node2",
+            archive: SingleFileArchive.bytes(of: data, named: "a", at: WallTime(nanoseconds: 0))
         )
         #expect(
             try await swarm.skep("drain", "node2", "--safe").errors.contains(
@@ -38,7 +69,7 @@ struct RepairCommandTests {
             move.code == 0 && move.errors.contains("s_db is running on node3"),
             "\(move.errors)"
         )
-        #expect(try await swarm.skep("exec", "--", "s_db", "cat", "/data/a").output == "kept\n")
+        #expect(SingleFileArchive.file(named: "v/a", in: try await copy(.get, on: "node3")) == data)
         let back = try await swarm.skep("volume", "move", "s_data", "--to", "node2", "--force")
         #expect(
             back.code == 1 && back.errors.contains("node2 already has a volume s_data"),

@@ -49,7 +49,7 @@ struct VolumeWork: Sendable {
         guard let bytes = estimate.bytes, let rate = estimate.rate else {
             let cause =
                 estimate.bytes == nil
-                ? "the engine did not report the size" : "no task is running to read from"
+                ? "the engine did not report the size" : "skep could not read from a running task"
             progress.note("expected downtime: unknown, because \(cause)")
             return estimate.bytes
         }

@@ -61,7 +61,9 @@ package struct RecoveryText {
             best.wasLeader
             ? "It was the last known leader."
             : "It may lack the latest changes."
-        return steps + ["Only if the other managers are lost for good, run \(command). \(reason)"]
+        return steps + [
+            "Only if the other managers are permanently lost, run \(command). \(reason)"
+        ]
     }
 
     /// The steps from a working swarm back to three reachable managers.
@@ -75,7 +77,7 @@ package struct RecoveryText {
             $0.status.state != .ready
                 && ($0.spec.role == .manager || $0.manager == nil && count < 3)
         }.map {
-            "If \($0.displayName) is lost for good, remove it: \(QuotedCommand(removing: $0, in: store).text)"
+            "If \($0.displayName) is permanently lost, remove it: \(QuotedCommand(removing: $0, in: store).text)"
         }
         guard count < 3 else { return steps }
         let workers = nodes.filter { $0.spec.role == .worker && $0.status.state == .ready }.prefix(

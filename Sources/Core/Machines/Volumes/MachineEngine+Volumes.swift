@@ -155,6 +155,12 @@ extension MachineEngine {
         }
     }
 
+    /// Mounts the volumes of a container that has never started, as `docker cp` does.
+    package mutating func mountIfNew(_ id: ContainerID) {
+        guard let container = containers[id], container.run.startedAt == nil else { return }
+        layMounts(id, at: container.createdAt)
+    }
+
     /// Creates a container's mount points.
     ///
     /// An empty volume is populated from the image.

@@ -86,10 +86,11 @@ extension EngineEndpoint {
         }
         // Also record a node's volumes in the swarm's store, where users look for them.
         if view.node != nil {
-            let mounts = await engine.reading().containers[made.id]?.mounts ?? []
+            let state = await engine.reading()
+            let mounts = state.containers[made.id]?.mounts ?? []
             let known = Set(view.store.volumes.filter { $0.node == view.node?.id }.map(\.name))
             for mount in mounts where mount.kind == .volume && !known.contains(mount.name) {
-                try? await keep(mount.name, view)
+                try? await keep(mount.name, labels: state.volumes[mount.name]?.labels ?? [:], view)
             }
         }
         return try .json(
@@ -230,6 +231,7 @@ extension EngineEndpoint {
         let archive = try Gunzip.unpacked(request.body)
         let id = container.id
         try await engine(view).change { engine, _ throws(EngineError) in
+            engine.mountIfNew(id)
             do throws(FileError) {
                 _ = try engine.withFiles(of: id) { files throws(FileError) in
                     try files.extract(archive, into: location)
@@ -257,6 +259,7 @@ private struct FilesOfContainer {
 
     init(_ engine: MachineEngine, _ id: ContainerID) {
         var engine = engine
+        engine.mountIfNew(id)
         engine.mountIn(id)
         tree = engine.containers[id]?.files ?? .empty
     }
