@@ -152,6 +152,29 @@ struct StagedDeploymentTests {
         #expect(images == [undoes ? "plain:1.0" : "plain:2.0"])
     }
 
+    @Test mutating func `an undo continues a rollback that Swarm has paused`() throws {
+        try cluster.docker(
+            try cluster.update("db") {
+                $0.rollback = UpdateConfig(
+                    parallelism: 1,
+                    delay: .seconds(40),
+                    monitor: .seconds(60)
+                )
+            }
+        )
+        run(deployment(), crashAfter: 3)
+        cluster.run(.seconds(60))
+        let db = try cluster.service("db")
+        try cluster.docker(.rollbackService(db.id, version: db.meta.version))
+        cluster.run(.seconds(20))
+        let restored = try #require(cluster.running("db").first { $0.image == "plain:1.0" })
+        try cluster.docker(.stopContainer(restored.id, grace: .zero))
+        cluster.run(.seconds(60))
+        try #require(try cluster.service("db").updateStatus?.state == .rollbackPaused)
+        let result = run(StagedDeployment(undoing: "s", runner: runner("b"), in: cluster.snapshot))
+        #expect(result.outcome == .done && record == nil && images == ["plain:1.0"])
+    }
+
     @Test mutating func `an undo keeps a service that another client has deployed since`() throws {
         run(deployment(), crashAfter: 3)
         try cluster.docker(try cluster.update("db") { $0.task.container.image = "plain:9.0" })

@@ -133,6 +133,16 @@ extension DeploymentRecord.Baseline {
             ? .rollbackService(service.id, version: service.meta.version)
             : service.updating(to: spec.markedAsRollback)
     }
+
+    /// The command that continues a paused rollback of the restored service.
+    ///
+    /// Any update does that.
+    func resumption(in store: Store) -> ClusterCommand? {
+        guard let service = store.service(named: name), !isSuperseded(in: store),
+            service.updateStatus?.state == .rollbackPaused
+        else { return nil }
+        return service.updating(to: service.spec)
+    }
 }
 
 extension ServiceSpec {

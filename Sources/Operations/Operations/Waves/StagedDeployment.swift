@@ -261,7 +261,8 @@ package struct StagedDeployment: RolloutFollowing {
     {
         let store = snapshot.store
         let steps = progress.baselines.compactMap { baseline in
-            baseline.undo(in: store).map { (baseline, $0) }
+            let resumption = restored.contains(baseline.name) ? nil : baseline.resumption(in: store)
+            return (baseline.undo(in: store) ?? resumption).map { (baseline, $0) }
         }
         guard steps.isEmpty else {
             for (baseline, _) in steps where !restored.contains(baseline.name) {
