@@ -105,7 +105,11 @@ extension Simulator {
             _ = takeStep(.setAvailability(node: node.displayName, .active))
         }
         pass(.seconds(2))
-        for service in world.store.services where service.hasMarkerLabel {
+        // An undo cannot finish if the earlier release is broken too.
+        let deployment = DeploymentRecord(of: SimulatedOperator.stack, in: world.store)
+        let undone = deployment?.progress.baselines.map(\.name) ?? []
+        for service in world.store.services
+        where service.hasMarkerLabel || undone.contains(service.name) {
             // A new image replaces every task, including pending tasks that the scheduler no longer
             // retries.
             let image = "\(SimulatedImages.steady):v\(1_000 + requestCount)"
