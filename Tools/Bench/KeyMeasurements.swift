@@ -12,7 +12,12 @@ extension Measurement {
     static func keyFigures(_ name: String, _ session: TerminalSession) throws -> [Figure] {
         try session.type(":tasks<enter>g")
         try session.see("┌─ tasks")
-        try session.see(" row 1 of ")
+        // During an update, a new task can push the cursor off the first row before it is drawn.
+        try session.wait(for: "the cursor in row 1") { screen in
+            guard let row = cursorRow(on: screen) else { return false }
+            if row != 1 { try? session.type("g") }
+            return row == 1
+        }
         let process = session.terminal.processID
         let idle = idleRate(of: session)
         session.clearTranscript()
