@@ -163,9 +163,6 @@ struct OperationWatch {
             if oldImage != newImage, isProven(before, in: changes.before, now: changes.now) {
                 model.lastGoodImage = oldImage
             }
-        // Removing a marker must not hide the write of another client.
-        case .deployment(let spec)
-        where spec == old && model.lastClientWrite != model.lastDeployment: break
         case .deployment(let spec):
             (model.spec, model.wasRedeployed, model.lastGoodImage) = (spec, true, nil)
             (model.lastClientWrite, model.lastDeployment, model.lastWriteWasSkeps) = (

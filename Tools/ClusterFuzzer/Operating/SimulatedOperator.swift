@@ -290,7 +290,12 @@ struct SimulatedOperator {
             for command in commands where jobs[id] != nil {
                 let isFault = if case .fault = command { true } else { false }
                 var purpose = Self.purpose(of: command)
-                if case .staged = job, case .updateService(_, _, let spec) = command {
+                // The removal of a marker is not a deployment, even if a deployment's watch sends it.
+                if case .staged = job, case .updateService(let service, _, let spec) = command,
+                    snapshot.store.service(service).map({
+                        $0.spec.marker != nil && $0.userSpec == spec
+                    }) != true
+                {
                     purpose = .deployment(spec.withoutMarker)
                 }
                 if case .volume(_, let plan, _) = job { purpose = .volumeMove(plan) }
