@@ -134,16 +134,11 @@ struct ExecCommand: AsyncParsableCommand {
             let snapshot = await session.snapshot()
             let options = try options()
             let task = try TaskChoice(name, in: snapshot, at: .now).task
-            let engines = NodeEngines.ofUser(session)
-            do {
+            try await NodeEngines.using(session) { engines in
                 let container = try await engines.container(of: task)
                 let code = try await ExecRun(options: options, keys: keys).run(container)
                 status.withLock { $0 = code }
-            } catch {
-                await engines.close()
-                throw error
             }
-            await engines.close()
             return .done
         }
         let code = status.withLock { $0 }

@@ -78,14 +78,8 @@ struct TopCommand: AsyncParsableCommand {
         run.onlyReads = true
         try await run.run { session in
             let call = try UsageCall(named: names, in: await session.snapshot())
-            let engines = NodeEngines.ofUser(session)
-            do {
-                let end = try await report(call, engines, session, progress)
-                await engines.close()
-                return end
-            } catch {
-                await engines.close()
-                throw error
+            return try await NodeEngines.using(session) {
+                try await report(call, $0, session, progress)
             }
         }
     }

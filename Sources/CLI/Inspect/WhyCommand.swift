@@ -43,9 +43,7 @@ struct WhyCommand: AsyncParsableCommand {
             let report = try await session.placement(of: question.question)
             var postMortem: PostMortem?
             if let task = question.deceased {
-                let engines = NodeEngines.ofUser(session)
-                postMortem = await engines.postMortem(of: task)
-                await engines.close()
+                postMortem = await NodeEngines.using(session) { await $0.postMortem(of: task) }
             }
             let printing = PagePrinting(output: output, progress: progress)
             try printing.print(

@@ -67,8 +67,7 @@ struct RecoverCommand: AsyncParsableCommand {
                         text.page(width: printing.width),
                         or: Self.response(plan, text)
                     )
-                    return plan.managers(.noLeader).isEmpty && !plan.managers(.hasLeader).isEmpty
-                        ? .done : .failed
+                    return plan.isHealthy ? .done : .failed
                 }
                 let manager = try agreedManager(survivor, plan, text, progress)
                 progress.show("forcing a new cluster on \(manager.name)")

@@ -58,9 +58,7 @@ extension ClusterFinding {
                 "run skep activate \(QuotedCommand.quoted(argument)), then skep cleanup"
             )
         case .volume:
-            let volume = service.spec.task.container.mounts.first {
-                $0.kind == .volume && !$0.source.isEmpty
-            }
+            let volume = service.spec.task.container.mounts.first(where: \.isNamedVolume)
             return finding(
                 .marker,
                 "is pinned to \(node) by a volume move that is in progress or was interrupted",

@@ -20,10 +20,6 @@ package struct RecoveryText {
         managers.map(\.name).joined(separator: ", ")
     }
 
-    private var isHealthy: Bool {
-        !plan.managers(.hasLeader).isEmpty && plan.managers(.noLeader).isEmpty
-    }
-
     /// Returns why forcing a new cluster on a manager is refused, or `nil` if it is allowed.
     package func rejection(ofForcing manager: RecoveryPlan.Member?) -> LocalizedText? {
         switch plan.rejection(ofForcing: manager) {
@@ -47,7 +43,7 @@ package struct RecoveryText {
         if !locked.isEmpty {
             steps.append("Run docker swarm unlock on \(names(locked)). This loses nothing.")
         }
-        if isHealthy { return steps + Self.rebuilding(store) }
+        if plan.isHealthy { return steps + Self.rebuilding(store) }
         if plan.managers(.hasLeader, .noLeader, .running).count > 1 {
             let running = names(plan.managers(.hasLeader, .noLeader, .running))
             steps.append(
@@ -106,7 +102,7 @@ package struct RecoveryText {
             )
             return text.lines(width: width)
         }
-        if isHealthy {
+        if plan.isHealthy {
             text.respond("The swarm has a quorum", .ok)
         } else if plan.managers(.hasLeader).isEmpty {
             text.respond(

@@ -113,6 +113,8 @@ package struct Mount: Hashable, Sendable {
         self.target = target
         self.readOnly = readOnly
     }
+
+    package var isNamedVolume: Bool { kind == .volume && !source.isEmpty }
 }
 
 /// The health check of a container.

@@ -51,9 +51,7 @@ package struct StackExport {
     private var configs: [ConfigSpec] { stack.configs.values.sorted { $0.name < $1.name } }
 
     private var volumes: [String: Mount] {
-        let named = stack.services.flatMap(\.task.container.mounts).filter {
-            $0.kind == .volume && !$0.source.isEmpty
-        }
+        let named = stack.services.flatMap(\.task.container.mounts).filter(\.isNamedVolume)
         return Dictionary(named.map { ($0.source, $0) }) { first, _ in first }
     }
 

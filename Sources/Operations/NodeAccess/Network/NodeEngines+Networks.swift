@@ -5,7 +5,6 @@ package import NodeCalls
 package import Operations
 package import SwarmModel
 import SwarmStore
-import Synchronization
 
 // Checks the overlay networks.
 extension NodeEngines {
@@ -208,22 +207,5 @@ extension PathTest {
 
     fileprivate func simulated(in topology: NetworkTopology) -> Outcome {
         simulated(topology.overlayFaults, gossips: topology.gossips(between: from, and: to))
-    }
-}
-
-extension Array where Element: Sendable {
-    /// Transforms the elements concurrently, and returns the results in the elements' order.
-    ///
-    /// After a cancellation, the results of the last elements are missing.
-    func mapAtOnce<Value: Sendable>(
-        atMost limit: Int,
-        _ transform: @escaping @Sendable (Element) async -> Value
-    ) async -> [Value] {
-        let results = Mutex<[Int: Value]>([:])
-        await [Int](indices).forEachAtOnce(atMost: limit) { index in
-            let value = await transform(self[index])
-            results.withLock { $0[index] = value }
-        }
-        return results.withLock { results in indices.compactMap { results[$0] } }
     }
 }

@@ -57,23 +57,3 @@ extension NodeEngines {
         }
     }
 }
-
-extension Collection where Element: Sendable {
-    /// Runs `body` for each element with limited concurrency.
-    func forEachAtOnce(
-        atMost limit: Int,
-        _ body: @escaping @Sendable (Element) async -> Void
-    ) async {
-        await withTaskGroup(of: Void.self) { group in
-            var rest = self[...]
-            for _ in 0..<Swift.max(1, limit) {
-                guard let next = rest.popFirst() else { break }
-                group.addTask { await body(next) }
-            }
-            while await group.next() != nil {
-                guard !Task.isCancelled, let next = rest.popFirst() else { continue }
-                group.addTask { await body(next) }
-            }
-        }
-    }
-}

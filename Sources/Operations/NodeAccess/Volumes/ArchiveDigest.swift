@@ -62,6 +62,8 @@ struct ArchiveDigest {
     }
 
     /// Parses octal digits, or a binary number if the first bit is set.
+    ///
+    /// `TarReader` has the same parser, but belongs to the simulated shell, which this target does not import.
     private static func number(_ field: ArraySlice<UInt8>) -> Int {
         guard field.first ?? 0 < 0x80 else {
             return field.suffix(7).reduce(0) { $0 << 8 | Int($1) }

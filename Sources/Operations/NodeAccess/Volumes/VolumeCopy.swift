@@ -252,9 +252,7 @@ package struct VolumeCopy: Sendable {
     package static func removeLeftovers(of service: Service, on node: NodeID, engines: NodeEngines)
         async throws(EngineError)
     {
-        let volumes = service.spec.task.container.mounts.filter {
-            $0.kind == .volume && !$0.source.isEmpty
-        }
+        let volumes = service.spec.task.container.mounts.filter(\.isNamedVolume)
         try await removeUnfinished(
             of: service.id,
             volumes: volumes.map(\.source),

@@ -128,7 +128,7 @@ package struct SwarmBackup: Codable, Sendable {
         }
         secrets = store.secrets.map(\.name).sorted()
         let mounts = store.services.flatMap(\.spec.task.container.mounts)
-        volumes = Set(mounts.filter { $0.kind == .volume && !$0.source.isEmpty }.map(\.source))
+        volumes = Set(mounts.filter(\.isNamedVolume).map(\.source))
             .sorted()
     }
 

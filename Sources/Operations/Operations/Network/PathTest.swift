@@ -64,12 +64,11 @@ package struct PathTest: Sendable {
 
     /// Returns the likely cause of a failed test, or `nil` if the test passed.
     package func cause(of outcome: Outcome) -> NetworkCause? {
-        let pingsFirst = outcome.reached.contains(targets[0].id)
         if !outcome.resolvesName { return .discovery }
         // If only TCP works, a firewall drops ICMP.
         if outcome.reached.isEmpty { return outcome.passesTCP ? nil : .vxlan }
         if outcome.reached.count < targets.count { return .staleEntry }
-        if pingsFirst, !outcome.passesTCP { return .offload }
+        if !outcome.passesTCP { return .offload }
         return outcome.passesFullSize ? nil : .mtu
     }
 

@@ -75,6 +75,9 @@ package struct RecoveryPlan: Sendable {
 
     package var quorum: Int { managers.count / 2 + 1 }
 
+    /// Whether the swarm has a leader, and no manager that responds is cut off from it.
+    package var isHealthy: Bool { !managers(.hasLeader).isEmpty && managers(.noLeader).isEmpty }
+
     package func managers(_ states: Member.State...) -> [Member] {
         managers.filter { states.contains($0.state) }
     }
