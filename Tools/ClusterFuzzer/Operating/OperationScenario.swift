@@ -14,7 +14,7 @@ extension Scenario {
         self.init(seed: seed, nodes: writer.machines, steps: writer.setup())
         // Each operation takes minutes of simulated time, so these scenarios have fewer steps.
         while self.steps.count < steps / 2 { self.steps += writer.episode() }
-        self.steps += writer.release() + writer.volumeMove()
+        self.steps += writer.release() + writer.volumeMove() + writer.restore()
     }
 }
 
@@ -179,6 +179,29 @@ private struct OperationScenarioWriter {
         let target = (draw.element(machines) ?? machines[0]).name
         return [later(.createService(plan)), later(.operate(.moveVolume(spec.name, to: target)))]
             + interference(with: plan) + interference(with: plan)
+    }
+
+    /// A backup, the loss of some objects, and a restore that is interfered with and repeated.
+    mutating func restore() -> [ScenarioStep] {
+        var (app, job) = (ServicePlan(spec: ServiceSpec(name: "app")), ServiceSpec(name: "job"))
+        app.spec.task.container.image = image(isGood: true)
+        (app.networks, app.configs) = (["net"], ["settings"])
+        job.task.container.image = SimulatedImages.brief
+        job.mode = .replicatedJob(maxConcurrent: 1, totalCompletions: 1)
+        let (lost, kept) = (services[0], services[1])
+        var steps = [later(.createNetwork("net")), soon(.createConfig("settings"))]
+        steps += [soon(.createService(app)), soon(.createService(ServicePlan(spec: job)))]
+        // The backup must not contain the temporary change of a paused update.
+        steps += [
+            soon(.operate(.edit(service: lost.spec.name, .image(image(isGood: true))))),
+            soon(.operate(.pause(service: lost.spec.name))), soon(.operate(.backUp)),
+            soon(.edit(service: kept.spec.name, .label("after-backup"))),
+        ]
+        steps += [app.spec, job, lost.spec].map { soon(.removeService($0.name)) }
+        steps += [later(.removeNetwork("net")), soon(.removeConfig("settings"))]
+        steps.append(soon(.operate(.crash(afterRequests: draw.number(0...6)))))
+        return steps + [later(.operate(.restore))] + interference(with: lost)
+            + [later(.operate(.restore))]
     }
 
     private mutating func interference(with plan: ServicePlan) -> [ScenarioStep] {

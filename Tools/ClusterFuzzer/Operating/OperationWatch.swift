@@ -56,6 +56,8 @@ struct OperationWatch {
     /// Services that the current maintenance must keep on their nodes.
     var pinned: [String] = []
     var volumes: [ServiceID: VolumeCopies] = [:]
+    /// The cluster and the user's specs at the time of the latest backup.
+    private(set) var backup: (store: Store, models: [ServiceID: Model])?
     private var sent: [(command: ClusterCommand, purpose: Purpose)] = []
     private var failedImages: Set<String> = []
     private var hasOpenFault = false
@@ -277,6 +279,9 @@ struct OperationWatch {
         case .copyStarted(let id, let source):
             volumes[id]?.startCopy(from: source, of: id, in: store)
         case .copyEnded(let id, let target): volumes[id]?.endCopy(to: target)
+        case .backedUp: backup = (store, models)
+        case .restoreSends(let command): checkRestore(command, in: store, &findings)
+        case .restoreEnded(let restore): checkEnd(of: restore, in: store, &findings)
         case .commandStarted(let id):
             let managers = snapshot.managers
             let lost = store.node(id)?.manager?.reachability == .reachable ? 1 : 0

@@ -11,6 +11,9 @@ package enum OperatorAction: Hashable, Codable, Sendable {
     case maintain(nodes: [String], stopInPlace: [String])
     case release(ReleaseAction)
     case moveVolume(String, to: String)
+    case backUp
+    /// Restores the latest backup.
+    case restore
     /// Cancels the drains and rebalances that are running.
     case cancel
     /// skep exits without any cleanup after it has sent this many more requests.

@@ -27,6 +27,9 @@ struct SimulatedOperator {
         case deploymentUndone([DeploymentRecord.Baseline])
         case copyStarted(ServiceID, from: NodeID)
         case copyEnded(ServiceID, to: NodeID)
+        case backedUp
+        case restoreSends(ClusterCommand)
+        case restoreEnded(SwarmRestore)
     }
 
     enum Job {
@@ -39,6 +42,7 @@ struct SimulatedOperator {
         case staged(StagedDeployment)
         case maintenance(Maintenance, rebootEnds: Moment?)
         case volume(VolumeMove, VolumeMovePlan?, copyEnds: Moment?)
+        case restore(SwarmRestore)
     }
 
     static let interval = Duration.milliseconds(500)
@@ -51,6 +55,8 @@ struct SimulatedOperator {
     private var jobs: [Int: (job: Job, since: Moment)] = [:]
     private(set) var jobCount = 0
     private var requestsUntilCrash: Int?
+    /// The backup file, which outlasts a crash.
+    private var backup: [UInt8]?
 
     var isIdle: Bool { jobs.isEmpty }
 
@@ -101,6 +107,15 @@ struct SimulatedOperator {
                 let plan = try? VolumeMovePlan(volume: volume, to: node, in: store)
             else { break }
             add(.volume(VolumeMove(plan, owner: "skep-\(jobCount)"), plan, copyEnds: nil), now)
+        case .backUp:
+            let saved = try? SwarmBackup(store, now: now, time: snapshot.wallTime(of: now))
+            backup = (try? saved.map { try OrderedJSON.compact($0) }).map { Array($0.utf8) }
+            reports.append(.backedUp)
+        case .restore:
+            guard let backup else { break }
+            do { add(.restore(SwarmRestore(try SwarmBackup(json: backup), .init())), now) } catch {
+                preconditionFailure("skep cannot read its own backup: \(error)")
+            }
         case .cancel: cancelMoves()
         case .crash(let count):
             requestsUntilCrash = count
@@ -274,6 +289,9 @@ struct SimulatedOperator {
         case .volume(var move, let plan, let end):
             move.receive(result, now: now)
             jobs[id]?.job = .volume(move, plan, copyEnds: end)
+        case .restore(var restore):
+            restore.receive(result, now: now)
+            jobs[id]?.job = .restore(restore)
         case nil: break
         }
     }
@@ -359,6 +377,10 @@ struct SimulatedOperator {
             }
             commands = move.step(store, now: now)
             return move.isOver ? nil : .volume(move, plan, copyEnds: end)
+        case .restore(var restore):
+            commands = restore.step(store, now: now)
+            reports += restore.isOver ? [.restoreEnded(restore)] : commands.map(Report.restoreSends)
+            return restore.isOver ? nil : .restore(restore)
         case .sending, .maintenance: return job
         }
     }

@@ -49,6 +49,8 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case wavesAreOrdered = "waves-are-ordered"
     case undoRestoresStack = "undo-restores-stack"
     case movedVolumeIsComplete = "moved-volume-is-complete"
+    case restoreOnlyAdds = "restore-only-adds"
+    case restoreMatchesBackup = "restore-matches-backup"
 
     // Checked periodically and at the end.
     case indexesAgree = "indexes-agree"

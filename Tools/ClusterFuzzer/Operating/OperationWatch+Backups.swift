@@ -1,0 +1,52 @@
+import Operations
+import SwarmModel
+import SwarmStore
+
+// Checks restores against the cluster state from which the backup was made.
+extension OperationWatch {
+    func checkRestore(_ command: ClusterCommand, in store: Store, _ findings: inout Findings) {
+        switch command {
+        case .createService(let spec):
+            findings.expect(!spec.mode.isJob, .restoreOnlyAdds, "the restore reran \(spec.name)")
+            guard let backup, let id = backup.store.service(named: spec.name)?.id,
+                let saved = backup.models[id]?.spec
+            else { break }
+            findings.expect(
+                Self.withNewIDs(saved, from: backup.store, in: store) == spec,
+                .restoreMatchesBackup,
+                "the restored \(spec.name) differs from the user's spec at the time of the backup"
+            )
+        case .updateService, .rollbackService, .removeService, .removeNetwork, .removeConfig:
+            findings.record(.restoreOnlyAdds, "the restore sent \(command)")
+        default: break
+        }
+    }
+
+    func checkEnd(of restore: SwarmRestore, in store: Store, _ findings: inout Findings) {
+        let missing = (backup?.store.services ?? []).filter {
+            !$0.spec.mode.isJob && store.service(named: $0.name) == nil
+        }
+        findings.expect(
+            missing.isEmpty && restore.failure == nil,
+            .restoreMatchesBackup,
+            "the restore ended without \(missing.map(\.name)): \(restore.failure ?? "no error")"
+        )
+    }
+
+    private static func withNewIDs(_ saved: ServiceSpec, from old: Store, in new: Store)
+        -> ServiceSpec?
+    {
+        var spec = saved
+        for (index, attachment) in saved.task.networks.enumerated() {
+            guard let name = old.network(attachment.target)?.name,
+                let network = new.network(named: name)
+            else { return nil }
+            spec.task.networks[index].target = network.id
+        }
+        for (index, reference) in saved.task.container.configs.enumerated() {
+            guard let config = new.config(named: reference.name) else { return nil }
+            spec.task.container.configs[index].id = config.id
+        }
+        return spec
+    }
+}
