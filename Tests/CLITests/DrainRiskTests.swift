@@ -17,6 +17,22 @@ struct DrainRiskTests {
         for name in ["node1", "node4"] { #expect(try swarm.risks(of: name) == []) }
     }
 
+    @Test(arguments: [
+        ("node.role == manager", 1), ("node.hostname != node2", 1), ("node.role == worker", 0),
+    ])
+    func `suggests a volume move only if another node meets the constraints`(
+        constraint: String,
+        fixes: Int
+    ) throws {
+        var swarm = try TestSwarm(managers: 3, workers: 1)
+        try swarm.create("db") {
+            $0.task.placement.constraints = [constraint]
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        let risks = try (1...4).flatMap { try swarm.risks(of: "node\($0)") }
+        #expect(risks.compactMap(\.fix).count == fixes)
+    }
+
     @Test func `reports constraints, local data and quorum as risks`() throws {
         var swarm = try TestSwarm(managers: 2, workers: 2)
         try swarm.create("db") {

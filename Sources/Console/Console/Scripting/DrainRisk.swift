@@ -75,9 +75,7 @@ package struct DrainRisk: Hashable, Sendable {
     static func volumeMove(of service: Service, on node: NodeID, in store: Store) -> LocalizedText?
     {
         guard let volume = DataUse(of: service, on: node, in: store).localVolumes.first,
-            store.nodes.contains(where: {
-                (try? VolumeMovePlan(volume: volume, to: $0, in: store)) != nil
-            })
+            VolumeMovePlan.isPossible(for: volume, of: service, on: node, in: store)
         else { return nil }
         return
             "To keep the data, first run: skep volume move \(QuotedCommand.quoted(volume)) --to NODE"

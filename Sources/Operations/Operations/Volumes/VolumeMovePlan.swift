@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import SwarmModel
 package import SwarmStore
 
@@ -40,6 +40,21 @@ package struct VolumeMovePlan: Sendable {
             )
         }
         return service
+    }
+
+    /// Whether a volume of a service can move from its node to any other node.
+    package static func isPossible(
+        for volume: String,
+        of service: Service,
+        on source: NodeID,
+        in store: Store
+    ) -> Bool {
+        let constraints = unpinned(service.userSpec).task.placement.parsedConstraints
+        // The remaining checks do not depend on the target, so one candidate is enough.
+        let target = store.nodes.first { node in
+            node.id != source && node.acceptsNewTasks && constraints.allSatisfy { $0.matches(node) }
+        }
+        return target.flatMap { try? Self(volume: volume, to: $0, in: store) } != nil
     }
 
     /// - Parameters:
@@ -148,13 +163,18 @@ package struct VolumeMovePlan: Sendable {
 
     /// Replaces the constraints that select one node with the constraint for the target.
     package func moved(_ spec: ServiceSpec) -> ServiceSpec {
+        var spec = Self.unpinned(spec)
+        spec.task.placement.constraints.append(constraint)
+        return spec
+    }
+
+    private static func unpinned(_ spec: ServiceSpec) -> ServiceSpec {
         var spec = spec
         spec.task.placement.constraints.removeAll { text in
             guard let constraint = try? Constraint(parsing: text) else { return false }
             return constraint.comparison == .equal
                 && ["node.id", "node.hostname"].contains(constraint.key.lowercased())
         }
-        spec.task.placement.constraints.append(constraint)
         return spec
     }
 }
