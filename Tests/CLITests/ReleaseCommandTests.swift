@@ -65,6 +65,23 @@ struct ReleaseCommandTests {
         )
     }
 
+    @Test func `maintenance warns that a canary will grow`() async throws {
+        func warnings() async throws -> String {
+            try await swarm.skep(
+                ["maintenance", "node1", "node2", "node3", "--accept", "quorum"]
+                    + ["--accept", "service", "--dry-run", "--", "true"]
+            ).errors
+        }
+        _ = try await deploy(web("v1"), "--wait")
+        #expect(try await !warnings().contains("canary"))
+        _ = try await deploy(web("v2"), "--canary", "1")
+        let lines = try await warnings().split(separator: "\n").filter {
+            $0.contains("the canary of s_web will grow")
+        }
+        #expect(lines.filter { $0.contains("election") }.map { $0.prefix(6) } == ["node1:"])
+        #expect(lines.count { $0.contains("this node's tasks are replaced") } >= 2)
+    }
+
     @Test func `a failed gate aborts the canary and prints its output`() async throws {
         _ = try await deploy(web("v1"), "--wait")
         let gate = "echo checked step $SKEP_STEP; test $SKEP_STEP = 1"

@@ -33,6 +33,9 @@ struct MaintenanceCheck {
                 "autolock is on. If the command restarts Docker, run docker swarm unlock on the node."
             )
         }
+        warnings += ServiceCanary.partial(in: store).compactMap {
+            Self.warning(for: $0, on: node.id, isLeader: node.id == snapshot.managers.leader)
+        }
         let stopped = plan.servicesToStop(on: node.id, in: store)
         for service in stopped where service.spec.marker?.kind != .maintenance {
             do {
@@ -54,6 +57,18 @@ struct MaintenanceCheck {
         }
         rejected = work.refused(risks, on: node)
         warnings += risks.filter { $0.kind == .downtime }.map(\.text)
+    }
+
+    private static func warning(for canary: ServiceCanary, on node: NodeID, isLeader: Bool)
+        -> String?
+    {
+        let hasOldTasks = canary.old.contains { $0.nodeID == node && $0.isLive && $0.isDesired }
+        let causes =
+            (hasOldTasks ? ["this node's tasks are replaced"] : [])
+            + (isLeader ? ["restarting the leader causes an election"] : [])
+        guard !causes.isEmpty else { return nil }
+        return "the canary of \(canary.service.name) will grow, because "
+            + "\(causes.joined(separator: " and ")). To avoid that, promote or abort it first."
     }
 
     func report(to progress: ProgressLine) {

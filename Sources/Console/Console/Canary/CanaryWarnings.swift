@@ -11,11 +11,8 @@ extension ForecastWarning {
     /// (UPD-67).
     static func canaries(in forecast: Forecast, _ store: Store) -> [ForecastWarning] {
         let hasElection = forecast.managersBefore.leader != forecast.managersAfter.leader
-        return store.services.compactMap { service in
-            guard let canary = ServiceCanary(service, in: store), !canary.state.isAtLastStep,
-                canary.updated < canary.total
-            else { return nil }
-            let name = service.name
+        return ServiceCanary.partial(in: store).compactMap { canary in
+            let (service, name) = (canary.service, canary.service.name)
             if hasElection {
                 return Self(
                     .update,

@@ -84,7 +84,11 @@ extension DialogBuilder {
         let canaries = canaries(of: subject)
         guard !canaries.isEmpty else { return contents.rejected("no canary is in progress") }
         for canary in canaries {
-            if case .failed = canary.phase { return contents.rejected(canary.statusText()) }
+            if case .failed = canary.phase {
+                return contents.rejected(
+                    "\(canary.statusText()). Abort the canary, and then deploy again."
+                )
+            }
             guard canary.isHolding || isFull else {
                 return contents.rejected(
                     "the new tasks of this step are not running yet; wait, or promote with --full"

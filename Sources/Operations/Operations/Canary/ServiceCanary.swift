@@ -112,6 +112,12 @@ package struct ServiceCanary: Sendable {
         }
     }
 
+    /// The canaries that an election or a replaced task would give more new tasks.
+    package static func partial(in store: Store) -> [ServiceCanary] {
+        store.services.compactMap { ServiceCanary($0, in: store) }
+            .filter { !$0.state.isAtLastStep && $0.updated < $0.total }
+    }
+
     /// The percentage of the slots that have the new release.
     package var percent: Int { total == 0 ? 0 : min(100, (updated * 200 + total) / (total * 2)) }
 

@@ -14,6 +14,8 @@ extension KoreanTexts {
             서비스 %@의 카나리 시작
         a canary needs a step below 100%, and a service that is not a job or in another operation
             카나리에는 100% 미만의 단계가 필요하고, 잡이나 다른 작업이 진행 중인 서비스에는 쓸 수 없습니다
+        %@. Abort the canary, and then deploy again.
+            %@. 카나리를 중단한 다음 다시 배포하세요.
         enter an image other than the current one
             현재와 다른 이미지를 입력하세요
         %@ of %@ tasks get %@. The steps are %@.
