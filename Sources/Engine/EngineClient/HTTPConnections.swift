@@ -43,13 +43,12 @@ final class HTTPConnections: Sendable {
         body: [UInt8]?,
         timeout: TimeAmount?
     ) async throws -> HTTPReply {
-        func call() -> HTTPCall {
-            let loop = MultiThreadedEventLoopGroup.singleton.any()
+        func call(on loop: any EventLoop) -> HTTPCall {
             let response = loop.makePromise(of: HTTPReply.self)
             return HTTPCall(head: head, body: body, timeout: timeout, response: response)
         }
         if let channel = idleConnection() {
-            let call = call()
+            let call = call(on: channel.eventLoop)
             channel.writeAndFlush(call).whenFailure { call.response.fail($0) }
             do {
                 return try await Self.response(to: call, on: channel)
@@ -59,7 +58,7 @@ final class HTTPConnections: Sendable {
                 // The server may have just closed the idle connection, so retry on a new one.
             }
         }
-        let call = call()
+        let call = call(on: MultiThreadedEventLoopGroup.singleton.any())
         do {
             return try await Self.response(to: call, on: try await newConnection(for: call))
         } catch {
@@ -242,6 +241,10 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
     private var call: HTTPCall?
     /// The current response body, until it ends.
     private var body: HTTPReply.Body.Source?
+    /// The read timeout or the idle timeout.
+    ///
+    /// An outdated timer is canceled, because waking a thread costs as much as a poll.
+    private var timer: Scheduled<Void>? { didSet { oldValue?.cancel() } }
     private var staysOpen = false
     private var lastHeard = NIODeadline.now()
     private var isReaderBusy = false
@@ -272,6 +275,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
         number += 1
         self.call = call
         lastHeard = .now()
+        timer = nil
         if let timeout = call.timeout { watch(context, timeout) }
         context.write(wrapOutboundOut(.head(call.head)), promise: nil)
         if let body = call.body {
@@ -325,7 +329,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
         if staysOpen {
             owner.keep(context.channel)
             let number = number
-            context.eventLoop.assumeIsolated().scheduleTask(in: Self.idleTime) {
+            timer = context.eventLoop.assumeIsolated().scheduleTask(in: Self.idleTime) {
                 guard self.number == number, self.owner.letGo(context.channel) else { return }
                 context.close(promise: nil)
             }
@@ -338,7 +342,8 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
     /// Fails the request if no data arrives within the timeout.
     private func watch(_ context: ChannelHandlerContext, _ timeout: TimeAmount) {
         let number = number
-        context.eventLoop.assumeIsolated().scheduleTask(deadline: lastHeard + timeout) {
+        timer = context.eventLoop.assumeIsolated().scheduleTask(deadline: lastHeard + timeout) {
+            // A timer that is already due can still run after it was canceled.
             guard self.number == number, self.call != nil || self.body != nil else { return }
             // Time spent waiting for a slow reader does not count toward the timeout.
             if self.isReaderBusy { self.lastHeard = .now() }
@@ -351,7 +356,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
 
     private func fail(_ error: any Error, _ context: ChannelHandlerContext) {
         let (call, body) = (call, body)
-        (self.call, self.body) = (nil, nil)
+        (self.call, self.body, timer) = (nil, nil, nil)
         call?.response.fail(error)
         body?.finish(error)
         context.close(promise: nil)
