@@ -121,7 +121,7 @@ else
 	swift test --skip-build --skip '$(SYSTEM)' --filter '$(TIMED)' $(FEW) $(BUILD_FLAGS)
 endif
 
-lab-test: deps ## test the console on a real five-node swarm (needs root and docker.io)
+lab-test: deps ## test the console and the operations on real five-node swarms (needs root and docker.io)
 	swift test --filter LabTests $(BUILD_FLAGS)
 
 contract: deps ## compare skep's responses to docker commands with a real dockerd's (needs root and docker.io)

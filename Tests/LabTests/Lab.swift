@@ -11,10 +11,13 @@ final class Lab: Sendable {
     private static let number = Int(ProcessInfo.processInfo.processIdentifier) % 100
 
     let directory: String
+    private let name: String
+    /// The first three bytes of the nodes' addresses.
+    private let network: String
 
     /// The prerequisites that this machine lacks, or an empty string if a lab can start.
     static let lacks: String = {
-        let reported = run(script, ["need", "--tls"], within: environment(directory: "/nowhere"))
+        let reported = run(script, ["need", "--tls"], within: Lab().variables)
         guard reported.code != 0 else { return "" }
         // Report the skip prominently, because a skipped test proves nothing.
         let message =
@@ -24,32 +27,44 @@ final class Lab: Sendable {
     }()
 
     static let shared: Result<Lab, any Error> = Result {
-        let lab = Lab(directory: "/tmp/skep-lab-\(ProcessInfo.processInfo.processIdentifier)")
+        let lab = Lab()
         try lab.script("up", "--tls")
         atexit { _ = try? Lab.shared.get().script("down") }
         return lab
     }
 
-    private init(directory: String) { self.directory = directory }
+    /// Runs a test that destroys its swarm on a lab of its own.
+    static func disposable(_ test: (Lab) throws -> Void) throws {
+        let lab = Lab(prefix: "skd", network: "10.197.\(number)")
+        defer { _ = try? lab.script("down") }
+        try lab.script("up", "--tls")
+        try test(lab)
+    }
 
-    private static func environment(directory: String) -> [String: String] {
+    private init(prefix: String = "skt", network: String = "192.168.\(100 + Lab.number)") {
+        directory = "/tmp/\(prefix)-lab-\(ProcessInfo.processInfo.processIdentifier)"
+        (name, self.network) = ("\(prefix)\(Self.number)", network)
+    }
+
+    private var variables: [String: String] {
         var own = ["LAB_SSHD", "LD_LIBRARY_PATH"].reduce(into: [String: String]()) {
             $0[$1] = ProcessInfo.processInfo.environment[$1]
         }
         own.merge([
             "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "HOME": "/nonexistent",
             "XDG_CACHE_HOME": directory + "/cache",
-            "LAB_STATE": directory, "LAB_NAME": "skt\(number)",
-            "LAB_NET": "192.168.\(100 + number)",
+            "LAB_STATE": directory, "LAB_NAME": name, "LAB_NET": network,
         ]) { $1 }
         return own
     }
 
     func socket(_ node: String) -> String { "unix://\(directory)/\(node)/docker.sock" }
 
-    func tcp(_ node: String) -> String {
+    func tcp(_ node: String) -> String { "tcp://\(address(node)):2376" }
+
+    func address(_ node: String) -> String {
         let index = ["m1", "m2", "m3", "w1", "w2"].firstIndex(of: node) ?? 0
-        return "tcp://192.168.\(100 + Self.number).\(index + 1):2376"
+        return "\(network).\(index + 1)"
     }
 
     /// Returns a directory of certificates.
@@ -67,7 +82,7 @@ final class Lab: Sendable {
     ///
     /// skep connects first and then fails because it has no terminal.
     func rejection(_ arguments: [String], _ environment: [String: String] = [:]) -> String {
-        let base = Self.environment(directory: directory).merging(environment) { $1 }
+        let base = variables.merging(environment) { $1 }
         let reported = Self.run(Console.binary, ["attach"] + arguments, within: base)
         return "\(reported.code) \(reported.errors)"
     }
@@ -75,8 +90,54 @@ final class Lab: Sendable {
     /// Runs a skep subcommand against the first manager.
     func skep(_ arguments: [String]) -> (code: Int32, output: String, errors: String) {
         let own = ["DOCKER_HOST": socket("m1"), "XDG_STATE_HOME": directory + "/state"]
-        let environment = Self.environment(directory: directory).merging(own) { $1 }
+        let environment = variables.merging(own) { $1 }
         return Self.run(Console.binary, arguments, within: environment)
+    }
+
+    /// Runs a skep subcommand over TLS, so that it can reach every node.
+    ///
+    /// - Returns: The combined stdout and stderr.
+    /// - Throws: An error if the exit code is not `code`.
+    @discardableResult
+    func skepOverTLS(_ arguments: String..., code: Int32 = 0) throws -> String {
+        let result = Self.run(Console.binary, arguments, within: tlsVariables)
+        let text = result.output + result.errors
+        guard result.code == code else {
+            throw Problem(description: "\(arguments) exited with \(result.code): \(text)")
+        }
+        return text
+    }
+
+    /// Starts a skep subcommand over TLS, and sends it SIGKILL as soon as a condition holds.
+    func killSkep(_ arguments: String..., when condition: () throws -> Bool) throws {
+        let null = open("/dev/null", O_RDWR | O_CLOEXEC)
+        defer { close(null) }
+        let process = try ChildProcess.start(
+            [Console.binary] + arguments,
+            environment: tlsVariables,
+            directory: nil,
+            streams: .init(input: null, output: null, errors: null)
+        )
+        let waited = Result { try wait(for: "the moment to kill skep", condition) }
+        kill(process.id, SIGKILL)
+        let code = process.wait()
+        try waited.get()
+        guard code == 128 + SIGKILL else {
+            throw Problem(description: "skep exited with \(code) before it was killed")
+        }
+    }
+
+    private var tlsVariables: [String: String] {
+        variables.merging(environment()) { $1 }
+            .merging(["DOCKER_HOST": tcp("m1"), "XDG_STATE_HOME": directory + "/state"]) { $1 }
+    }
+
+    func wait(for event: String, _ condition: () throws -> Bool) throws {
+        let deadline = ContinuousClock.now + .seconds(90)
+        while try !condition() {
+            guard .now < deadline else { throw Problem(description: "timed out: \(event)") }
+            Thread.sleep(forTimeInterval: 0.05)
+        }
     }
 
     /// Whether `sshd` is available for reaching a node.
@@ -87,7 +148,7 @@ final class Lab: Sendable {
     /// Runs the lab's script.
     @discardableResult
     func script(_ arguments: String...) throws -> String {
-        try Self.succeed(Self.script, arguments, within: Self.environment(directory: directory))
+        try Self.succeed(Self.script, arguments, within: variables)
     }
 
     /// Runs a Docker command against a node's engine.
@@ -101,7 +162,7 @@ final class Lab: Sendable {
         try Self.succeed(
             "docker",
             ["-H", socket(node)] + arguments,
-            within: Self.environment(directory: directory)
+            within: variables
         )
     }
 
@@ -117,7 +178,7 @@ final class Lab: Sendable {
                 "--config", config, "context", "create", name, "--docker",
                 (["host=\(tcp(node))"] + files).joined(separator: ","),
             ],
-            within: Self.environment(directory: directory)
+            within: variables
         )
         return config
     }
@@ -129,7 +190,7 @@ final class Lab: Sendable {
         let reported = Self.run(
             "docker",
             ["-H", socket(node)] + arguments,
-            within: Self.environment(directory: directory)
+            within: variables
         )
         return reported.code == 0 ? reported.output.split(separator: "\n").map(String.init) : []
     }

@@ -5,7 +5,7 @@ import Testing
 ///
 /// Docker verifies every result.
 extension LabTests {
-    private func running(_ service: String, _ format: String = "{{.Image}}") -> [String] {
+    func running(_ service: String, _ format: String = "{{.Image}}") -> [String] {
         let arguments = [
             "--filter", "desired-state=running", "--format", "{{.CurrentState}}|" + format,
         ]
@@ -16,7 +16,7 @@ extension LabTests {
             .sorted()
     }
 
-    private func spec(_ service: String, _ field: String = "") -> String {
+    func spec(_ service: String, _ field: String = "") -> String {
         lab.lines("m1", "service", "inspect", "--format", "{{json .Spec\(field)}}", service)
             .joined()
     }
@@ -38,7 +38,7 @@ extension LabTests {
         return result.output + result.errors
     }
 
-    private func cleanUp(_ services: [String]) {
+    func cleanUp(_ services: [String]) {
         _ = try? lab.run(on: "m1", ["service", "rm"] + services)
         _ = lab.skep(["activate", "m1", "m2", "m3", "w1", "w2"])
     }
