@@ -166,6 +166,18 @@ final class Lab: Sendable {
         )
     }
 
+    /// Creates an overlay network with one service, and waits until its tasks are running.
+    func createService(_ name: String, onNetwork network: String, _ flags: String...) throws {
+        try docker("m1", "network", "create", "--driver", "overlay", network)
+        // The virtual IP needs IPVS, which not every kernel has.
+        let options = ["--name", name, "--network", network, "--endpoint-mode", "dnsrr"] + flags
+        _ = try run(
+            on: "m1",
+            ["service", "create", "--detach", "--no-resolve-image"] + options + ["lab/web:1"]
+        )
+        try skepOverTLS("wait", name)
+    }
+
     /// Creates a Docker context for an engine with the given certificates.
     ///
     /// - Returns: The directory for `DOCKER_CONFIG`.

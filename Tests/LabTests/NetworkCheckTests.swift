@@ -15,20 +15,8 @@ extension LabTests {
     }
 
     private func withService(on network: String, _ test: () throws -> Void) throws {
-        try lab.docker("m1", "network", "create", "--driver", "overlay", network)
-        // The virtual IP needs IPVS, which not every kernel has.
-        try create(
-            network,
-            "--network",
-            network,
-            "--mode",
-            "global",
-            "--endpoint-mode",
-            "dnsrr",
-            "lab/web:1"
-        )
         defer { cleanUp([network]) }
-        try lab.skepOverTLS("wait", network)
+        try lab.createService(network, onNetwork: network, "--mode", "global")
         try test()
     }
 
@@ -71,49 +59,12 @@ extension LabTests {
         // Gossip takes a long time to recover, which would disturb the other tests.
         try Lab.disposable { lab in
             for transport in ["tcp", "udp"] {
-                try lab.script(
-                    "exec",
-                    "w2",
-                    "iptables",
-                    "-I",
-                    "INPUT",
-                    "-p",
-                    transport,
-                    "--dport",
-                    "7946",
-                    "-j",
-                    "DROP"
-                )
-                try lab.script(
-                    "exec",
-                    "w2",
-                    "iptables",
-                    "-I",
-                    "OUTPUT",
-                    "-p",
-                    transport,
-                    "--dport",
-                    "7946",
-                    "-j",
-                    "DROP"
-                )
+                for chain in ["INPUT", "OUTPUT"] {
+                    let rule = "\(chain) -p \(transport) --dport 7946 -j DROP"
+                    try lab.script("exec", "w2", "sh", "-c", "iptables -I \(rule)")
+                }
             }
-            try lab.docker("m1", "network", "create", "--driver", "overlay", "gossip")
-            try lab.docker(
-                "m1",
-                "service",
-                "create",
-                "--no-resolve-image",
-                "--name",
-                "web",
-                "--network",
-                "gossip",
-                "--mode",
-                "global",
-                "--endpoint-mode",
-                "dnsrr",
-                "lab/web:1"
-            )
+            try lab.createService("web", onNetwork: "gossip", "--mode", "global")
             let report = try lab.skepOverTLS("network", "check", code: 1)
             #expect(report.contains("7946") && report.contains("w2"))
         }

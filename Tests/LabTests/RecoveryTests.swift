@@ -140,23 +140,13 @@ extension LabTests {
         var original = ""
         try Lab.disposable { lab in
             try lab.docker("m1", "node", "update", "--label-add", "disk=ssd", "w2")
-            try lab.docker("m1", "network", "create", "--driver", "overlay", "back")
-            try lab.docker(
-                "m1",
-                "service",
-                "create",
-                "--no-resolve-image",
-                "--name",
+            try lab.createService(
                 "web",
-                "--network",
-                "back",
-                "--endpoint-mode",
-                "dnsrr",
+                onNetwork: "back",
                 "--constraint",
                 "node.labels.disk==ssd",
                 "--env",
-                "A=b",
-                "lab/web:1"
+                "A=b"
             )
             original = specs(lab)
             try lab.skepOverTLS("backup", "-o", file)

@@ -43,13 +43,8 @@ extension LabTests {
 
     /// Repeats a cleanup step until the managers have elected a leader.
     private func retry(_ step: () throws -> String) {
-        let deadline = ContinuousClock.now + .seconds(90)
-        while (try? step()) == nil {
-            guard ContinuousClock.now < deadline else {
-                Issue.record("the lab could not be restored")
-                return
-            }
-            Thread.sleep(forTimeInterval: 0.5)
+        #expect(throws: Never.self) {
+            try lab.wait(for: "the lab to be restored") { (try? step()) != nil }
         }
     }
 }
