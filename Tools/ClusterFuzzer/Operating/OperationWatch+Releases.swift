@@ -49,9 +49,8 @@ extension OperationWatch {
         _ findings: inout Findings
     ) {
         for baseline in baselines {
-            // A service that was removed and created again has no deployment.
             guard let service = store.service(named: baseline.name), let model = models[service.id],
-                model.lastDeployment != nil, model.lastClientWrite == model.lastDeployment
+                model.lastClientWrite == model.lastDeployment
             else { continue }
             findings.expect(
                 service.spec == baseline.spec,

@@ -108,6 +108,8 @@ struct OperationWatch {
             guard let after = change.after else { continue }
             guard let before = change.before, var model = models[after.id] else {
                 models[after.id] = Model(spec: after.spec)
+                // For the other operations, restoring a service is a write by another client.
+                if backup != nil { models[after.id]?.lastClientWrite = changes.now }
                 continue
             }
             guard before.spec != after.spec || before.specVersion != after.specVersion else {

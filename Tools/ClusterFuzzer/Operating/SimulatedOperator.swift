@@ -55,8 +55,8 @@ struct SimulatedOperator {
     private var jobs: [Int: (job: Job, since: Moment)] = [:]
     private(set) var jobCount = 0
     private var requestsUntilCrash: Int?
-    /// The backup file, which outlasts a crash.
-    private var backup: [UInt8]?
+    /// The contents of the backup file, which outlasts a crash.
+    private var backup: SwarmBackup?
 
     var isIdle: Bool { jobs.isEmpty }
 
@@ -108,14 +108,14 @@ struct SimulatedOperator {
             else { break }
             add(.volume(VolumeMove(plan, owner: "skep-\(jobCount)"), plan, copyEnds: nil), now)
         case .backUp:
-            let saved = try? SwarmBackup(store, now: now, time: snapshot.wallTime(of: now))
-            backup = (try? saved.map { try OrderedJSON.compact($0) }).map { Array($0.utf8) }
-            reports.append(.backedUp)
-        case .restore:
-            guard let backup else { break }
-            do { add(.restore(SwarmRestore(try SwarmBackup(json: backup), .init())), now) } catch {
-                preconditionFailure("skep cannot read its own backup: \(error)")
+            do {
+                let saved = try SwarmBackup(store, now: now, time: snapshot.wallTime(of: now))
+                backup = try SwarmBackup(json: Array(try OrderedJSON.compact(saved).utf8))
+            } catch {
+                preconditionFailure("skep cannot write and read a backup: \(error)")
             }
+            reports.append(.backedUp)
+        case .restore: if let backup { add(.restore(SwarmRestore(backup, .init())), now) }
         case .cancel: cancelMoves()
         case .crash(let count):
             requestsUntilCrash = count
