@@ -215,6 +215,15 @@ let program = [
     ),
 ]
 
+/// Large targets that release builds do not optimize, to keep the first build short.
+///
+/// Optimization makes a target compile four times as long. These only handle one command or file at
+/// a time.
+let unoptimized = ["CLI", "Compose", "DockerCommands", "StackDeployment"]
+for target in layers + program where unoptimized.contains(target.name) {
+    target.swiftSettings = house + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+}
+
 let tools: [Target] = [
     .plugin(
         name: "EmbedFiles",
