@@ -1,6 +1,6 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
-.PHONY: fuzz-parsers
+.PHONY: fuzz-parsers test-contract test-release
 .PHONY: run demo build casts screenshot test unit lint format golden screens fidelity bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -37,6 +37,9 @@ REAL_SWARM := ContractTests.(LocalReplica|RealSwarm|RegistryTests)
 SYSTEM := ^(Contract|EndToEnd|Lab)Tests
 # Kills a suite that hangs, so that the run fails instead of blocking.
 BOUNDED := timeout --foreground -k 10 2400
+# Runs the built tests during another build. `swift test` would wait for that build's lock on .build.
+# See Documentation/CommandlineDebugging.md in swiftlang/swift-testing.
+TEST_PROGRAM := .build/debug/skepPackageTests.xctest --testing-library swift-testing
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -72,12 +75,20 @@ test: deps lint ## run lint, the test suites except LabTests, a release build an
 	swift build --build-tests $(BUILD_FLAGS)
 	$(BOUNDED) swift test --skip-build --skip 'ContractTests|LabTests' --skip '$(TIMED)' $(BUILD_FLAGS)
 	$(BOUNDED) swift test --skip-build --filter '$(TIMED)' $(FEW) $(BUILD_FLAGS)
-	SKEP_CONTRACT_SCRIPTS=$(STEADY) SKEP_CONTRACT_MINUTES=$(CONTRACT_MINUTES) \
-	    $(BOUNDED) swift test --skip-build --filter ContractTests --skip '$(REAL_SWARM)' $(BUILD_FLAGS)
-	$(BOUNDED) swift test --skip-build --no-parallel --filter '$(REAL_SWARM)' $(BUILD_FLAGS)
-	# Also build in release mode, as `make run` does. Code that compiles in debug mode can fail to optimize.
-	$(MAKE) build simulate
+	$(MAKE) -j2 test-contract test-release
+	$(MAKE) simulate
 	$(SKEP) --version
+
+# The contract tests mostly wait for Docker, so `make test` runs these two steps at the same time.
+test-contract:
+	SKEP_CONTRACT_SCRIPTS=$(STEADY) SKEP_CONTRACT_MINUTES=$(CONTRACT_MINUTES) \
+	    $(BOUNDED) $(TEST_PROGRAM) --filter ContractTests --skip '$(REAL_SWARM)'
+	$(BOUNDED) $(TEST_PROGRAM) --no-parallel --filter '$(REAL_SWARM)'
+
+# Code that compiles in debug mode can fail to optimize. The low priority keeps the tests from timing out.
+test-release:
+	nice -n 19 env $(RELEASE) --product skep $(BUILD_FLAGS)
+	nice -n 19 env $(RELEASE) --product skep-simulate $(BUILD_FLAGS)
 
 fuzz: simulate ## alias for simulate
 
