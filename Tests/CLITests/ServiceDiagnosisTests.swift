@@ -73,7 +73,7 @@ struct ServiceDiagnosisTests {
         let finding = try #require(swarm.findings.all.first)
         #expect(finding.message == "0/1 running, starting" && finding.severity == .warning)
         #expect(finding.reason == "waiting for the first successful health check (start period 5m)")
-        #expect(try wait(swarm) == .turning(up: 0, wanted: 1, obstacle: finding.reason))
+        #expect(try wait(swarm) == .turning(up: 0, desired: 1, obstacle: finding.reason))
     }
 
     @Test func `a task that is not restarted fails on the first check`() throws {

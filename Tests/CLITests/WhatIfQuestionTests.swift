@@ -68,7 +68,7 @@ struct WhatIfQuestionTests {
         )
         let warnings = ForecastWarning.all(in: forecast, before: swarm.world.store)
         let verdict = WhatIfQuestion.verdict(on: forecast, warnings: warnings)
-        #expect(verdict.words == summary && verdict.severity == .warning)
+        #expect(verdict.message == summary && verdict.severity == .warning)
     }
 
     @Test(arguments: [true, false])

@@ -54,7 +54,7 @@ import Testing
                 ScenarioStep(after: 0, action: .createService(web)),
                 ScenarioStep(after: 10_000, action: .force(service: "web")),
                 ScenarioStep(after: 40_000, action: .powerOff(node: "n2")),
-                ScenarioStep(after: 25_000, action: .mendLinks),
+                ScenarioStep(after: 25_000, action: .healLinks),
             ]
         )
         #expect(broken == nil, "seed \(seed)")
@@ -99,7 +99,7 @@ import Testing
                 ScenarioStep(after: 0, action: .createService(first)),
                 ScenarioStep(after: 0, action: .setHistoryLimit(1)),
                 ScenarioStep(after: 30_000, action: .updateService(second)),
-                ScenarioStep(after: 60_000, action: .mendLinks),
+                ScenarioStep(after: 60_000, action: .healLinks),
             ]
         )
         #expect(broken == nil)

@@ -58,7 +58,7 @@ import Testing
     @Test func `shrinks a scenario that fails a custom predicate to a few steps`() {
         let scenario = Scenario(seed: 5, steps: 40)
         let isMending: (ScenarioStep) -> Bool = { step in
-            if case .mendLinks = step.action { true } else { false }
+            if case .healLinks = step.action { true } else { false }
         }
         #expect(scenario.steps.contains(where: isMending), "another seed is needed")
         var shrinker = Shrinker { $0.steps.contains(where: isMending) }

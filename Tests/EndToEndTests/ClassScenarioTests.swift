@@ -8,7 +8,7 @@ extension EndToEndTests {
     /// Tests a trainer, a learner and an uninvited user as three processes that share only a port.
     @Suite struct ClassScenarioTests {
         /// Starts a class on loopback and returns the arguments of the join command on its board.
-        private func trainer(in home: Home) throws -> (TerminalSession, words: [String]) {
+        private func trainer(in home: Home) throws -> (TerminalSession, arguments: [String]) {
             let board = try Skep.start(
                 ["learn", "--class", "class", "--listen", "tcp://127.0.0.1:0"],
                 in: home,

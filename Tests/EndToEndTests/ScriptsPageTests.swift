@@ -89,7 +89,7 @@ extension EndToEndTests {
             #expect(found.Schema == "skep.plan/1" && found.Index == 0 && found.Restarts == 0)
             #expect(found.Changes.map(\.Name) == ["shop_default", "shop_api", "shop_web"])
             #expect(found.Changes.allSatisfy { $0.Change == "add" })
-            let lines: [(String, code: Int32, words: String)] = [
+            let lines: [(String, code: Int32, message: String)] = [
                 ("skep plan -c stack.yml", 64, "Missing expected argument"),
                 ("skep plan -c none.yml shop", 1, "open none.yml: no such file or directory"),
                 ("skep deploy -c stack.yml shop --check-index 7", 1, "its index is 0, not 7"),

@@ -180,7 +180,7 @@ import Testing
     }
 
     /// Failing helpers and the error text expected for each.
-    private static let problems: [(script: String?, words: String)] = [
+    private static let problems: [(script: String?, message: String)] = [
         (#"echo '{"Username":"u","Secret":"hunter2"}'; exit 3"#, "exit status 3"),
         ("echo no key for hunter2 >&2; echo hunter2; exit 1", "exit status 1"),
         ("echo hunter2", "output is not JSON"),

@@ -30,7 +30,7 @@ struct EstimateTests {
         let report = try PlacementReader(mirror: stage.reportedSnapshot.store).report(
             on: .next(web)
         )
-        #expect(report.rows.count { $0.refusal == .hostPorts } == 4)
+        #expect(report.rows.count { $0.rejection == .hostPorts } == 4)
         #expect(report.rows == (try stage.world.placement(of: .next(web))).rows)
     }
 
@@ -46,7 +46,7 @@ struct EstimateTests {
         let report = try PlacementReader(mirror: stage.reportedSnapshot.store).report(
             on: .next(other)
         )
-        #expect(report.rows.count { $0.refusal == .hostPorts } == 3)
+        #expect(report.rows.count { $0.rejection == .hostPorts } == 3)
     }
 
     @Test(arguments: [nil, hostPort])

@@ -37,11 +37,11 @@ struct PlacementTests {
         let task = try #require(stage.store.tasks(of: try stage.service("big").id).first)
         #expect(task.nodeID == nil)
         let rows = try rows(stage, .task(task.id))
-        #expect(rows["node1"]?.refusal == .constraints)
+        #expect(rows["node1"]?.rejection == .constraints)
         #expect(rows["node1"]?.reason == "needs node.role == worker, has manager")
-        #expect(rows["node2"]?.refusal == .resources)
+        #expect(rows["node2"]?.rejection == .resources)
         #expect(rows["node2"]?.reason == "needs 2 CPU, 1 left")
-        #expect(rows["node3"]?.refusal == .ready)
+        #expect(rows["node3"]?.rejection == .ready)
         #expect(rows["node3"]?.reason == "availability is pause")
         #expect(rows["node4"]?.reason == "needs node.hostname != node4")
     }
@@ -55,9 +55,9 @@ struct PlacementTests {
             ])
         }
         let rows = try rows(stage, .next(try stage.service("proxy").id))
-        #expect(rows["node1"]?.refusal == .constraints)
-        #expect(rows["node2"]?.refusal == nil && rows["node2"]?.serviceTasks == 1)
-        #expect(rows["node3"]?.refusal == nil && rows["node3"]?.reason == "")
+        #expect(rows["node1"]?.rejection == .constraints)
+        #expect(rows["node2"]?.rejection == nil && rows["node2"]?.serviceTasks == 1)
+        #expect(rows["node3"]?.rejection == nil && rows["node3"]?.reason == "")
     }
 
     @Test func `a global service's pending task is not reported as its own blocker`() throws {
@@ -83,7 +83,7 @@ struct PlacementTests {
         let rows = try rows(stage, .next(try stage.service("web").id))
         let holders = rows.values.map(\.reason).sorted()
         #expect(holders == ["8080/tcp is used by web.1", "8080/tcp is used by web.2"])
-        #expect(rows.values.allSatisfy { $0.refusal == .hostPorts })
+        #expect(rows.values.allSatisfy { $0.rejection == .hostPorts })
         try stage.create("one", replicas: 2) { $0.task.placement.maxReplicas = 1 }
         let limited = try self.rows(stage, .next(try stage.service("one").id))
         #expect(limited.values.allSatisfy { $0.reason == "has 1, max 1 per node" })
@@ -98,7 +98,7 @@ struct PlacementTests {
         #expect(mirrored.isEstimate)
         mirrored.isEstimate = false
         #expect(mirrored == own)
-        #expect(own.rows.first { $0.node == task.nodeID }?.refusal == nil)
+        #expect(own.rows.first { $0.node == task.nodeID }?.rejection == nil)
     }
 
     @Test func `reports an unknown task as not found`() throws {

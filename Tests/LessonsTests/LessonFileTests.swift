@@ -116,7 +116,7 @@ import Testing
         #expect(lesson.untaughtCommands(after: []).isEmpty)
         let other = Self.good.replacing("docker service scale web=3", with: "docker node ls -q")
         let untaught = Self.read(other).lesson.untaughtCommands(after: [])
-        #expect(untaught.first?.words.hasPrefix("scale: uses `docker node ls`") == true)
+        #expect(untaught.first?.message.hasPrefix("scale: uses `docker node ls`") == true)
         #expect(
             Self.read(other + "\nknows: [docker node ls -q]").lesson.untaughtCommands(after: [])
                 .isEmpty

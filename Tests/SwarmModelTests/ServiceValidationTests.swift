@@ -369,7 +369,7 @@ import Testing
         )
         spec.task.resources.limits.nanoCPUs = 1
         spec.task.restart = RestartPolicy(delay: .seconds(-1))
-        let steps: [(words: String, mend: (inout ServiceSpec) -> Void)] = [
+        let steps: [(message: String, fix: (inout ServiceSpec) -> Void)] = [
             ("name must be valid", { $0.name = "web" }),
             ("invalid cpu value", { $0.task.resources.limits.nanoCPUs = 0 }),
             ("restart-delay", { $0.task.restart = nil }),

@@ -118,7 +118,7 @@ import Testing
             name: "nosuch",
             file: FileTarget(name: "x")
         )
-        var errors: [(words: String, make: (inout ServiceSpec) -> Void)] = [
+        var errors: [(message: String, make: (inout ServiceSpec) -> Void)] = [
             ("image reference must be provided", { $0.task.container.image = "" }),
             (
                 "explicitly attached to the ingress network \"ingress\"",
@@ -143,8 +143,8 @@ import Testing
                 for make in makers { make(&spec) }
             }
             #expect(
-                message?.contains(first.words) == true,
-                "\(first.words): \(message ?? "accepted")"
+                message?.contains(first.message) == true,
+                "\(first.message): \(message ?? "accepted")"
             )
             errors.removeFirst()
         }

@@ -30,7 +30,7 @@ struct EscapeParser {
     /// Consumes one byte and emits the tokens that it completes.
     mutating func feed(_ byte: UInt8, _ emit: (TerminalToken) -> Void) {
         switch state {
-        case .ground: context(byte, emit)
+        case .ground: inGround(byte, emit)
         case .escape: inEscape(byte, emit)
         case .sequence: inSequence(byte, emit)
         case .text(let isCommand): inText(byte, isCommand, emit)
@@ -38,7 +38,7 @@ struct EscapeParser {
         }
     }
 
-    private mutating func context(_ byte: UInt8, _ emit: (TerminalToken) -> Void) {
+    private mutating func inGround(_ byte: UInt8, _ emit: (TerminalToken) -> Void) {
         for scalar in decoder.feed(byte) {
             switch scalar.value {
             case 0x1B: begin(.escape)

@@ -74,7 +74,7 @@ final class RawEngine {
     private init(
         _ name: String,
         _ argv: [String],
-        _ arguments: (_ folder: String, _ socket: String) -> [String]
+        _ arguments: (_ directory: String, _ socket: String) -> [String]
     ) throws {
         self.name = name
         directory = FileManager.default.temporaryDirectory

@@ -81,7 +81,7 @@ struct PlanResponse {
             .init(key: "Restarts", value: .number("\(items.map(restarts).reduce(0, +))")),
             .init(key: "Notes", value: .array(plan.notes.map { .string($0.line.text) })),
             .init(key: "Waves", value: .array(plan.waves.map { .array($0.map { .string($0) }) })),
-            .init(key: "Forecast", value: verdict.map { .string($0.words) } ?? .null),
+            .init(key: "Forecast", value: verdict.map { .string($0.message) } ?? .null),
             .init(
                 key: "Expected",
                 value: expected?.json(question: "Deploy stack \(stack)") ?? .null
@@ -91,7 +91,7 @@ struct PlanResponse {
         response.remarks = warnings.map { .init($0, .warning) } + [.init(summary)]
         if let verdict {
             let color: Ink.Color? = verdict.severity == nil ? nil : .warning
-            response.remarks.append(.init("Expected result: \(verdict.words).", color))
+            response.remarks.append(.init("Expected result: \(verdict.message).", color))
         }
         response.remarks.append(.init("Index: \(index)", .dim))
         return response

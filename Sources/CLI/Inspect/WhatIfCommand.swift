@@ -48,7 +48,7 @@ struct WhatIfCommand: AsyncParsableCommand {
                 }
             let expected = ExpectedResult(forecast, before: snapshot.store)
             var response = CommandReport(schema: "skep.what-if/1", list: nil, titles: [])
-            var row = CommandReport.Row(name: expected.verdict.words, json: [:], cells: [])
+            var row = CommandReport.Row(name: expected.verdict.message, json: [:], cells: [])
             let json = expected.json(question: question.title, rejection: question.rejection)
             if case .object(let members) = json { row.json = members }
             response.rows = [row]

@@ -77,8 +77,8 @@ struct WhyCommand: AsyncParsableCommand {
                 name: name,
                 json: [
                     "Name": .string(name), "ID": .string(row.node.description),
-                    "Takes": .bool(row.refusal == nil),
-                    "Refusal": row.refusal.map { .string("\($0)") } ?? .null,
+                    "Takes": .bool(row.rejection == nil),
+                    "Refusal": row.rejection.map { .string("\($0)") } ?? .null,
                     "Reason": .string(row.reason),
                     "ServiceTasks": .number("\(row.serviceTasks)"),
                     "ActiveTasks": .number("\(row.activeTasks)"),

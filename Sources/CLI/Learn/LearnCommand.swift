@@ -224,7 +224,7 @@ struct LearnCommand: AsyncParsableCommand {
             var message = problems.map(\.description)
             if message.isEmpty {
                 message = await complaints(about: lesson).map {
-                    LessonProblem(file: file, line: $0.line, message: $0.words).description
+                    LessonProblem(file: file, line: $0.line, message: $0.message).description
                 }
             }
             for complaint in message { StackCommand.complain(complaint) }
@@ -243,7 +243,7 @@ struct LearnCommand: AsyncParsableCommand {
     }
 
     /// Runs a lesson and returns the problems that it finds.
-    private func complaints(about lesson: Lesson) async -> [(line: Int, words: String)] {
+    private func complaints(about lesson: Lesson) async -> [(line: Int, message: String)] {
         let earlier = LessonLibrary.own.lessons(before: lesson)
         let untaught = lesson.untaughtCommands(after: earlier)
         do {

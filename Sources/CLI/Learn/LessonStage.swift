@@ -129,7 +129,7 @@ final class LessonStage: Sendable {
         }
     }
 
-    private func problem(with line: LessonLine) async -> (line: String, words: String)? {
+    private func problem(with line: LessonLine) async -> (line: String, message: String)? {
         let environment = SystemEnvironment(session: session, screen: nil, theme: "", stage: self)
         switch line {
         case .wait(let time):

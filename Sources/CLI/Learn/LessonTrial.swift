@@ -18,7 +18,7 @@ struct LessonTrial {
     let earlier: [Lesson]
     private let stage: LessonStage
     private var console: UnseenConsole
-    private(set) var problems: [(line: Int, words: String)] = []
+    private(set) var problems: [(line: Int, message: String)] = []
 
     /// - Throws: an error if the lesson's initial cluster cannot be created.
     init(_ lesson: Lesson, after earlier: [Lesson]) async throws {

@@ -159,7 +159,7 @@ struct DrainCommand: AsyncParsableCommand {
         }
         var remarks = ["expected result of a \(safe ? "safe " : "")drain: "]
         if refused.isEmpty {
-            remarks[0] += expected.verdict.words
+            remarks[0] += expected.verdict.message
             remarks += expected.forecast.services.map { outlook in
                 "\(outlook.name): \(outlook.before) running now, at least "
                     + "\(outlook.lowest) during the drain, \(outlook.after) afterward"

@@ -9,7 +9,7 @@ import SwarmStore
 struct ExpectedResult {
     let forecast: Forecast
     let warnings: [ForecastWarning]
-    let verdict: (words: String, severity: ClusterFinding.Severity?)
+    let verdict: (message: String, severity: ClusterFinding.Severity?)
     private let store: Store
 
     init(_ forecast: Forecast, before store: Store) {
@@ -39,7 +39,7 @@ struct ExpectedResult {
     /// The JSON object that `what-if` prints, and that other commands print as `Expected`.
     func json(question: String, rejection: String? = nil) -> JSONValue {
         [
-            "Question": .string(question), "Answer": .string(verdict.words),
+            "Question": .string(question), "Answer": .string(verdict.message),
             "Severity": .string(verdict.severity?.rawValue ?? "well"),
             "Refused": rejection.map { .string($0) } ?? .null,
             "Basis": .string(forecast.basis.rawValue),

@@ -156,7 +156,7 @@ struct RebalanceCommand: AsyncParsableCommand {
         response.remarks += problems.map { .init($0, .bad) }
         response.remarks.append(.init(work.response, .dim))
         if let verdict = expected?.verdict {
-            response.remarks.append(.init("expected result: \(verdict.words)", .dim))
+            response.remarks.append(.init("expected result: \(verdict.message)", .dim))
         }
         return response
     }

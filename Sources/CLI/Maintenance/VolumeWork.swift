@@ -36,8 +36,8 @@ struct VolumeWork: Sendable {
         let name = plan.service.name
         let placement = try await nodes.session.placement(of: .next(plan.service.id))
         if let row = placement.rows.first(where: { $0.node == plan.target.id }),
-            let refusal = row.refusal,
-            refusal != .constraints
+            let rejection = row.rejection,
+            rejection != .constraints
         {
             throw Failure("\(name) cannot run on \(plan.target.displayName): \(row.reason)")
         }

@@ -66,6 +66,6 @@ private struct LineDescriber: EventDescriber {
 
     mutating func events(of snapshot: ClusterSnapshot) -> [RecordedEvent] {
         lines.events(of: snapshot, at: .now)
-            .map { RecordedEvent(message: $0.words.string, isBad: $0.isBad) }
+            .map { RecordedEvent(message: $0.message.string, isBad: $0.isBad) }
     }
 }

@@ -162,18 +162,18 @@ cn_result cn_open(const char *term, const char *terminfo)
 }
 
 /* Reports buttons and drags, with SGR coordinates that have no upper limit. */
-static void report_mouse(bool wanted)
+static void report_mouse(bool enabled)
 {
-    transmit(wanted ? "\033[?1002h\033[?1006h" : "\033[?1006l\033[?1002l");
+    transmit(enabled ? "\033[?1002h\033[?1006h" : "\033[?1006l\033[?1002l");
 }
 
-void cn_use_mouse(bool wanted)
+void cn_use_mouse(bool enabled)
 {
     /* The terminal families that support bracketed paste also support this. */
-    if (!knows_paste || wanted == wants_mouse) return;
-    wants_mouse = wanted;
+    if (!knows_paste || enabled == wants_mouse) return;
+    wants_mouse = enabled;
     restore_arm(knows_paste, wants_mouse, title[0] != '\0');
-    report_mouse(wanted);
+    report_mouse(enabled);
 }
 
 /* The terminal saves the previous title until it is restored (xterm: CSI 22 t, 23 t). */
@@ -185,12 +185,12 @@ static void report_title(bool keeps_former)
     transmit("\007");
 }
 
-void cn_use_title(const char *wanted)
+void cn_use_title(const char *text)
 {
     /* The terminal families that support bracketed paste also support this. */
     if (!knows_paste || guard_is_gone()) return;
     bool had_one = title[0] != '\0';
-    snprintf(title, sizeof title, "%s", wanted != NULL ? wanted : "");
+    snprintf(title, sizeof title, "%s", text != NULL ? text : "");
     if (title[0] != '\0') report_title(!had_one);
     else if (had_one) transmit("\033[23;2t");
     restore_arm(knows_paste, wants_mouse, title[0] != '\0');

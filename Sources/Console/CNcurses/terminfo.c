@@ -44,18 +44,18 @@ cn_result cn_describe(const char *term, const char *terminfo, cn_description *de
 {
     int status = 0;
     char *before = terminfo_replace(terminfo);
-    int answer = setupterm((char *)term, STDOUT_FILENO, &status);
+    int result = setupterm((char *)term, STDOUT_FILENO, &status);
     terminfo_put_back(before);
-    if (answer != OK) {
+    if (result != OK) {
         /* -1: no database; 0: unknown or too generic terminal; 1: hardcopy terminal. */
         return status < 0 ? CN_NO_DATABASE : status == 0 ? CN_UNKNOWN_TERMINAL : CN_TOO_SIMPLE;
     }
     int colors = tigetnum("colors");
     description->colors = colors > 0 ? colors : 0;
     description->direct = tigetflag("RGB") > 0;
-    bool can_place = terminfo_has("cup");
+    bool can_move_cursor = terminfo_has("cup");
     del_curterm(cur_term);
-    return can_place ? CN_FINE : CN_TOO_SIMPLE;
+    return can_move_cursor ? CN_FINE : CN_TOO_SIMPLE;
 }
 
 /* ---- Restoring the terminal ---- */

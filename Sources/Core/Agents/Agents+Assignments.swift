@@ -210,7 +210,7 @@ extension Agents {
     private mutating func recipe(
         for task: SwarmTask,
         _ store: Store
-    ) -> (ContainerTemplate, refusal: String) {
+    ) -> (ContainerTemplate, rejection: String) {
         var rejection = unsupportedRuntime(of: task.spec.value)
         let recipe = recipe(for: task.spec)
         if let failure = recipe.observedFailure(of: task), failure.isRejection {

@@ -20,7 +20,7 @@ package struct PlacementReport: Hashable, Sendable {
     package struct Row: Hashable, Sendable {
         package var node: NodeID
         /// The first filter that rejects the node, or `nil` if the node can run the task.
-        package var refusal: PlacementFilter?
+        package var rejection: PlacementFilter?
         /// A description of the unmet requirement.
         package var reason: String
         /// The maximum time until the requirement is met, if the tasks that block it are stopping.
@@ -44,7 +44,7 @@ package struct PlacementReport: Hashable, Sendable {
             activeTasks: Int = 0
         ) {
             self.node = node
-            self.refusal = rejection
+            self.rejection = rejection
             self.reason = reason
             self.branch = branch
             self.recentFailures = recentFailures

@@ -47,7 +47,7 @@ package struct PlacementReader {
         let rows = scheduler.verdicts(for: task, in: store).map { verdict in
             var row = row(verdict, task)
             if served.contains(row.node) {
-                row.refusal = nil
+                row.rejection = nil
                 row.reason = ""
                 row.freeWithin = nil
             }

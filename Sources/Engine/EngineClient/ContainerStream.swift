@@ -14,7 +14,7 @@ package enum ContainerEnd: Hashable, Sendable {
     case command([String], container: String)
     /// A port that this machine can reach directly.
     case address(String, port: Int)
-    /// A Unix socket, such as the socket of an ``SSHTunnel``.
+    /// A Unix socket, such as the socket of an ``SSHPortForward``.
     case socket(path: String)
 }
 

@@ -84,7 +84,7 @@ extension EngineSession {
                     await found.connection.close()
                     return
                 }
-                return await goOver(to: found.connection, status: found.standing)
+                return await goOver(to: found.connection, status: found.status)
             }
             guard (try? await Task.sleep(for: pause)) != nil else { return }
             pause = min(pause * 2, .seconds(10))
@@ -94,7 +94,7 @@ extension EngineSession {
     /// Connects to `target` if it is a manager of this swarm and has a leader.
     private func answering(
         _ target: EngineTarget
-    ) async -> (connection: EngineConnection, standing: EngineStatus)? {
+    ) async -> (connection: EngineConnection, status: EngineStatus)? {
         guard let connection = try? await EngineConnection.open(target, isQuick: true) else {
             return nil
         }

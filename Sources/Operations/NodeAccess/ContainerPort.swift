@@ -15,7 +15,7 @@ struct ContainerPort: Sendable {
     /// How traffic reaches the container's port.
     enum Route: Sendable {
         case end(ContainerEnd)
-        case tunnel(SSHTunnel)
+        case tunnel(SSHPortForward)
         /// A simulated container, which handles HTTP requests instead of raw bytes.
         ///
         /// Carries the replica name.
@@ -78,7 +78,7 @@ struct ContainerPort: Sendable {
             let end = ContainerEnd.command(program.command(to: port), container: container)
             return found(.end(end), program.name, fields.contains("listening"))
         }
-        if let address, let tunnel = SSHTunnel(by: engine, to: address, port: port) {
+        if let address, let tunnel = SSHPortForward(by: engine, to: address, port: port) {
             return found(.tunnel(tunnel), "ssh")
         }
         if isHere, let address {

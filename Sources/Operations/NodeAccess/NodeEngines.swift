@@ -44,7 +44,7 @@ package actor NodeEngines {
     private var standings: [NodeID: Status] = [:]
     /// Connections that had a failed request but are still in use, for example by a shell.
     private var outworn: [EngineConnection] = []
-    private var tunnels: [SSHTunnel] = []
+    private var tunnels: [SSHPortForward] = []
     private var sweep: Task<Void, Never>?
     /// The transport that last reached a node, which is tried first for the next node.
     private var lastTransport: EngineAddress.Kind?
@@ -136,7 +136,7 @@ package actor NodeEngines {
     }
 
     /// Registers a tunnel to be closed at shutdown, in case its owner is still busy.
-    func keep(_ tunnel: SSHTunnel) { tunnels.append(tunnel) }
+    func keep(_ tunnel: SSHPortForward) { tunnels.append(tunnel) }
 }
 
 // MARK: - Connecting

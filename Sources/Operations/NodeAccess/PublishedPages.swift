@@ -18,7 +18,7 @@ final class PublishedPages: Sendable {
     init(session: any ClusterSession) { self.session = session }
 
     /// Returns the response, and an error message if no replica responded.
-    func response(_ path: String, at port: UInt32) async -> (page: SimulatedPage, trouble: String) {
+    func response(_ path: String, at port: UInt32) async -> (page: SimulatedPage, problem: String) {
         // Answer favicon requests here. Browsers send one with every page, so round-robin balancing
         // would skip every other replica.
         if path == "/favicon.ico" { return (SimulatedPage(status: 404, body: "", by: nil), "") }

@@ -84,7 +84,7 @@ void end_descendants(const struct order *order)
 {
     pid_t self = getpid();
     /* A probe shares its replica's cgroup and must not kill it. */
-    const char *cgroup = order->folder ? order->cgroup : NULL;
+    const char *cgroup = order->records ? order->cgroup : NULL;
     /* An orphan is reparented to this process before its parent's exit is reported. */
     for (;;) {
         pid_t ended = waitpid(-1, NULL, WNOHANG);
@@ -104,24 +104,24 @@ void end_descendants(const struct order *order)
 
 void creplica_remove(const char *path) { remove_tree(AT_FDCWD, path); }
 
-void remove_tree(int place, const char *name)
+void remove_tree(int parent, const char *name)
 {
-    int folder = openat(place, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    DIR *entries = folder < 0 ? NULL : fdopendir(folder);
+    int directory = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    DIR *entries = directory < 0 ? NULL : fdopendir(directory);
     if (entries == NULL) {
-        if (folder >= 0) close(folder);
-        unlinkat(place, name, 0);
+        if (directory >= 0) close(directory);
+        unlinkat(parent, name, 0);
         return;
     }
     for (struct dirent *entry; (entry = readdir(entries));) {
         if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0) continue;
-        remove_tree(folder, entry->d_name);
+        remove_tree(directory, entry->d_name);
     }
     closedir(entries);
-    unlinkat(place, name, AT_REMOVEDIR);
+    unlinkat(parent, name, AT_REMOVEDIR);
 }
 
-struct wanted {
+struct target {
     const char *mark;
     int32_t pid;
     uint64_t start;
@@ -146,13 +146,13 @@ static int has_mark(int32_t pid, const char *mark)
 
 static int kill_marked(int32_t pid, const void *context)
 {
-    const struct wanted *wanted = context;
+    const struct target *target = context;
     if (pid == getpid()) return 0;
     /* Open a pidfd before inspecting the process, so that PID reuse cannot redirect the signal. */
     int process = (int)syscall(SYS_pidfd_open, pid, 0);
     if (process < 0) return 0;
-    int is_main = pid == wanted->pid && wanted->start != 0 && creplica_start(pid) == wanted->start;
-    int is_ours = is_main || has_mark(pid, wanted->mark);
+    int is_main = pid == target->pid && target->start != 0 && creplica_start(pid) == target->start;
+    int is_ours = is_main || has_mark(pid, target->mark);
     int is_hit = is_ours && syscall(SYS_pidfd_send_signal, process, SIGKILL, NULL, 0) == 0;
     close(process);
     return is_hit;
@@ -160,8 +160,8 @@ static int kill_marked(int32_t pid, const void *context)
 
 void creplica_sweep(const char *mark, int32_t pid, uint64_t start)
 {
-    struct wanted wanted = {mark, pid, start};
+    struct target target = {mark, pid, start};
     /* A killed process lingers briefly. The limit handles processes stuck in the kernel. */
-    for (int round = 0; round < 1000 && each_process(kill_marked, &wanted) > 0; round++)
+    for (int round = 0; round < 1000 && each_process(kill_marked, &target) > 0; round++)
         nanosleep(&(struct timespec){0, 5000000}, NULL);
 }

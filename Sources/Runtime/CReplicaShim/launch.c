@@ -21,24 +21,24 @@ extern char **environ;
 /*
  * The step at which a launch failed. It is reported through a pipe that a successful exec closes.
  */
-enum step { STEP_GROUP, STEP_PLACES, STEP_LIMIT, STEP_USER, STEP_DIRECTORY, STEP_PROGRAM };
+enum step { STEP_GROUP, STEP_MOUNTS, STEP_LIMIT, STEP_USER, STEP_DIRECTORY, STEP_PROGRAM };
 
 struct failure {
     int step;
     int error;
 };
 
-static _Noreturn void give_up(int report, enum step step)
+static _Noreturn void fail(int report, enum step step)
 {
     struct failure failure = {step, errno};
     (void)!write(report, &failure, sizeof failure);
     _exit(127);
 }
 
-static int write_word(const char *folder, const char *name, const char *word)
+static int write_word(const char *directory, const char *name, const char *word)
 {
     char path[4096];
-    if (snprintf(path, sizeof path, "%s/%s", folder, name) >= (int)sizeof path) return -1;
+    if (snprintf(path, sizeof path, "%s/%s", directory, name) >= (int)sizeof path) return -1;
     int file = open(path, O_WRONLY | O_CLOEXEC);
     if (file < 0) return -1;
     ssize_t count = write(file, word, strlen(word));
@@ -75,17 +75,17 @@ static int become(const struct order *order)
 static int find_program(const char *name, char *program, size_t size)
 {
     if (strchr(name, '/')) return snprintf(program, size, "%s", name) < (int)size ? 0 : -1;
-    const char *folder = getenv("PATH");
-    if (folder == NULL) folder = "/usr/bin:/bin";
-    while (*name && *folder) {
-        int length = (int)strcspn(folder, ":");
+    const char *directory = getenv("PATH");
+    if (directory == NULL) directory = "/usr/bin:/bin";
+    while (*name && *directory) {
+        int length = (int)strcspn(directory, ":");
         struct stat status;
-        int count = snprintf(program, size, "%.*s/%s", length, folder, name);
+        int count = snprintf(program, size, "%.*s/%s", length, directory, name);
         int is_whole = length > 0 && count < (int)size;
         if (is_whole && stat(program, &status) == 0 && S_ISREG(status.st_mode)) {
             if (access(program, X_OK) == 0) return 0;
         }
-        folder += length + (folder[length] == ':');
+        directory += length + (directory[length] == ':');
     }
     errno = ENOENT;
     return -1;
@@ -102,49 +102,50 @@ static _Noreturn void run(
     umask(022);
     /* Join the cgroup first, so that all descendants are in it too. */
     if (order->cgroup && write_word(order->cgroup, "cgroup.procs", "0") != 0)
-        give_up(report, STEP_GROUP);
+        fail(report, STEP_GROUP);
     (void)write_word("/proc/self", "oom_score_adj", order->oom ? order->oom : "0");
-    if (order->beside && places_share(order->beside) != 0) give_up(report, STEP_PLACES);
-    if (*order->places && places_make(order) != 0) give_up(report, STEP_PLACES);
+    if (order->beside && mounts_share(order->beside) != 0) fail(report, STEP_MOUNTS);
+    if (*order->mounts && mounts_make(order) != 0) fail(report, STEP_MOUNTS);
     for (char **limit = order->limits; *limit; limit++)
-        if (set_limit(*limit) != 0) give_up(report, STEP_LIMIT);
+        if (set_limit(*limit) != 0) fail(report, STEP_LIMIT);
     /* The replica's user cannot reach its own working directory through skep's state directory. */
     int has_entered = !order->directory || chdir(order->directory) == 0;
-    if (become(order) != 0) give_up(report, STEP_USER);
+    if (become(order) != 0) fail(report, STEP_USER);
     /* Set this after changing the user, which would clear it. */
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != shim) _exit(127);
-    if (!has_entered && chdir(order->directory) != 0) give_up(report, STEP_DIRECTORY);
+    if (!has_entered && chdir(order->directory) != 0) fail(report, STEP_DIRECTORY);
     dup2(output, STDOUT_FILENO);
     dup2(errors, STDERR_FILENO);
     environ = order->environment;
     char program[PATH_MAX];
-    if (find_program(order->words[0], program, sizeof program) == 0) execvp(program, order->words);
-    give_up(report, STEP_PROGRAM);
+    if (find_program(order->arguments[0], program, sizeof program) == 0)
+        execvp(program, order->arguments);
+    fail(report, STEP_PROGRAM);
 }
 
 /* Uses Docker's exit codes, and runc's messages where they exist. */
 static void explain(const struct order *order, struct failure failure, struct launch *result)
 {
-    const char *name = order->words[0], *reason = strerror(failure.error);
-    char *words = result->words;
-    size_t size = sizeof result->words;
+    const char *name = order->arguments[0], *reason = strerror(failure.error);
+    char *message = result->message;
+    size_t size = sizeof result->message;
     result->code = failure.error == EACCES || failure.error == ENOEXEC ? 126 : 127;
     switch (failure.step) {
     case STEP_GROUP:
-        snprintf(words, size, "cannot enter %s: %s", order->cgroup, reason);
+        snprintf(message, size, "cannot enter %s: %s", order->cgroup, reason);
         break;
-    case STEP_PLACES:
-        snprintf(words, size, "cannot mount the replica's files and directories: %s", reason);
+    case STEP_MOUNTS:
+        snprintf(message, size, "cannot mount the replica's files and directories: %s", reason);
         break;
     case STEP_LIMIT:
-        snprintf(words, size, "error setting rlimits for ready process: %s", reason);
+        snprintf(message, size, "error setting rlimits for ready process: %s", reason);
         break;
     case STEP_USER:
-        snprintf(words, size, "unable to set the user: %s", reason);
+        snprintf(message, size, "unable to set the user: %s", reason);
         break;
     case STEP_DIRECTORY:
-        snprintf(words, size, "chdir to cwd (\"%s\"): %s", order->directory, reason);
+        snprintf(message, size, "chdir to cwd (\"%s\"): %s", order->directory, reason);
         break;
     default:
         if (failure.error == ENOENT && strchr(name, '/') == NULL)
@@ -153,7 +154,7 @@ static void explain(const struct order *order, struct failure failure, struct la
             reason = "stat: no such file or directory";
         if (failure.error == EACCES) reason = "permission denied";
         if (failure.error == ENOEXEC) reason = "exec format error";
-        snprintf(words, size, "exec: \"%s\": %s", name, reason);
+        snprintf(message, size, "exec: \"%s\": %s", name, reason);
     }
 }
 
@@ -163,7 +164,7 @@ void launch(const struct order *order, struct launch *result)
     result->output = result->errors = -1;
     int report[2], output[2] = {-1, STDOUT_FILENO}, errors[2] = {-1, STDOUT_FILENO};
     int is_ready = pipe2(report, O_CLOEXEC) == 0;
-    if (is_ready && order->folder)
+    if (is_ready && order->records)
         is_ready = pipe2(output, O_CLOEXEC) == 0 && pipe2(errors, O_CLOEXEC) == 0;
     pid_t shim = getpid();
     pid_t child = is_ready ? fork() : -1;
@@ -171,11 +172,11 @@ void launch(const struct order *order, struct launch *result)
     if (child < 0) {
         result->code = 127;
         const char *reason = strerror(errno);
-        snprintf(result->words, sizeof result->words, "cannot start a process: %s", reason);
+        snprintf(result->message, sizeof result->message, "cannot start a process: %s", reason);
         return;
     }
     close(report[1]);
-    if (order->folder) {
+    if (order->records) {
         close(output[1]);
         close(errors[1]);
         result->output = output[0];

@@ -17,13 +17,13 @@ int64_t wall_time(void)
     return (int64_t)time.tv_sec * 1000000000 + time.tv_nsec;
 }
 
-void log_open(struct log *log, int folder, int64_t limit)
+void log_open(struct log *log, int directory, int64_t limit)
 {
-    log->folder = folder;
+    log->directory = directory;
     log->limit = limit;
     log->is_torn = 0;
     log->size = 0;
-    log->file = openat(folder, "log", O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+    log->file = openat(directory, "log", O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
 }
 
 /* Buffers lines for a single write, so that readers see only complete lines. */
@@ -34,9 +34,9 @@ static void flush(struct log *log)
 {
     if (ready_length == 0) return;
     if (log->size + (int64_t)ready_length > log->limit && log->size > 0) {
-        renameat(log->folder, "log", log->folder, "log.1");
+        renameat(log->directory, "log", log->directory, "log.1");
         close(log->file);
-        log_open(log, log->folder, log->limit);
+        log_open(log, log->directory, log->limit);
     }
     /* After a partial write on a full disk, start a new line. */
     if (log->is_torn && write(log->file, "\n", 1) == 1) log->is_torn = 0;
@@ -102,10 +102,10 @@ int log_copy(struct log *log, struct stream *stream, int source)
     return count > 0;
 }
 
-void log_note(struct log *log, const char *words)
+void log_note(struct log *log, const char *message)
 {
     struct stream own = {.kind = 'e'};
-    put_line(log, &own, words, strlen(words), wall_time());
+    put_line(log, &own, message, strlen(message), wall_time());
     flush(log);
 }
 

@@ -6,8 +6,8 @@
 
 /* The launch request that a shim receives. */
 struct order {
-    char *folder;
-    char **words;
+    char *records;
+    char **arguments;
     char **environment;
     char *directory;
     long user;
@@ -19,7 +19,7 @@ struct order {
     char **limits;
     char *oom;
     /* Bind mounts, in pairs: "r FROM" or "w FROM", and the target path. */
-    char **places;
+    char **mounts;
     /* The process whose mount namespace to join, or 0 for none. */
     long beside;
     int64_t log_size;
@@ -37,23 +37,23 @@ struct launch {
     int errors;
     /* The exit code if the start failed. Docker uses 127 for a missing program. */
     int code;
-    char words[512];
+    char message[512];
 };
 
 void launch(const struct order *order, struct launch *result);
 
 /* Returns whether a private mount namespace is available, by trying a mount on the directory. */
-int places_are_possible(const char *folder);
+int mounts_are_possible(const char *directory);
 /* Creates a mount namespace for this process with the requested bind mounts. */
-int places_make(const struct order *order);
+int mounts_make(const struct order *order);
 /* Joins another process's mount namespace. */
-int places_share(long pid);
+int mounts_share(long pid);
 
 /* Kills all descendants of this process and waits until they have exited. */
 void end_descendants(const struct order *order);
 
 /* Removes a directory recursively without following symbolic links. */
-void remove_tree(int place, const char *name);
+void remove_tree(int parent, const char *name);
 
 /* A size-limited log of lines. */
 struct stream {
@@ -63,18 +63,18 @@ struct stream {
 };
 
 struct log {
-    int folder;
+    int directory;
     int file;
     int is_torn;
     int64_t size;
     int64_t limit;
 };
 
-void log_open(struct log *log, int folder, int64_t limit);
+void log_open(struct log *log, int directory, int64_t limit);
 /* Copies a stream's available output to the log. Returns 0 once its writers have closed it. */
 int log_copy(struct log *log, struct stream *stream, int source);
 /* Writes a message from the shim itself. */
-void log_note(struct log *log, const char *words);
+void log_note(struct log *log, const char *message);
 /* Writes the last line of a stream if it has no trailing newline. */
 void log_finish(struct log *log, struct stream *stream);
 

@@ -23,7 +23,7 @@
 struct replica {
     struct order order;
     struct launch launch;
-    int folder;
+    int records;
     int life;
     int orders;
     struct log log;
@@ -33,12 +33,12 @@ struct replica {
     int asked;
     int64_t deadline;
     int is_timed_out;
-    char words[256];
-    size_t word_count;
+    char pending[256];
+    size_t pending_length;
 };
 
 static struct replica replica = {
-    .folder = -1, .life = -1, .orders = -1, .output = {.kind = 'o'}, .errors = {.kind = 'e'}};
+    .records = -1, .life = -1, .orders = -1, .output = {.kind = 'o'}, .errors = {.kind = 'e'}};
 
 /* Returns the monotonic time in milliseconds. */
 static int64_t ticks(void)
@@ -59,7 +59,7 @@ static void close_inherited(void)
 /* Writes the draft of a record over its old contents, so that reserved space is reused. */
 static int write_draft(const char *draft, const char *text)
 {
-    int file = openat(replica.folder, draft, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    int file = openat(replica.records, draft, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     if (file < 0) return 0;
     size_t length = strlen(text);
     int is_written =
@@ -73,7 +73,7 @@ static void record(const char *name, const char *text)
 {
     char draft[32];
     snprintf(draft, sizeof draft, "%s.new", name);
-    if (write_draft(draft, text)) renameat(replica.folder, draft, replica.folder, name);
+    if (write_draft(draft, text)) renameat(replica.records, draft, replica.records, name);
 }
 
 /* Reserves a block for each record, so that the exit code survives a disk that fills up later. */
@@ -82,10 +82,10 @@ static int reserve_records(void)
     return write_draft("ended.new", "\n") && write_draft("started.new", "\n");
 }
 
-static void record_end(int code, const char *words)
+static void record_end(int code, const char *message)
 {
     char text[1024];
-    snprintf(text, sizeof text, "%d %lld %s\n", code, (long long)wall_time(), words);
+    snprintf(text, sizeof text, "%d %lld %s\n", code, (long long)wall_time(), message);
     record("ended", text);
 }
 
@@ -95,11 +95,11 @@ static void record_end(int code, const char *words)
  */
 static int claim(void)
 {
-    replica.folder = open(replica.order.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (replica.folder < 0) return -1;
-    replica.orders = openat(replica.folder, "orders", O_RDWR | O_NONBLOCK | O_CLOEXEC);
+    replica.records = open(replica.order.records, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (replica.records < 0) return -1;
+    replica.orders = openat(replica.records, "orders", O_RDWR | O_NONBLOCK | O_CLOEXEC);
     if (replica.orders < 0) return -1;
-    int file = openat(replica.folder, "claim", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    int file = openat(replica.records, "claim", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (file < 0) return -1;
     close(file);
     return 0;
@@ -116,21 +116,21 @@ static void stop(int number, int64_t grace)
 
 static void take_orders(void)
 {
-    char *words = replica.words;
+    char *pending = replica.pending;
     for (;;) {
-        size_t room = sizeof replica.words - 1 - replica.word_count;
-        ssize_t count = read(replica.orders, words + replica.word_count, room);
+        size_t room = sizeof replica.pending - 1 - replica.pending_length;
+        ssize_t count = read(replica.orders, pending + replica.pending_length, room);
         if (count <= 0) return;
-        replica.word_count += (size_t)count;
-        words[replica.word_count] = 0;
-        for (char *end; (end = strchr(words, '\n'));) {
+        replica.pending_length += (size_t)count;
+        pending[replica.pending_length] = 0;
+        for (char *end; (end = strchr(pending, '\n'));) {
             int number = 0;
             long long grace = 0;
-            if (sscanf(words, "stop %d %lld", &number, &grace) == 2) stop(number, grace);
-            replica.word_count -= (size_t)(end + 1 - words);
-            memmove(words, end + 1, replica.word_count + 1);
+            if (sscanf(pending, "stop %d %lld", &number, &grace) == 2) stop(number, grace);
+            replica.pending_length -= (size_t)(end + 1 - pending);
+            memmove(pending, end + 1, replica.pending_length + 1);
         }
-        if (replica.word_count == sizeof replica.words - 1) replica.word_count = 0;
+        if (replica.pending_length == sizeof replica.pending - 1) replica.pending_length = 0;
     }
 }
 
@@ -186,14 +186,15 @@ static int look_after(int signals)
 }
 
 /* Without a mount namespace, a replica finds its files through environment variables. */
-static void look_for_places(void)
+static void check_mounts(void)
 {
     char stage[4096];
-    if (*replica.order.places == NULL) return;
-    if (snprintf(stage, sizeof stage, "%s/root", replica.order.folder) >= (int)sizeof stage) return;
+    if (*replica.order.mounts == NULL) return;
+    if (snprintf(stage, sizeof stage, "%s/root", replica.order.records) >= (int)sizeof stage)
+        return;
     if (mkdir(stage, 0700) != 0 && errno != EEXIST) return;
-    if (places_are_possible(stage)) return;
-    *replica.order.places = NULL;
+    if (mounts_are_possible(stage)) return;
+    *replica.order.mounts = NULL;
     log_note(&replica.log, "skep: cannot create mounts: use $SKEP_FILES and $SKEP_MOUNT_…");
 }
 
@@ -208,7 +209,7 @@ static void drain(struct stream *stream, int *source)
 static int probe(int signals)
 {
     if (replica.launch.pid == 0) {
-        dprintf(STDOUT_FILENO, "%s", replica.launch.words);
+        dprintf(STDOUT_FILENO, "%s", replica.launch.message);
         return replica.launch.code;
     }
     int code = look_after(signals);
@@ -221,7 +222,7 @@ static void keep(int signals)
     if (replica.launch.pid == 0) {
         end_descendants(&replica.order);
         if (replica.order.files) remove_tree(AT_FDCWD, replica.order.files);
-        record_end(replica.launch.code, replica.launch.words);
+        record_end(replica.launch.code, replica.launch.message);
         return;
     }
     char boot[40] = "-", text[160];
@@ -254,7 +255,7 @@ static int shim(void)
     if (order_read(STDIN_FILENO, &replica.order) != 0) return EXIT_FAILURE;
     int nothing = open("/dev/null", O_RDWR | O_CLOEXEC);
     dup2(nothing, STDIN_FILENO);
-    if (replica.order.folder) {
+    if (replica.order.records) {
         replica.life = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3);
         fcntl(replica.life, F_SETFL, O_NONBLOCK);
         dup2(nothing, STDOUT_FILENO);
@@ -267,19 +268,19 @@ static int shim(void)
     sigaddset(&children, SIGCHLD);
     sigprocmask(SIG_SETMASK, &children, NULL);
     int signals = signalfd(-1, &children, SFD_NONBLOCK | SFD_CLOEXEC);
-    if (replica.order.folder) {
-        log_open(&replica.log, replica.folder, replica.order.log_size);
-        look_for_places();
+    if (replica.order.records) {
+        log_open(&replica.log, replica.records, replica.order.log_size);
+        check_mounts();
     }
     if (replica.order.timeout > 0) replica.deadline = ticks() + replica.order.timeout;
     launch(&replica.order, &replica.launch);
-    if (replica.order.folder == NULL) return probe(signals);
+    if (replica.order.records == NULL) return probe(signals);
     keep(signals);
     return EXIT_SUCCESS;
 }
 
 /* Run before Swift's `main`, whose startup time and memory are too costly for a hundred shims. */
-__attribute__((constructor)) static void begin(int count, char **words)
+__attribute__((constructor)) static void begin(int count, char **arguments)
 {
-    if (count == 2 && strcmp(words[1], CREPLICA_SHIM) == 0) _exit(shim());
+    if (count == 2 && strcmp(arguments[1], CREPLICA_SHIM) == 0) _exit(shim());
 }

@@ -54,8 +54,8 @@ static int spawn(const char *program, int order, int output, pid_t *pid)
     char *variable = NULL;
     if (libraries && asprintf(&variable, "LD_LIBRARY_PATH=%s", libraries) < 0) variable = NULL;
     char *const environment[] = {variable, NULL};
-    char *const words[] = {"skep", CREPLICA_SHIM, NULL};
-    int error = posix_spawn(pid, program, &files, &attributes, words, environment);
+    char *const arguments[] = {"skep", CREPLICA_SHIM, NULL};
+    int error = posix_spawn(pid, program, &files, &attributes, arguments, environment);
     free(variable);
     posix_spawnattr_destroy(&attributes);
     posix_spawn_file_actions_destroy(&files);

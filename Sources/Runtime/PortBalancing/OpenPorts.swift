@@ -109,7 +109,7 @@ private struct PortListener: Sendable {
     }
 
     /// Listens on all addresses, or on none and returns the reason.
-    private func open() async -> (channels: [any Channel], refusal: String?) {
+    private func open() async -> (channels: [any Channel], rejection: String?) {
         var channels: [any Channel] = []
         var rejection: String?
         for address in addresses {

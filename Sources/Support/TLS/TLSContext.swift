@@ -98,7 +98,7 @@ package final class TLSContext: Sendable {
         guard load(path) != 1 else { return }
         let reason =
             access(path, R_OK) == 0
-            ? TLSFailure.takeReason().words : String(cString: strerror(errno)).lowercased()
+            ? TLSFailure.takeReason().message : String(cString: strerror(errno)).lowercased()
         throw .badFile(path: path, reason: reason)
     }
 }

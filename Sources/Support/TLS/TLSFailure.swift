@@ -37,7 +37,7 @@ extension TLSFailure {
     }
 
     /// Returns the first error in this thread's OpenSSL error queue, and clears the queue.
-    static func takeReason() -> (code: UInt, words: String) {
+    static func takeReason() -> (code: UInt, message: String) {
         let code = ERR_peek_error()
         ERR_clear_error()
         return (code, ERR_reason_error_string(code).map { String(cString: $0) } ?? "TLS failed")

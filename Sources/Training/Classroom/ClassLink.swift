@@ -31,7 +31,7 @@ package final class ClassLink: Sendable {
     /// Identifies this learner to the trainer when reconnecting.
     private let seat = ClassLine.token()
     /// The current connection state, and the state that ``event()`` last returned.
-    private let state = Mutex<(now: State?, told: State?)>((nil, nil))
+    private let state = Mutex<(now: State?, sent: State?)>((nil, nil))
     /// The trainer's latest request to move to a step.
     ///
     /// Requests made before the learner joined are ignored.
@@ -51,8 +51,8 @@ package final class ClassLink: Sendable {
     /// Returns the state if it has changed since the last call.
     package func event() -> State? {
         state.withLock { state in
-            guard state.now != state.told else { return nil }
-            state.told = state.now
+            guard state.now != state.sent else { return nil }
+            state.sent = state.now
             return state.now
         }
     }

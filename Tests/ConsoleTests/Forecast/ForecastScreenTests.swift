@@ -400,7 +400,7 @@ struct ForecastScreenTests {
         driver.send(.placement(question, .success(response())))
         #expect(driver.text.contains("Every node is eligible"))
         #expect(!driver.text.contains("would be chosen"))
-        rows[4].refusal = .ready
+        rows[4].rejection = .ready
         rows[4].reason = "the node is down"
         driver.send(.placement(question, .success(response())))
         #expect(

@@ -95,7 +95,7 @@ struct ForecastDemo {
                 activeTasks: index + 2
             )
         }
-        rows[3].refusal = .ready
+        rows[3].rejection = .ready
         rows[3].reason = "availability is drain"
         return PlacementReport(
             question: .task(task),
@@ -117,7 +117,7 @@ struct ForecastDemo {
                 activeTasks: count.1
             )
         }
-        rows[4].refusal = .resources
+        rows[4].rejection = .resources
         rows[4].reason = "needs 2 CPU, 0.5 left"
         return PlacementReport(
             question: .next(shop.web),

@@ -12,7 +12,7 @@ struct LiveStackTests {
     private func row(
         _ change: (inout ServiceSpec) -> Void,
         then update: (inout ServiceSpec) -> Void = { _ in }
-    ) throws -> (words: String, isFaulty: Bool) {
+    ) throws -> (message: String, isFaulty: Bool) {
         var live = try LiveCluster()
         try live.create("S_web", replicas: 2) { $0.labels = [StackLabel.namespace: "S"] }
         try live.create("S_app", image: "alpine") {
@@ -38,7 +38,7 @@ struct LiveStackTests {
             $0.task.container.command = ["true"]
             $0.task.restart = RestartPolicy(condition: .onFailure)
         }
-        #expect(row.words.contains("● running") && !row.isFaulty)
+        #expect(row.message.contains("● running") && !row.isFaulty)
     }
 
     @Test func `a stack is not running if its global service has no restarts left`() throws {
@@ -47,7 +47,7 @@ struct LiveStackTests {
             $0.task.container.command = ["false"]
             $0.task.restart = RestartPolicy(delay: .seconds(1), maxAttempts: 1)
         }
-        #expect(row.words.contains("✗ app: no restarts left") && row.isFaulty)
+        #expect(row.message.contains("✗ app: no restarts left") && row.isFaulty)
     }
 
     @Test func `a stack with a stalled update has a problem even if all replicas run`() throws {
@@ -57,7 +57,7 @@ struct LiveStackTests {
             $0.task.resources.reservations.memoryBytes = 1 << 50
             $0.task.forceUpdate = 1
         }
-        #expect(row.words.contains("✗ app: update stalled 0/1") && row.isFaulty)
+        #expect(row.message.contains("✗ app: update stalled 0/1") && row.isFaulty)
     }
 
     @Test func `keeps a stack's network that other services use and says so in the dialog`() throws

@@ -11,7 +11,7 @@ struct WideTableTests {
     private static let usual = TableKind.nodes.columns.filter { !$0.id.isUsage }
 
     /// Returns the header's words and whether the border shows a scroll indicator on each side.
-    func heading(_ driver: ConsoleDriver) -> (words: [String], left: Bool, right: Bool) {
+    func heading(_ driver: ConsoleDriver) -> (titles: [String], left: Bool, right: Bool) {
         let rows = driver.text.split(separator: "\n").map(String.init)
         guard let row = rows.first(where: { $0.contains("NAME") }) else {
             return ([], false, false)
@@ -48,21 +48,21 @@ struct WideTableTests {
     @Test func `scrolls to every column on a narrow screen and pins the name`() {
         var driver = driver("nodes")
         driver.type("^w")
-        var seen = Set(heading(driver).words)
+        var seen = Set(heading(driver).titles)
         #expect(!heading(driver).left && heading(driver).right)
         #expect(!seen.contains("ENGINE"))
         for _ in 0..<Self.usual.count {
             driver.type("<right>")
             let now = heading(driver)
-            #expect(now.words.first == "NAME")
+            #expect(now.titles.first == "NAME")
             #expect(now.left)
-            seen.formUnion(now.words)
+            seen.formUnion(now.titles)
         }
         #expect(Set(Self.usual.map(\.title.string)).isSubset(of: seen))
         #expect(!heading(driver).right)
-        let last = heading(driver).words
+        let last = heading(driver).titles
         driver.type("<right>")
-        #expect(heading(driver).words == last)
+        #expect(heading(driver).titles == last)
         for _ in 0..<Self.usual.count { driver.type("<left>") }
         #expect(!heading(driver).left && heading(driver).right)
     }
@@ -70,28 +70,28 @@ struct WideTableTests {
     @Test func `scrolls through the default columns in both directions`() {
         var driver = driver("services")
         let usual = heading(driver)
-        #expect(!usual.words.contains("MODE") && !usual.left && !usual.right)
+        #expect(!usual.titles.contains("MODE") && !usual.left && !usual.right)
         driver.type("<right>")
-        #expect(heading(driver).words.prefix(3) == ["NAME", "STATUS", "MODE"])
+        #expect(heading(driver).titles.prefix(3) == ["NAME", "STATUS", "MODE"])
         driver.type("<left>")
-        #expect(heading(driver).words == usual.words)
+        #expect(heading(driver).titles == usual.titles)
     }
 
     @Test func `shows no scroll indicator when all columns fit`() {
         var driver = driver("nodes", columns: 200)
         driver.type("^w")
         #expect(!heading(driver).left && !heading(driver).right)
-        #expect(heading(driver).words.count == Self.usual.count)
+        #expect(heading(driver).titles.count == Self.usual.count)
     }
 
     @Test func `keeps the selected or sorted column visible on a narrow screen`() {
         var driver = driver("services", columns: 60)
-        #expect(!heading(driver).words.contains("STACK"))
+        #expect(!heading(driver).titles.contains("STACK"))
         driver.type("P")
-        #expect(heading(driver).words.contains("STACK"))
+        #expect(heading(driver).titles.contains("STACK"))
         driver.type("PP")
         while driver.model.table?.chosenColumn != .mode { driver.type("<shift-left>") }
-        #expect(heading(driver).words.contains("MODE"))
+        #expect(heading(driver).titles.contains("MODE"))
         #expect(driver.model.table?.order == nil)
     }
 

@@ -24,7 +24,7 @@ enum Limits {
 final class Whereabouts: Sendable {
     static let shared = Whereabouts()
 
-    private let locations = Mutex<[String: (place: String, since: ContinuousClock.Instant)]>([:])
+    private let locations = Mutex<[String: (location: String, since: ContinuousClock.Instant)]>([:])
 
     private init() {
         Thread.detachNewThread { [self] in
@@ -44,7 +44,7 @@ final class Whereabouts: Sendable {
     private func report() {
         let lines = locations.withLock { locations in
             locations.sorted { $0.key < $1.key }.map { script, at in
-                "contract: \(script): \(at.place), for \((ContinuousClock.now - at.since).components.seconds) s\n"
+                "contract: \(script): \(at.location), for \((ContinuousClock.now - at.since).components.seconds) s\n"
             }
         }
         try? FileHandle.standardError.write(contentsOf: Data(lines.joined().utf8))

@@ -73,11 +73,11 @@ actor StageCluster: ClusterSession {
 final class StageCaller: DockerCaller {
     let agrees: Bool
     let width = 80
-    private let state = Mutex((folder: "/srv", notes: [String]()))
+    private let state = Mutex((directory: "/srv", notes: [String]()))
 
     init(agrees: Bool = true) { self.agrees = agrees }
 
-    var directory: String { state.withLock { $0.folder } }
+    var directory: String { state.withLock { $0.directory } }
     /// The requests made other than cluster commands.
     var notes: [String] { state.withLock { $0.notes } }
 
@@ -85,7 +85,7 @@ final class StageCaller: DockerCaller {
 
     func changeDirectory(to path: String) throws(CommandFailure) {
         if path == "nowhere" { throw CommandFailure("cd: nowhere: No such file or directory") }
-        state.withLock { $0.folder = path }
+        state.withLock { $0.directory = path }
     }
 
     func variable(_ name: String) -> String? { nil }

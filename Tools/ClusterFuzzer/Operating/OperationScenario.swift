@@ -228,7 +228,7 @@ private struct OperationScenarioWriter {
             default:
                 guard hasFaults else { break }
                 steps.append(soon(faults.storm()))
-                if draw.oneIn(2) { steps.append(later(.mendLinks)) }
+                if draw.oneIn(2) { steps.append(later(.healLinks)) }
             }
         }
         return steps

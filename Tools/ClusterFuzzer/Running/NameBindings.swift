@@ -132,7 +132,7 @@ struct NameBindings {
         case .skewClock(let name, let permille, let offset):
             Self.node(name, in: store)
                 .map { .skewClock($0.id, permille: permille, offset: .milliseconds(offset)) }
-        case .mendLinks: .heal
+        case .healLinks: .heal
         default: nil
         }
     }

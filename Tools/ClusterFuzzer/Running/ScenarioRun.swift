@@ -57,7 +57,7 @@ package struct ScenarioRun: Sendable {
 
     private static func otherwise(_ second: Simulator, _ scenario: Scenario) -> Violation {
         Violation(
-            rule: .sameSeedSameStory,
+            rule: .sameSeedSameRun,
             moment: second.world.now,
             step: scenario.steps.count,
             text: "the World that was restored halfway ended in a different state"

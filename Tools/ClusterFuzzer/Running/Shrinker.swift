@@ -12,7 +12,7 @@ package struct Shrinker {
     /// Creates a shrinker that looks for a violation of the same invariant.
     package init(rule: Invariant, flaw: Flaw? = nil) {
         self.init { scenario in
-            let isRepeated = rule == .sameSeedSameStory
+            let isRepeated = rule == .sameSeedSameRun
             return ScenarioRun(scenario, flaw: flaw, isRepeated: isRepeated).violation?.rule == rule
         }
     }

@@ -147,7 +147,7 @@ package enum ScenarioAction: Hashable, Codable, Sendable {
     ///
     /// Latency is in milliseconds, and loss and duplication are percentages.
     case disturb(zone: String, to: String, latency: Int, loss: Int, duplication: Int)
-    case mendLinks
+    case healLinks
 }
 
 extension ScenarioAction {

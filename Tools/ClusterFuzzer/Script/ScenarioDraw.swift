@@ -158,7 +158,7 @@ struct ScenarioWriter {
                 loss: draw.choice([(2, 0), (2, draw.number(1...30)), (1, 80)]),
                 duplication: draw.choice([(2, 0), (1, 20)])
             )
-        default: return .mendLinks
+        default: return .healLinks
         }
     }
 

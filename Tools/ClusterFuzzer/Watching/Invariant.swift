@@ -57,7 +57,7 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case mirrorsAgree = "mirrors-agree"
     case filesWhereNeeded = "files-where-needed"
     case savedIsSame = "saved-is-same"
-    case sameSeedSameStory = "same-seed-same-story"
+    case sameSeedSameRun = "same-seed-same-story"
     // Checked after the faults are cleared and the cluster has converged.
     case replicasConverge = "replicas-converge"
     case pendingIsExplained = "pending-is-explained"

@@ -60,9 +60,9 @@ void cn_resize(int columns, int rows);
 void cn_stop(void);
 
 /* Enables or disables mouse reporting, if the terminal supports it. */
-void cn_use_mouse(bool wanted);
+void cn_use_mouse(bool enabled);
 /* Sets the window title. NULL restores the previous title. */
-void cn_use_title(const char *wanted);
+void cn_use_title(const char *text);
 /* Writes a control string directly, bypassing ncurses. */
 void cn_transmit(const char *text);
 /* Writes a frame that was rendered without ncurses. */

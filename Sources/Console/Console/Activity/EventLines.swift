@@ -28,7 +28,7 @@ package struct EventLines: Sendable {
     /// - Returns: Lines without terminators. Times are in UTC.
     package mutating func read(_ snapshot: ClusterSnapshot, at now: WallTime) -> [SafeText] {
         if cluster != nil {
-            let lines = lines(of: snapshot, at: now) { $0.isPartOfLoop($1) }.map(\.words)
+            let lines = lines(of: snapshot, at: now) { $0.isPartOfLoop($1) }.map(\.message)
             return lines + loopLines()
         }
         let first = ClusterState(snapshot, receivedAt: now)
@@ -83,7 +83,7 @@ package struct EventLines: Sendable {
     package mutating func events(
         of snapshot: ClusterSnapshot,
         at now: WallTime
-    ) -> [(words: SafeText, isBad: Bool)] {
+    ) -> [(message: SafeText, isBad: Bool)] {
         lines(of: snapshot, at: now) { _, _ in false }
     }
 
@@ -91,7 +91,7 @@ package struct EventLines: Sendable {
         of snapshot: ClusterSnapshot,
         at now: WallTime,
         without isLeftOut: (Self, ClusterEvent) -> Bool
-    ) -> [(words: SafeText, isBad: Bool)] {
+    ) -> [(message: SafeText, isBad: Bool)] {
         guard var next = cluster else {
             cluster = ClusterState(snapshot, receivedAt: now)
             return []
@@ -103,15 +103,15 @@ package struct EventLines: Sendable {
         suspects.formUnion(events.compactMap { service(ofTasksIn: $0) })
         var lines = events.filter { !isLeftOut(self, $0) }.map { event in
             (
-                words: Self.time(event.moment, in: next) + " " + event.message,
+                message: Self.time(event.moment, in: next) + " " + event.message,
                 isBad: event.slot == .bad
             )
         }
         let isHelpless = !snapshot.managers.hasQuorum
-        lines += managerLines(before, next).map { (words: $0, isBad: isHelpless) }
+        lines += managerLines(before, next).map { (message: $0, isBad: isHelpless) }
         let isLost = snapshot.lostContact != nil
-        lines += contactLines(snapshot, in: next).map { (words: $0, isBad: isLost) }
-        lines += storageLines(in: next).map { (words: $0, isBad: snapshot.storageFailure != nil) }
+        lines += contactLines(snapshot, in: next).map { (message: $0, isBad: isLost) }
+        lines += storageLines(in: next).map { (message: $0, isBad: snapshot.storageFailure != nil) }
         return lines
     }
 

@@ -25,7 +25,7 @@ enum CheckActions {
             "checks",
             "Check the swarm for problems",
             keys: [.control("z")],
-            in: [.text, .map, .events, .deckLogs, .rollout, .logs]
+            in: [.text, .map, .events, .logPane, .rollout, .logs]
         ) { $0.openText(.checks) },
         Action(
             "checks.anywhere",
@@ -63,11 +63,11 @@ struct CheckMemory: Sendable {
         }
     }
 
-    private var last: (checks: SwarmChecks, ground: Context, at: WallTime)?
+    private var last: (checks: SwarmChecks, context: Context, at: WallTime)?
 
     /// Returns check results that are at most two seconds out of date.
     mutating func look(at cluster: ClusterState, now: WallTime) -> SwarmChecks {
-        if let last, last.ground.era == cluster.snapshot.era, now - last.at < Self.rest {
+        if let last, last.context.era == cluster.snapshot.era, now - last.at < Self.rest {
             return last.checks
         }
         if let last, !isOld(in: cluster) { return last.checks }
@@ -82,7 +82,7 @@ struct CheckMemory: Sendable {
     }
 
     private func isOld(in cluster: ClusterState) -> Bool {
-        last?.ground != Context(cluster)
+        last?.context != Context(cluster)
     }
 }
 

@@ -7,7 +7,7 @@ import Localization
 /// The line is read as Unicode scalars, because a combining mark would hide the quote or space
 /// before it.
 enum CommandArguments {
-    static func split(_ line: String) -> [String] { read(line).words }
+    static func split(_ line: String) -> [String] { read(line).arguments }
 
     static func hasUnclosedQuote(_ line: String) -> Bool { read(line).isQuoteOpen }
 
@@ -20,7 +20,7 @@ enum CommandArguments {
         return word.isEmpty || scalars.contains(" ") || scalars.contains("'") ? "\"\(word)\"" : word
     }
 
-    private static func read(_ line: String) -> (words: [String], isQuoteOpen: Bool) {
+    private static func read(_ line: String) -> (arguments: [String], isQuoteOpen: Bool) {
         var arguments: [String] = []
         var word = ""
         var isOpen = false

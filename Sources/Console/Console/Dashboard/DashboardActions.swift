@@ -4,10 +4,10 @@ import Localization
 /// Actions for the dashboard and its panes.
 enum DashboardActions {
     static let all: [Action] = [
-        Action("pane.next", "Next pane", hint: "next pane", keys: [.tab], in: [.deck]) {
+        Action("pane.next", "Next pane", hint: "next pane", keys: [.tab], in: [.dashboard]) {
             $0.moveFocus(by: 1)
         },
-        Action("pane.previous", "Previous pane", keys: [.backTab], in: [.deck]) {
+        Action("pane.previous", "Previous pane", keys: [.backTab], in: [.dashboard]) {
             $0.moveFocus(by: -1)
         },
         Action(
@@ -74,7 +74,7 @@ enum DashboardActions {
             "Open the full log",
             hint: "open",
             keys: [.enter],
-            in: [.deckLogs],
+            in: [.logPane],
             docker: "docker service logs -f SERVICE"
         ) { $0.openDashboardLogs() },
     ]

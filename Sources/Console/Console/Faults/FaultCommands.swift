@@ -139,12 +139,12 @@ private struct FaultReader {
             let left = try ends(call.word(0))
             let right = try ends(call.word(1))
             let links = LinkStatus(resolver.cluster.snapshot.topology)
-            let isTroubled = left.contains { one in
+            let isDegraded = left.contains { one in
                 right.contains {
                     links.problem(between: one, and: $0) != nil || links.hasOverlayFault(one, $0)
                 }
             }
-            guard isTroubled else {
+            guard isDegraded else {
                 throw CommandRejection(
                     "the link between \(call.word(0)) and \(call.word(1)) has no fault; "
                         + "see :zones for the active faults"

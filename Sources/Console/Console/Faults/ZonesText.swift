@@ -120,11 +120,11 @@ struct ZonesText {
 
     private static func cell(_ quality: LinkQuality) -> CellText {
         if quality.isCut { return CellText(localized("✗ cut"), .bad) }
-        let isTroubled = quality.loss > 0 || quality.latency >= .milliseconds(100)
+        let isDegraded = quality.loss > 0 || quality.latency >= .milliseconds(100)
         let loss = quality.loss > 0 ? localized(" \(LinkQuality.percent(quality.loss)) lost") : ""
         return CellText(
             Age.milliseconds(quality.latency) + loss,
-            isTroubled ? .warn : .text
+            isDegraded ? .warn : .text
         )
     }
 

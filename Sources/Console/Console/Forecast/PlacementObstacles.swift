@@ -11,7 +11,7 @@ struct PlacementObstacles {
 
     init(_ report: PlacementReport) {
         var nodes: [PlacementFilter: Int] = [:]
-        for row in report.rows { if let filter = row.refusal { nodes[filter, default: 0] += 1 } }
+        for row in report.rows { if let filter = row.rejection { nodes[filter, default: 0] += 1 } }
         counts = PlacementFilter.allCases.compactMap { filter in
             nodes[filter].map { (filter, $0) }
         }.sorted { ($1.nodes, $0.filter.rawValue) < ($0.nodes, $1.filter.rawValue) }

@@ -238,7 +238,7 @@ struct PlacementText {
             return text.respond("The task's node no longer exists", .warn)
         }
         let name = cluster.nodeName(node)
-        if own.refusal != nil {
+        if own.rejection != nil {
             return text.respond(
                 "The task is on \(name), which is no longer eligible: \(own.reason)",
                 .warn
@@ -314,7 +314,7 @@ struct PlacementText {
                 line += Span(symbol.padded(toWidth: title.width + 1), slot)
             }
             line += numbers(row, report)
-            line += Span(reason(row), row.refusal == nil ? .dim : .warn)
+            line += Span(reason(row), row.rejection == nil ? .dim : .warn)
             text.line(line)
         }
     }
@@ -340,7 +340,7 @@ struct PlacementText {
             }
             line += Span("  ")
             line += numbers(row, report)
-            line += Span(reason(row), row.refusal == nil ? .dim : .warn)
+            line += Span(reason(row), row.rejection == nil ? .dim : .warn)
             text.line(line)
         }
         text.line(Line())
@@ -370,7 +370,7 @@ struct PlacementText {
         _ filter: PlacementFilter,
         _ row: PlacementReport.Row
     ) -> (SafeText, StyleRole) {
-        guard let rejection = row.refusal else { return ("✓", .ok) }
+        guard let rejection = row.rejection else { return ("✓", .ok) }
         if filter == rejection { return ("✗", .bad) }
         return filter.rawValue < rejection.rawValue ? ("✓", .ok) : ("·", .dim)
     }
@@ -384,11 +384,11 @@ struct PlacementText {
         let own = "\(row.serviceTasks)".safe.padded(toWidth: 5)
         let all = "\(row.activeTasks)".safe.padded(toWidth: 5)
         let failures = "\(row.recentFailures)".safe.padded(toWidth: 5)
-        return Span(own + all + failures, row.refusal == nil ? .text : .dim)
+        return Span(own + all + failures, row.rejection == nil ? .text : .dim)
     }
 
     private func reason(_ row: PlacementReport.Row) -> SafeText {
-        guard row.refusal == nil else { return row.reason.safe }
+        guard row.rejection == nil else { return row.reason.safe }
         return row.branch.isEmpty
             ? ""
             : row.branch.map { $0.isEmpty ? "none" : $0 }
@@ -436,13 +436,13 @@ private struct Ranked {
         for row in report.rows { branches[row.branch, default: 0] += row.serviceTasks }
         self.branches = branches
         usesBranches = !report.preferences.isEmpty
-        open = report.rows.enumerated().filter { $0.element.refusal == nil }
+        open = report.rows.enumerated().filter { $0.element.rejection == nil }
             .sorted { left, right in
                 let one = Self.key(left.element, branches)
                 let other = Self.key(right.element, branches)
                 return one == other ? left.offset < right.offset : one < other
             }.map(\.element)
-        inOrder = open + report.rows.filter { $0.refusal != nil }
+        inOrder = open + report.rows.filter { $0.rejection != nil }
     }
 
     private static func key(

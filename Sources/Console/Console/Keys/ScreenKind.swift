@@ -5,7 +5,7 @@ enum KeyGroup: String, Hashable, Sendable, CaseIterable {
     case global, list, table
     case nodes, services, service, tasks, stacks, stack, networks, configs, secrets, volumes, images
     case objects
-    case deck, map, events, deckLogs
+    case dashboard, map, events, logPane
     case rollout, logs, text, json, describe, plan, requests, zones, swarm, whatIf, safeDrain
     case deployed, output, records, atWork, rebalance, forwards, disks
 }
@@ -30,11 +30,12 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .secrets: [.global, .list, .table, .objects, .secrets]
         case .volumes: [.global, .list, .table, .objects, .volumes]
         case .images: [.global, .list, .table, .objects, .images]
-        case .dashboardServices: [.global, .deck, .list, .table, .objects, .service, .services]
-        case .dashboardNodes: [.global, .deck, .list, .table, .objects, .nodes]
-        case .dashboardMap: [.global, .deck, .list, .map]
-        case .dashboardEvents: [.global, .deck, .list, .events]
-        case .dashboardLogs: [.global, .deck, .deckLogs]
+        case .dashboardServices:
+            [.global, .dashboard, .list, .table, .objects, .service, .services]
+        case .dashboardNodes: [.global, .dashboard, .list, .table, .objects, .nodes]
+        case .dashboardMap: [.global, .dashboard, .list, .map]
+        case .dashboardEvents: [.global, .dashboard, .list, .events]
+        case .dashboardLogs: [.global, .dashboard, .logPane]
         case .rollout: [.global, .list, .objects, .service, .rollout]
         case .stackRollout: [.global, .list, .objects, .stack, .rollout]
         case .logs: [.global, .list, .logs]

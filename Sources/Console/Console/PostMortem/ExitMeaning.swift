@@ -5,7 +5,7 @@ import SwarmModel
 ///
 /// - Source: POSIX, Shell Command Language 2.8.2. Codes from 129 are 128 plus a signal number.
 enum ExitMeaning {
-    private static let signals: [Int32: (name: String, words: LocalizedText)] = [
+    private static let signals: [Int32: (name: String, message: LocalizedText)] = [
         1: ("SIGHUP", "the terminal closed, or a configuration reload was requested"),
         2: ("SIGINT", "interrupted"),
         3: ("SIGQUIT", "stopped by a quit signal"),
@@ -34,7 +34,8 @@ enum ExitMeaning {
         case 255: return "the process exited with -1, or its machine stopped"
         default:
             guard let name = signal(code) else { return nil }
-            return signals[code - 128].map { "\(name): \($0.words)" } ?? LocalizedText(named: name)
+            return signals[code - 128].map { "\(name): \($0.message)" }
+                ?? LocalizedText(named: name)
         }
     }
 }

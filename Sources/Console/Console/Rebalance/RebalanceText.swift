@@ -13,7 +13,7 @@ struct RebalanceText {
 
     func lines() -> [Line] {
         var text = Description()
-        text.respond(response.words, response.slot)
+        text.respond(response.message, response.slot)
         if let rejection = rebalance.lastError, !rebalance.phase.isOver {
             text.field("Retrying", rejection, .warn)
         }
@@ -29,7 +29,7 @@ struct RebalanceText {
         return text.lines(width: width)
     }
 
-    private var response: (words: LocalizedText, slot: StyleRole) {
+    private var response: (message: LocalizedText, slot: StyleRole) {
         let (moved, total) = (rebalance.moved, rebalance.items.count)
         let staying = rebalance.blocked.count
         switch rebalance.phase {

@@ -12,7 +12,7 @@ struct DrainText {
 
     func lines() -> [Line] {
         var text = Description()
-        text.respond(state.words, state.slot)
+        text.respond(state.message, state.slot)
         text.section("Safe drain of node \(drain.name)")
         text.line(counter("Moved", drain.moved))
         text.line(counter("Healthy elsewhere", drain.healthy))
@@ -40,7 +40,7 @@ struct DrainText {
         return text.lines(width: width)
     }
 
-    private var state: (words: LocalizedText, slot: StyleRole) {
+    private var state: (message: LocalizedText, slot: StyleRole) {
         switch drain.phase {
         case .pausing: ("pausing the node", .progress)
         case .moving: ("moving tasks to other nodes", .progress)

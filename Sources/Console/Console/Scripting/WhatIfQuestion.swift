@@ -80,7 +80,7 @@ package struct WhatIfQuestion: Sendable {
     package static func verdict(
         on forecast: Forecast,
         warnings: [ForecastWarning]
-    ) -> (words: String, severity: ClusterFinding.Severity?) {
+    ) -> (message: String, severity: ClusterFinding.Severity?) {
         let response = ForecastResponse(forecast, warnings: warnings)
         let severity: ClusterFinding.Severity? =
             switch response.slot {

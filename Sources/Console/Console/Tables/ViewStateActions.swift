@@ -8,7 +8,7 @@ enum ViewStateActions {
             "freeze",
             "Freeze or unfreeze the display",
             keys: [.character("F")],
-            in: [.table, .deck, .rollout, .text, .logs]
+            in: [.table, .dashboard, .rollout, .text, .logs]
         ) {
             $0.toggleFreeze()
             return []

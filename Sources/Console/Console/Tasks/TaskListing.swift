@@ -63,7 +63,7 @@ struct TaskListing {
     /// O(changes log rows), plus one copy of the rows.
     func list(after changes: SlotChanges, from old: RowList) -> RowList? {
         guard let listed = old.locations else { return nil }
-        var changed: [(rank: UInt64, place: ServiceSlot)] = []
+        var changed: [(rank: UInt64, slot: ServiceSlot)] = []
         for slot in changes.slots {
             guard let rank = listed.order.rank(of: slot) else { return nil }
             changed.append((rank, slot))

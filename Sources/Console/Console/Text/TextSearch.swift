@@ -3,7 +3,7 @@ import Localization
 /// A substring, fuzzy or regular expression search.
 struct TextSearch: Hashable, Sendable {
     private enum Means: Hashable, Sendable {
-        case words(ByteSearch)
+        case substring(ByteSearch)
         case scattered(ByteSearch)
         case pattern(Pattern)
     }
@@ -16,7 +16,7 @@ struct TextSearch: Hashable, Sendable {
 
     /// Creates a substring search that ignores the case of ASCII letters.
     init(text: String) {
-        means = .words(ByteSearch(text))
+        means = .substring(ByteSearch(text))
         problem = nil
     }
 
@@ -29,10 +29,10 @@ struct TextSearch: Hashable, Sendable {
     /// Creates a regular expression search.
     init(pattern: String) {
         do throws(Pattern.Problem) {
-            means = pattern.isEmpty ? .words(ByteSearch("")) : .pattern(try Pattern(pattern))
+            means = pattern.isEmpty ? .substring(ByteSearch("")) : .pattern(try Pattern(pattern))
             problem = nil
         } catch {
-            means = .words(ByteSearch(""))
+            means = .substring(ByteSearch(""))
             problem = error.message
         }
     }
@@ -48,7 +48,7 @@ struct TextSearch: Hashable, Sendable {
 
     var isEmpty: Bool {
         switch means {
-        case .words(let search), .scattered(let search): search.isEmpty
+        case .substring(let search), .scattered(let search): search.isEmpty
         case .pattern: false
         }
     }
@@ -64,7 +64,7 @@ struct TextSearch: Hashable, Sendable {
     /// An empty search matches every text.
     func isFound(in text: String) -> Bool {
         switch means {
-        case .words(let search): search.isFound(in: text)
+        case .substring(let search): search.isFound(in: text)
         case .scattered(let search): search.isScattered(in: text)
         case .pattern(let pattern): pattern.isFound(in: text)
         }
@@ -75,7 +75,7 @@ struct TextSearch: Hashable, Sendable {
     /// A fuzzy search returns no ranges.
     func ranges(in text: String) -> [Range<Int>] {
         switch means {
-        case .words(let search): search.ranges(in: text)
+        case .substring(let search): search.ranges(in: text)
         case .scattered: []
         case .pattern(let pattern): pattern.ranges(in: text)
         }

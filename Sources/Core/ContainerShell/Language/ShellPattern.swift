@@ -168,7 +168,7 @@ struct ShellPattern: Sendable {
     private static func fits(_ letters: ArraySlice<Letter>, _ name: some StringProtocol) -> Bool {
         let (slots, name) = (slots(letters), Array(name))
         var (position, index) = (0, 0)
-        var star: (place: Int, index: Int)?
+        var star: (position: Int, index: Int)?
         while index < name.count {
             if position < slots.count, case .star = slots[position] {
                 star = (position, index)
@@ -177,8 +177,8 @@ struct ShellPattern: Sendable {
                 position += 1
                 index += 1
             } else if let last = star {
-                star = (last.place, last.index + 1)
-                (position, index) = (last.place + 1, last.index + 1)
+                star = (last.position, last.index + 1)
+                (position, index) = (last.position + 1, last.index + 1)
             } else {
                 return false
             }

@@ -156,7 +156,7 @@ package struct StackExport {
                 .mapping(
                     YAMLMapping(
                         members.map {
-                            .init(key: $0.key, keyPlace: location, value: node($0.value))
+                            .init(key: $0.key, keyLocation: location, value: node($0.value))
                         }
                     )
                 )

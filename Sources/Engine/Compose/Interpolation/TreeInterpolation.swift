@@ -27,7 +27,7 @@ struct TreeInterpolation {
             var changed = YAMLMapping()
             for entry in mapping.entries {
                 let value = try interpolate(entry.value, at: path.key(entry.key))
-                changed.set(.init(key: entry.key, keyPlace: entry.keyPlace, value: value))
+                changed.set(.init(key: entry.key, keyLocation: entry.keyLocation, value: value))
             }
             return node.with(.mapping(changed))
         // `docker compose` has no date type and no integers beyond the range of `Int64`.

@@ -62,7 +62,7 @@ struct LoadedFiles {
                         path: section,
                         reason: "invalid name \(Quoted.text(entry.key)): use only letters, "
                             + "digits, dots, dashes and underscores",
-                        at: entry.keyPlace
+                        at: entry.keyLocation
                     )
                 }
             }

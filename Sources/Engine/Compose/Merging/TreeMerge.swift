@@ -75,7 +75,7 @@ enum TreeMerge {
                 rule: rule,
                 at: path.key(entry.key)
             )
-            merged.set(.init(key: entry.key, keyPlace: entry.keyPlace, value: value))
+            merged.set(.init(key: entry.key, keyLocation: entry.keyLocation, value: value))
         }
         return merged
     }

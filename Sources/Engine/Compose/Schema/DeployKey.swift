@@ -133,7 +133,7 @@ extension DeployKey {
     fileprivate func schema(version: Int) -> Schema {
         switch kind {
         case .text, .cpus, .size: .string
-        case .choice(let choices): Schema(kinds: [.string], words: choices)
+        case .choice(let choices): Schema(kinds: [.string], choices: choices)
         case .count, .limit, .integer: .integer
         case .amount, .ratio: .number
         case .duration: .duration

@@ -53,7 +53,11 @@ enum PortForms {
         ]
         for (key, value) in standard where mapping[key]?.isNull ?? true {
             mapping.set(
-                .init(key: key, keyPlace: node.location, value: YAMLNode(value, at: node.location))
+                .init(
+                    key: key,
+                    keyLocation: node.location,
+                    value: YAMLNode(value, at: node.location)
+                )
             )
         }
         return node.with(.mapping(mapping))
@@ -92,7 +96,9 @@ enum VolumeForms {
     ) -> YAMLNode.Content {
         let location = FileLocation(file: "", line: 1)
         return .mapping(
-            YAMLMapping([.init(key: key, keyPlace: location, value: YAMLNode(value, at: location))])
+            YAMLMapping([
+                .init(key: key, keyLocation: location, value: YAMLNode(value, at: location))
+            ])
         )
     }
 }

@@ -30,7 +30,7 @@ extension Record {
     private static let serviceFields: [String: SchemaField] = [
         "cap_add": SchemaField(.list(.text), merge: .unique(.whole)),
         "cap_drop": SchemaField(.list(.text), merge: .unique(.whole)),
-        "command": SchemaField(.short(.words, .list(.text)), merge: .replace),
+        "command": SchemaField(.short(.arguments, .list(.text)), merge: .replace),
         "configs": SchemaField(
             .list(.short(.source, .record(fileReference))),
             merge: .unique(.target(directory: "/"))
@@ -46,7 +46,7 @@ extension Record {
         "deploy": SchemaField(.record(DeployKey.all.record())),
         "dns": SchemaField(.short(.single, .list(.text)), merge: .unique(.whole)),
         "dns_search": SchemaField(.short(.single, .list(.text)), merge: .unique(.whole)),
-        "entrypoint": SchemaField(.short(.words, .list(.text)), merge: .replace),
+        "entrypoint": SchemaField(.short(.arguments, .list(.text)), merge: .replace),
         "env_file": SchemaField(
             .short(.single, .list(.short(.path, .record(environmentFile)))),
             merge: .unique(.whole)

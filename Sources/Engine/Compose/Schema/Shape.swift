@@ -110,7 +110,7 @@ enum ShortForm: Sendable, Hashable {
     /// `- NAME=value` instead of a mapping.
     case pairs
     /// A command line instead of a list of arguments.
-    case words
+    case arguments
     /// A shell command instead of `["CMD-SHELL", …]`.
     case healthTest
     /// A name instead of `{source: name}`.

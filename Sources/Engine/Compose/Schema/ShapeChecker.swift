@@ -108,7 +108,7 @@ struct ShapeChecker {
             }
             return checked.with(.list(UniqueList.unique(items, by: key)))
         }
-        if case .short(.words, _) = field.shape {
+        if case .short(.arguments, _) = field.shape {
             return YAMLNode(.null, at: value.location, directive: .reset)
         }
         return nil
@@ -119,7 +119,7 @@ struct ShapeChecker {
         in record: Record,
         at path: TreePath
     ) -> ComposeError {
-        let (key, location) = (entry.key, entry.keyPlace)
+        let (key, location) = (entry.key, entry.keyLocation)
         if let advice = record.forbidden[key] {
             return .forbiddenKey(key, path: path.description, advice: advice, at: location)
         }

@@ -11,7 +11,7 @@ enum ShortForms {
         switch form {
         case .single: single(node)
         case .pairs: try pairs(node, at: path)
-        case .words: try fields(node, at: path)
+        case .arguments: try fields(node, at: path)
         case .healthTest: healthTest(node)
         case .source: keyed(node, "source")
         case .path: keyed(node, "path")
@@ -34,7 +34,7 @@ enum ShortForms {
         let entries = pairs.map { pair in
             YAMLMapping.Entry(
                 key: pair.key,
-                keyPlace: node.location,
+                keyLocation: node.location,
                 value: YAMLNode(pair.value, at: node.location)
             )
         }
@@ -90,7 +90,7 @@ enum ShortForms {
             pairs.set(
                 .init(
                     key: String(parts[0]),
-                    keyPlace: item.location,
+                    keyLocation: item.location,
                     value: YAMLNode(value, at: item.location)
                 )
             )
@@ -116,7 +116,7 @@ enum ShortForms {
             names.set(
                 .init(
                     key: name,
-                    keyPlace: item.location,
+                    keyLocation: item.location,
                     value: YAMLNode(.mapping(YAMLMapping()), at: item.location)
                 )
             )
@@ -126,7 +126,7 @@ enum ShortForms {
 
     private static func keys(_ node: YAMLNode) -> YAMLNode {
         guard let mapping = node.mapping else { return node }
-        return node.with(.list(mapping.entries.map { YAMLNode(.text($0.key), at: $0.keyPlace) }))
+        return node.with(.list(mapping.entries.map { YAMLNode(.text($0.key), at: $0.keyLocation) }))
     }
 
     private static func external(
@@ -141,16 +141,16 @@ enum ShortForms {
                 unknown.key,
                 path: path.key("external").description,
                 nearest: NearestWord.nearest(to: unknown.key, among: ["name"]),
-                at: unknown.keyPlace
+                at: unknown.keyLocation
             )
         }
         let isExternal = YAMLNode(.boolean(true), at: external.value.location)
-        mapping.set(.init(key: "external", keyPlace: external.keyPlace, value: isExternal))
+        mapping.set(.init(key: "external", keyLocation: external.keyLocation, value: isExternal))
         if let name = inner.entry("name") {
             if mapping["name"] != nil {
                 throw .conflict(
                     "\(path): external.name and name conflict; only use name",
-                    at: name.keyPlace
+                    at: name.keyLocation
                 )
             }
             mapping.set(name)

@@ -10,13 +10,13 @@ struct Schema: Sendable {
 
     /// A pattern for the keys that a mapping allows in addition to its known keys.
     enum Keys: Sendable {
-        case any, names, words, extensions
+        case any, names, lowercase, extensions
 
         func matches(_ key: String) -> Bool {
             switch self {
             case .any: return !key.isEmpty
             case .extensions: return key.hasPrefix("x-")
-            case .words: return !key.isEmpty && key.utf8.allSatisfy { (97...122).contains($0) }
+            case .lowercase: return !key.isEmpty && key.utf8.allSatisfy { (97...122).contains($0) }
             case .names:
                 return !key.isEmpty
                     && key.unicodeScalars.allSatisfy { scalar in
@@ -38,7 +38,7 @@ struct Schema: Sendable {
     var items: [Schema] = []
     var isUnique = false
     var oneOf: [Schema] = []
-    var words: [String] = []
+    var choices: [String] = []
     var format: Format?
     var minimum: Int64?
 

@@ -102,7 +102,7 @@ struct SchemaChecker {
             checkScalar(node, schema, at: path, &verdict)
         case .null, .boolean: break
         }
-        checkWords(node, schema, at: path, &verdict)
+        checkChoices(node, schema, at: path, &verdict)
         if let mapping = node.mapping {
             for entry in mapping.entries {
                 guard let field = schema.fields[entry.key] else { continue }
@@ -230,7 +230,7 @@ struct SchemaChecker {
                         kind: .other,
                         path: path,
                         description: "Additional property \(entry.key) is not allowed",
-                        location: entry.keyPlace,
+                        location: entry.keyLocation,
                         hint: KeyAdvice.hint(for: entry.key, at: path, among: schema)
                     )
                 )
@@ -265,14 +265,14 @@ struct SchemaChecker {
         verdict.points += 1
     }
 
-    private static func checkWords(
+    private static func checkChoices(
         _ node: YAMLNode,
         _ schema: Schema,
         at path: String,
         _ verdict: inout Verdict
     ) {
-        if !schema.words.isEmpty, !schema.words.contains(node.text ?? "") {
-            let message = schema.words.map { "\"\($0)\"" }.joined(separator: ", ")
+        if !schema.choices.isEmpty, !schema.choices.contains(node.text ?? "") {
+            let message = schema.choices.map { "\"\($0)\"" }.joined(separator: ", ")
             verdict.refuse(
                 SchemaError(
                     kind: .other,

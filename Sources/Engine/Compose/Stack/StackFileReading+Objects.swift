@@ -22,7 +22,7 @@ extension StackFileReading {
             throw .refused(
                 "\(kind) \(entry.key): \(kind).external.name and \(kind).name conflict; "
                     + "only use \(kind).name",
-                at: entry.keyPlace
+                at: entry.keyLocation
             )
         }
         return old
@@ -73,7 +73,7 @@ extension StackFileReading {
             throw .refused(
                 "conflicting parameters \"external\" and \"\(key)\" specified for volume "
                     + "\"\(entry.key)\"",
-                at: fields.fields.entry(key)?.keyPlace ?? entry.keyPlace
+                at: fields.fields.entry(key)?.keyLocation ?? entry.keyLocation
             )
         }
         volume.name = try name(volume.name, or: external.name, "volume", entry)
@@ -85,7 +85,7 @@ extension StackFileReading {
         _ kind: String
     ) throws(ComposeError) -> StackObject {
         let fields = try fields(of: entry)
-        var object = StackObject(location: entry.keyPlace)
+        var object = StackObject(location: entry.keyLocation)
         let external = try external(fields)
         object.isExternal = external.isExternal
         object.name = try fields.text("name")
@@ -102,7 +102,7 @@ extension StackFileReading {
         } else if !object.file.isEmpty {
             throw .refused(
                 "\(kind) \(entry.key): \(kind).driver and \(kind).file conflict; only use \(kind).driver",
-                at: entry.keyPlace
+                at: entry.keyLocation
             )
         }
         return object

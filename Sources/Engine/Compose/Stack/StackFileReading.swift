@@ -46,7 +46,7 @@ struct StackFileReading {
 
     private func service(_ entry: YAMLMapping.Entry) throws(ComposeError) -> StackService {
         let fields = try FieldReader(entry.value)
-        var service = StackService(location: entry.keyPlace)
+        var service = StackService(location: entry.keyLocation)
         service.image = try fields.text("image")
         service.entrypoint = try fields.command("entrypoint")
         service.command = try fields.command("command")
@@ -94,7 +94,7 @@ struct StackFileReading {
         try checkOthers(fields)
         service.dependencies = try fields.texts("depends_on") ?? []
         let keys = fields.fields.entries + (fields.node("networks")?.mapping?.entries ?? [])
-        service.locations = Dictionary(keys.map { ($0.key, $0.keyPlace) }) { first, _ in first }
+        service.locations = Dictionary(keys.map { ($0.key, $0.keyLocation) }) { first, _ in first }
         return service
     }
 

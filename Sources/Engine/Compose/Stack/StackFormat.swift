@@ -76,7 +76,7 @@ struct StackFormat {
             "read_only": .boolean, "restart": .string, "security_opt": Self.strings,
             "shm_size": .of(.number, .string), "stdin_open": .boolean,
             "stop_grace_period": .duration, "stop_signal": .string, "sysctls": Self.pairs,
-            "tmpfs": Self.oneOrMore, "tty": .boolean, "ulimits": .mapping(.words, Self.ulimit),
+            "tmpfs": Self.oneOrMore, "tty": .boolean, "ulimits": .mapping(.lowercase, Self.ulimit),
             "user": .string, "userns_mode": .string, "volumes": mounts, "working_dir": .string,
         ]
         fields += since(1, ["secrets": Self.references])

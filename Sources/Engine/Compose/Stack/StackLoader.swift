@@ -24,12 +24,12 @@ struct StackLoader {
         for root in roots {
             let own = Self.version(of: root)
             guard own.normal == version.normal else {
-                throw .differentVersions(version.normal, own.normal, at: own.place)
+                throw .differentVersions(version.normal, own.normal, at: own.location)
             }
             try Self.checkForbidden(root)
             let tree = try interpolation.interpolate(root)
             guard let format = StackFormat(version.text) else {
-                throw .unsupportedVersion(version.normal, at: version.place)
+                throw .unsupportedVersion(version.normal, at: version.location)
             }
             try Self.checkValues(of: tree)
             try PortSpec.checkCount(in: tree)
@@ -49,7 +49,7 @@ struct StackLoader {
     /// Returns a file's version as written and in normalized form.
     private static func version(
         of root: YAMLNode
-    ) -> (text: String?, normal: String, place: FileLocation) {
+    ) -> (text: String?, normal: String, location: FileLocation) {
         let node = root.mapping?["version"]
         let text = node.map { $0.goText ?? "<nil>" }
         let isNewest = ["", "3"].contains(text ?? "")
@@ -65,7 +65,7 @@ struct StackLoader {
                 guard let advice = Record.service.forbidden[entry.key] else { continue }
                 throw .refused(
                     "Compose file contains unsupported options: \(entry.key): \(advice)",
-                    at: entry.keyPlace
+                    at: entry.keyLocation
                 )
             }
         }

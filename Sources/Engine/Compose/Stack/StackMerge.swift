@@ -179,10 +179,10 @@ enum StackMerge {
                 entry.value.content = .mapping(try extensions(before, inner, service: service))
             } else if entry.value.list != nil, let earlier, !earlier.isNull, earlier.list == nil {
                 throw .refused(
-                    "cannot merge services from \(entry.keyPlace.file): cannot merge service "
+                    "cannot merge services from \(entry.keyLocation.file): cannot merge service "
                         + "\(service): cannot append two slices with different type "
                         + "(\(entry.value.goKind), \(earlier.goKind))",
-                    at: entry.keyPlace
+                    at: entry.keyLocation
                 )
             }
             merged.set(entry)

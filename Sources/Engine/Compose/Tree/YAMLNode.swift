@@ -73,7 +73,7 @@ struct YAMLNode: Hashable, Sendable {
 struct YAMLMapping: Hashable, Sendable {
     struct Entry: Hashable, Sendable {
         let key: String
-        let keyPlace: FileLocation
+        let keyLocation: FileLocation
         var value: YAMLNode
     }
 
@@ -119,7 +119,7 @@ struct YAMLMapping: Hashable, Sendable {
         changed.otherKey = otherKey
         for entry in entries {
             guard let value = try change(entry) else { continue }
-            changed.set(Entry(key: entry.key, keyPlace: entry.keyPlace, value: value))
+            changed.set(Entry(key: entry.key, keyLocation: entry.keyLocation, value: value))
         }
         return changed
     }

@@ -112,9 +112,9 @@ struct YAMLReader {
                 merge = key.location
                 merged += try Self.merged(value)
             } else if let first = own.entry(key.text) {
-                throw .duplicateKey(key.text, first: first.keyPlace, at: key.location)
+                throw .duplicateKey(key.text, first: first.keyLocation, at: key.location)
             } else {
-                own.set(.init(key: key.text, keyPlace: key.location, value: value))
+                own.set(.init(key: key.text, keyLocation: key.location, value: value))
                 if !key.isText { own.otherKey = own.otherKey ?? key.location }
             }
         }

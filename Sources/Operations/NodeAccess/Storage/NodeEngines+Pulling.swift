@@ -40,7 +40,7 @@ extension NodeEngines {
         else { return [:] }
         var rejections: [NodeID: String] = [:]
         for row in response.rows {
-            switch row.refusal {
+            switch row.rejection {
             case .ready, .plugins, .constraints, .platform: rejections[row.node] = row.reason
             case nil, .resources, .hostPorts, .maxReplicas: break
             }

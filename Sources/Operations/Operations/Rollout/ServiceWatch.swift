@@ -12,7 +12,7 @@ import SwarmStore
 package struct ServiceWatch: Sendable {
     package enum State: Hashable, Sendable {
         /// In progress, with the number of up-to-date slots and what may be blocking the rest.
-        case turning(up: Int, wanted: Int, obstacle: String?)
+        case turning(up: Int, desired: Int, obstacle: String?)
         /// All slots are up to date, and the monitor period has not ended yet.
         case settling
         case done
@@ -128,7 +128,7 @@ package struct ServiceWatch: Sendable {
             case .lastUpdate: service.updateStatus?.startedAt ?? change
             case .presence: now
             }
-        state = .turning(up: 0, wanted: 0, obstacle: nil)
+        state = .turning(up: 0, desired: 0, obstacle: nil)
     }
 
     var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
@@ -176,7 +176,7 @@ package struct ServiceWatch: Sendable {
             ? cause(ServiceDiagnosis(of: service, in: snapshot)) : failures.last?.message
         rollbackReason = given ?? reason ?? "its new tasks failed"
         // The next snapshot reports the rollback, even if the failure had ended the wait.
-        state = .turning(up: up, wanted: desired, obstacle: nil)
+        state = .turning(up: up, desired: desired, obstacle: nil)
     }
 
     /// Whether a state change is worth an event.
@@ -247,7 +247,7 @@ extension ServiceWatch {
                 ? .failed("was rolled back: \(rollbackReason)") : .rollingBack(rollbackReason)
         }
         if let status, isBehind(status, in: snapshot) {
-            return .turning(up: up, wanted: desired, obstacle: nil)
+            return .turning(up: up, desired: desired, obstacle: nil)
         }
         if let status, service.isRolledBackBySwarm { return rollback(status, diagnosis) }
         guard service.taskSpec == revision, service.spec.endpoint == endpoint,
@@ -258,13 +258,13 @@ extension ServiceWatch {
         case .failed(let failure): return .failed(text?.message(failure, of: diagnosis) ?? "")
         case .pending:
             filledSince = nil
-            return .turning(up: up, wanted: desired, obstacle: text?.obstacle(of: diagnosis))
+            return .turning(up: up, desired: desired, obstacle: text?.obstacle(of: diagnosis))
         case .converged: break
         }
         // The diagnosis cannot know about an update that Swarm has not started yet.
         guard slots.areFilled else {
             filledSince = nil
-            return .turning(up: up, wanted: desired, obstacle: nil)
+            return .turning(up: up, desired: desired, obstacle: nil)
         }
         // Swarm has not monitored a task that started after the update ended.
         let isMonitored =

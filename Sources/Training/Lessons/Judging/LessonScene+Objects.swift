@@ -205,7 +205,7 @@ extension LessonScene {
             let all = services.map { counts(of: $0) }
             return .number(
                 all.reduce(0) { $0 + $1.running },
-                of: all.reduce(0) { $0 + $1.wanted }
+                of: all.reduce(0) { $0 + $1.desired }
             )
         default: return nil
         }

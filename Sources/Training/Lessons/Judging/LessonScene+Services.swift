@@ -12,11 +12,11 @@ extension LessonScene {
         case "mode": return .text(spec.mode.name)
         case "replicas":
             return .number(
-                spec.mode.replicas.map { Int(clamping: $0) } ?? counts(of: service).wanted
+                spec.mode.replicas.map { Int(clamping: $0) } ?? counts(of: service).desired
             )
         case "running":
             let counts = counts(of: service)
-            return .number(counts.running, of: counts.wanted)
+            return .number(counts.running, of: counts.desired)
         case "image": return .text(Self.image(container.image))
         case "ports":
             return .texts((service.endpoint?.ports ?? spec.endpoint?.ports ?? []).map(\.forms))
@@ -51,7 +51,7 @@ extension LessonScene {
                 running.count {
                     $0.specVersion == service.specVersion || $0.spec.value == spec.task
                 },
-                of: counts(of: service).wanted
+                of: counts(of: service).desired
             )
         case "update": return .text(service.updateStatus?.state.rawValue ?? "none")
         case "endpoint-mode": return .text((spec.endpoint?.mode ?? .vip).rawValue)
@@ -108,7 +108,7 @@ extension LessonScene {
     ///
     /// Tasks on a node that is not ready do not count as running, because their state is unknown.
     func counts(of service: Service) -> (
-        wanted: Int, running: Int, starting: Int, waiting: Int
+        desired: Int, running: Int, starting: Int, waiting: Int
     ) {
         var running = 0
         var starting = 0

@@ -117,8 +117,10 @@ extension ShellWord {
 private enum LessonTeaching {
     /// Returns the steps whose solutions use a command or flag that was not introduced, with a
     /// message for each.
-    static func untaught(in lesson: Lesson, after earlier: [Lesson]) -> [(step: Int, words: String)]
-    {
+    static func untaught(
+        in lesson: Lesson,
+        after earlier: [Lesson]
+    ) -> [(step: Int, message: String)] {
         var found: [(Int, String)] = []
         for language in lesson.languages.isEmpty ? ["en"] : lesson.languages {
             var taught = TaughtCommands(before: lesson, after: earlier, in: language)
@@ -148,11 +150,11 @@ extension Lesson {
     /// introduced.
     ///
     /// Troubleshooting challenges are exempt, because they assume prior knowledge.
-    package func untaughtCommands(after earlier: [Lesson]) -> [(line: Int, words: String)] {
+    package func untaughtCommands(after earlier: [Lesson]) -> [(line: Int, message: String)] {
         kind == .trouble
             ? []
             : LessonTeaching.untaught(in: self, after: earlier).map {
-                (steps[$0.step].solution.dockerLineInFile, "\(steps[$0.step].name): \($0.words)")
+                (steps[$0.step].solution.dockerLineInFile, "\(steps[$0.step].name): \($0.message)")
             }
     }
 }

@@ -156,8 +156,8 @@ package struct RecordingIndex: Sendable {
             let new = try BinaryCoder.decode([RecordedEvent].self, from: payload)
             events += new.map { (time, $0) }
         case .typed:
-            let words = try BinaryCoder.decode([String].self, from: payload)
-            typed += words.map { Typed(time: time, text: $0) }
+            let texts = try BinaryCoder.decode([String].self, from: payload)
+            typed += texts.map { Typed(time: time, text: $0) }
         case .view:
             views.append(
                 Typed(time: time, text: try BinaryCoder.decode(String.self, from: payload))

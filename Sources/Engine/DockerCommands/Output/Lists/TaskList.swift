@@ -131,11 +131,11 @@ struct TaskList {
         let resolves = !line.isOn("no-resolve")
         // Sort by name in natural order, then newest first, then by original order.
         let named = tasks.enumerated().map { index, task in
-            (place: index, task: task, name: name(of: task, resolves: resolves))
+            (position: index, task: task, name: name(of: task, resolves: resolves))
         }.sorted { one, other in
             if one.name != other.name { return NaturalOrder.isLess(one.name, other.name) }
             let (created, before) = (one.task.meta.createdAt, other.task.meta.createdAt)
-            return created == before ? one.place < other.place : created > before
+            return created == before ? one.position < other.position : created > before
         }
         // Keyed by task ID, so a task that is listed twice is indented as history in both rows.
         var names: [TaskID: String] = [:]

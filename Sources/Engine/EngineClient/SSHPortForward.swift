@@ -3,7 +3,7 @@ import SwarmModel
 /// A private socket whose connections `ssh` forwards to an address that the remote host can reach.
 ///
 /// - Source: `ssh -W` (OpenSSH, ssh(1)). A server with `AllowTcpForwarding no` rejects it.
-package final class SSHTunnel: Sendable {
+package final class SSHPortForward: Sendable {
     private let relay: SSHRelay
 
     /// The tunnel's local socket, as a destination for forwarded traffic.

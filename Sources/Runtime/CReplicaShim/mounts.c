@@ -55,10 +55,10 @@ static int part_ways(void)
     return mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL);
 }
 
-int places_are_possible(const char *folder)
+int mounts_are_possible(const char *directory)
 {
     pid_t child = fork();
-    if (child == 0) _exit(part_ways() != 0 || mount("tmpfs", folder, "tmpfs", 0, NULL) != 0);
+    if (child == 0) _exit(part_ways() != 0 || mount("tmpfs", directory, "tmpfs", 0, NULL) != 0);
     int status = 1;
     while (child > 0 && waitpid(child, &status, 0) < 0 && errno == EINTR) {}
     return child > 0 && status == 0;
@@ -71,11 +71,11 @@ static int make_file(const char *path)
 }
 
 /* Mirrors one entry of a directory into the staging directory. */
-static void show(const char *folder, const char *name)
+static void show(const char *directory, const char *name)
 {
     char from[PATH_MAX], to[PATH_MAX], link[PATH_MAX];
     struct stat status;
-    if (snprintf(from, sizeof from, "%s/%s", folder, name) >= (int)sizeof from) return;
+    if (snprintf(from, sizeof from, "%s/%s", directory, name) >= (int)sizeof from) return;
     if (snprintf(to, sizeof to, "%s/%s", stage, name) >= (int)sizeof to) return;
     if (lstat(from, &status) != 0) return;
     if (S_ISLNK(status.st_mode)) {
@@ -91,24 +91,25 @@ static void show(const char *folder, const char *name)
 }
 
 /* Replaces a directory with a tmpfs that mirrors its entries and can hold new ones. */
-static int rebuild(const char *folder)
+static int rebuild(const char *directory)
 {
     struct stat status, copy;
     if (built_count == (int)(sizeof built / sizeof built[0])) return -1;
-    if (stat(folder, &status) != 0 || mount("tmpfs", stage, "tmpfs", 0, "mode=755") != 0) return -1;
-    DIR *entries = opendir(folder);
+    if (stat(directory, &status) != 0 || mount("tmpfs", stage, "tmpfs", 0, "mode=755") != 0)
+        return -1;
+    DIR *entries = opendir(directory);
     if (entries == NULL) return -1;
     for (struct dirent *entry; (entry = readdir(entries));) {
         if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0) continue;
-        show(folder, entry->d_name);
+        show(directory, entry->d_name);
     }
     closedir(entries);
     (void)!chown(stage, status.st_uid, status.st_gid);
     chmod(stage, status.st_mode & 07777);
     if (stat(stage, &copy) != 0) return -1;
-    built[built_count].path = strdup(folder);
+    built[built_count].path = strdup(directory);
     built[built_count++].device = copy.st_dev;
-    if (strcmp(folder, "/") != 0) return mount(stage, folder, NULL, MS_MOVE, NULL);
+    if (strcmp(directory, "/") != 0) return mount(stage, directory, NULL, MS_MOVE, NULL);
     /* The old root is now stacked on top of the new one, so unmount it. */
     if (chdir(stage) != 0 || syscall(SYS_pivot_root, ".", ".") != 0) return -1;
     return umount2(".", MNT_DETACH) != 0 ? -1 : chdir("/");
@@ -118,35 +119,35 @@ static int rebuild(const char *folder)
  * Returns whether a missing mount point can be created directly in a directory. This is true for
  * rebuilt directories and for the user's own, where a tmpfs copy would lose the replica's writes.
  */
-static int is_ours(const char *folder)
+static int is_ours(const char *directory)
 {
     static const char *const own[] = {"/home/", "/root/", "/srv/", "/tmp/", "/var/tmp/"};
     struct stat status;
-    if (stat(folder, &status) != 0) return 0;
+    if (stat(directory, &status) != 0) return 0;
     for (int index = 0; index < built_count; index++)
         if (built[index].device == status.st_dev) return 1;
-    if (geteuid() != 0) return access(folder, W_OK) == 0;
+    if (geteuid() != 0) return access(directory, W_OK) == 0;
     char path[PATH_MAX];
-    if (snprintf(path, sizeof path, "%s/", folder) >= (int)sizeof path) return 0;
+    if (snprintf(path, sizeof path, "%s/", directory) >= (int)sizeof path) return 0;
     for (size_t index = 0; index < sizeof own / sizeof own[0]; index++)
         if (strncmp(path, own[index], strlen(own[index])) == 0) return 1;
     return 0;
 }
 
 /* Creates the mount point if it does not exist. */
-static int make_point(const char *target, int is_folder)
+static int make_point(const char *target, int is_directory)
 {
-    char path[PATH_MAX], folder[PATH_MAX];
+    char path[PATH_MAX], directory[PATH_MAX];
     if (snprintf(path, sizeof path, "%s", target) >= (int)sizeof path) return -1;
     for (char *slash = path; *slash;) {
         char *next = strchr(slash + 1, '/');
         if (next) *next = 0;
         if (access(path, F_OK) != 0) {
             *slash = 0;
-            if (realpath(*path ? path : "/", folder) == NULL) return -1;
+            if (realpath(*path ? path : "/", directory) == NULL) return -1;
             *slash = '/';
-            if (!is_ours(folder) && rebuild(folder) != 0) return -1;
-            int is_made = next || is_folder ? mkdir(path, 0755) == 0 : make_file(path) == 0;
+            if (!is_ours(directory) && rebuild(directory) != 0) return -1;
+            int is_made = next || is_directory ? mkdir(path, 0755) == 0 : make_file(path) == 0;
             if (!is_made) return -1;
         }
         if (next == NULL) return 0;
@@ -166,7 +167,7 @@ static int forbid_writing(const char *target)
 }
 
 /* Bind-mounts a file or directory. `from` is "r FROM" for read-only or "w FROM" for writable. */
-static int place(const char *from, const char *target)
+static int bind_mount(const char *from, const char *target)
 {
     struct stat status;
     if (stat(from + 2, &status) != 0 || make_point(target, S_ISDIR(status.st_mode)) != 0) return -1;
@@ -174,12 +175,12 @@ static int place(const char *from, const char *target)
     return from[0] == 'r' ? forbid_writing(target) : 0;
 }
 
-int places_make(const struct order *order)
+int mounts_make(const struct order *order)
 {
-    if (snprintf(stage, sizeof stage, "%s/root", order->folder) >= (int)sizeof stage) return -1;
+    if (snprintf(stage, sizeof stage, "%s/root", order->records) >= (int)sizeof stage) return -1;
     if (part_ways() != 0) return -1;
-    for (char **pair = order->places; pair[0] && pair[1]; pair += 2) {
-        if (place(pair[0], pair[1]) != 0) return -1;
+    for (char **pair = order->mounts; pair[0] && pair[1]; pair += 2) {
+        if (bind_mount(pair[0], pair[1]) != 0) return -1;
     }
     /* The user owns the copies but not the original directories, so make the copies read-only. */
     for (int index = 0; geteuid() != 0 && index < built_count; index++) {
@@ -203,7 +204,7 @@ static int enter(long pid, const char *kind, int type)
     return result;
 }
 
-int places_share(long pid)
+int mounts_share(long pid)
 {
     /* Join the user namespace first, because it grants the right to join the mount namespace. */
     return enter(pid, "user", CLONE_NEWUSER) == 0 ? enter(pid, "mnt", CLONE_NEWNS) : -1;
