@@ -291,15 +291,16 @@ extension TextTool.Arguments {
     /// The commands that `xargs` runs for its input.
     fileprivate var commands: [ShellCommand] {
         let separators: Set<UInt8> =
-            isNullSeparated ? [0] : location != nil ? [0x0A] : [0x20, 0x09, 0x0A]
+            isNullSeparated ? [0] : placeholder != nil ? [0x0A] : [0x20, 0x09, 0x0A]
         let words = kept.split { separators.contains($0) }.map {
             String(decoding: $0, as: UTF8.self)
         }
         func simple(_ arguments: [String]) -> ShellCommand {
             .simple(SimpleCommand(words: arguments.map { ScriptWord(quoted: $0) }))
         }
-        if let location {
-            return words.map { word in simple(command.map { $0.replacing(location, with: word) }) }
+        if let placeholder {
+            return words.map { word in simple(command.map { $0.replacing(placeholder, with: word) })
+            }
         }
         let most = most ?? max(1, words.count)
         let groups = stride(from: 0, to: max(1, words.count), by: most)

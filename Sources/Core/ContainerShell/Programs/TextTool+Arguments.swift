@@ -79,7 +79,7 @@ extension TextTool {
             let work = Arguments(
                 command: options.rest.isEmpty ? ["echo"] : options.rest,
                 most: options.values["n"].flatMap { Int($0) }.map { max(1, $0) },
-                location: options.values["I"],
+                placeholder: options.values["I"],
                 isNullSeparated: options.has("0")
             )
             return Call(tool: .init(name, .arguments(work)))

@@ -27,9 +27,15 @@ struct TextTool: Codable, Sendable {
     struct Arguments: Codable, Sendable {
         var command: [String]
         var most: Int?
-        var location: String?
+        var placeholder: String?
         var isNullSeparated = false
         var kept: [UInt8] = []
+
+        /// Keeps the field names that saved data already uses.
+        private enum CodingKeys: String, CodingKey {
+            case placeholder = "place"
+            case command, most, isNullSeparated, kept
+        }
     }
 
     struct Tail: Codable, Sendable {
