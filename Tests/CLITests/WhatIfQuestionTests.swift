@@ -94,6 +94,33 @@ struct WhatIfQuestionTests {
         #expect(warnings.contains { $0.kind == .update } != isRequested)
     }
 
+    @Test(arguments: [(8, 420, false), (8, 3_600, false), (1, 1_200, false), (8, 3_600, true)])
+    func `a long update delay is not a stalled update`(
+        replicas: UInt64,
+        delay: Int,
+        isPending: Bool
+    ) throws {
+        var swarm = try TestSwarm()
+        try swarm.create("web", replicas: replicas) {
+            $0.update = UpdateConfig(delay: .seconds(delay), order: .startFirst)
+        }
+        let service = try #require(swarm.world.store.service(named: "web"))
+        var spec = service.spec
+        spec.task.resources.reservations.memoryBytes = isPending ? 1 << 50 : 1 << 24
+        let forecast = Forecaster.forecast(
+            ForecastRequest([.updateService(service.id, version: service.meta.version, spec: spec)]
+            ),
+            in: swarm.world,
+            at: swarm.world.now,
+            basis: .exact
+        )
+        let warnings = ForecastWarning.all(in: forecast, before: swarm.world.store)
+        #expect(forecast.isStuck)
+        #expect(warnings.contains { $0.kind == .update } == isPending)
+        let summary = WhatIfQuestion.verdict(on: forecast, warnings: warnings).message
+        #expect((summary == "The update has a long delay and ends after the forecast") != isPending)
+    }
+
     @Test func `command-line output does not mention console keys`() throws {
         var swarm = try TestSwarm()
         try swarm.create("big") { $0.task.resources.reservations.memoryBytes = 1 << 50 }

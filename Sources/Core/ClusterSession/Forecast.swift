@@ -95,6 +95,8 @@ package struct Forecast: Hashable, Sendable {
         package var update: UpdateStatus.State?
         /// Whether Swarm rolls the update back because it fails, and not on request.
         package var isRolledBackBySwarm = false
+        /// Whether the update is waiting for its delay or monitor period when the forecast ends.
+        package var isDelayed = false
         /// The final spec, or `nil` if the service is removed.
         package var spec: ServiceSpec?
         /// The nodes that would accept another task at the end, listed only for services that mount

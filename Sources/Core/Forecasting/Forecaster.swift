@@ -237,6 +237,22 @@ package struct Forecaster {
         )
         // If every command is rejected, whatever else happens is not their result.
         if given == 0 || rejections.count < given { record.fill(&forecast, in: world) }
+        for (index, outlook) in forecast.services.enumerated() where forecast.isStuck {
+            forecast.services[index].isDelayed = isDelayed(outlook, in: forecast)
+        }
+    }
+
+    /// Whether an update's own settings explain why nothing changes until the horizon.
+    private func isDelayed(_ outlook: Forecast.Outlook, in forecast: Forecast) -> Bool {
+        guard outlook.update?.isActive == true, let spec = outlook.spec,
+            let config = outlook.update == .rollbackStarted ? spec.rollback : spec.update
+        else { return false }
+        // The last slot waits for the delay, and is then monitored for at least as long (UPD-19).
+        let longest = config.delay + max(config.delay + .seconds(1), config.effectiveMonitor)
+        guard horizon - record.lastChange <= longest else { return false }
+        return forecast.replicas.allSatisfy {
+            $0.service != outlook.service || [.running, .stopped, .complete].contains($0.outcome)
+        }
     }
 }
 

@@ -54,6 +54,9 @@ struct ForecastResponse {
         guard let first = missing.first else {
             if forecast.isSettled || forecast.endsPaused { return nil }
             if forecast.isCut { return (ForecastWarning.incomplete, .warn) }
+            if forecast.endsDelayed {
+                return ("The update has a long delay and ends after the forecast", .warn)
+            }
             let time = ForecastText.length(forecast.end - forecast.start)
             return ("The cluster does not converge within \(time)", .warn)
         }
@@ -136,9 +139,9 @@ extension Forecast.Outlook {
     func failsToUpdate(in forecast: Forecast) -> Bool {
         switch update {
         case .paused, .rollbackPaused: true
-        case .rollbackStarted: isRolledBackBySwarm || forecast.isStuck
+        case .rollbackStarted: isRolledBackBySwarm || (forecast.isStuck && !isDelayed)
         case .rollbackCompleted: isRolledBackBySwarm
-        case .updating: forecast.isStuck && !isPausedByOperator
+        case .updating: forecast.isStuck && !isDelayed && !isPausedByOperator
         case .completed, nil: false
         }
     }
@@ -146,8 +149,13 @@ extension Forecast.Outlook {
 
 extension Forecast {
     /// Whether only updates that an operator paused keep the cluster from converging.
-    var endsPaused: Bool {
+    var endsPaused: Bool { waits(\.isPausedByOperator) }
+
+    /// Whether only update delays keep the cluster from converging before the forecast ends.
+    var endsDelayed: Bool { waits(\.isDelayed) }
+
+    private func waits(_ isWaiting: (Outlook) -> Bool) -> Bool {
         let active = services.filter { $0.update?.isActive == true }
-        return isStuck && !active.isEmpty && active.allSatisfy(\.isPausedByOperator)
+        return isStuck && !active.isEmpty && active.allSatisfy(isWaiting)
     }
 }

@@ -302,6 +302,9 @@ struct ForecastText {
             }
             return Line("  Pauses after about \(length) until you resume the update", .ok)
         }
+        if forecast.endsDelayed {
+            return Line("  ▲ The update has a long delay and ends after the forecast", .warn)
+        }
         if forecast.isStuck {
             let names = forecast.services.filter { $0.update?.isActive == true }.map(\.name)
             let length = Self.length(forecast.lastMove)

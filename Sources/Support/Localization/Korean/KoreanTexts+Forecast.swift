@@ -94,6 +94,8 @@ extension KoreanTexts {
             %2$@ 중 %1$@개 연결, %3$@
         ▲ Only the first %@ simulated: the change is too large
             ▲ 계산이 많아 %@까지만 예측했습니다
+        ▲ The update has a long delay and ends after the forecast
+            ▲ 업데이트 지연 시간이 길어 예측 범위 이후에 끝남
         ▲ Does not converge within %@
             ▲ %@ 뒤에도 안정되지 않음
         All tasks start in about %@; jobs run until they complete
@@ -196,6 +198,8 @@ extension KoreanTexts {
             태스크 %@개를 받아 줄 노드가 없습니다. 첫째 %@: %@
         The update of %@ does not complete
             업데이트가 끝까지 가지 못합니다: %@
+        The update has a long delay and ends after the forecast
+            업데이트 지연 시간이 길어 예측 범위 이후에 끝납니다
         The cluster does not converge within %@
             %@ 뒤에도 안정되지 않습니다
         The change succeeds, but one more manager failure would break the quorum
