@@ -69,7 +69,7 @@ run: build ## run the console on the simulated demo cluster
 
 demo: run ## alias for run
 
-test lab-test: TOOLS := tmux
+test lab-test: TOOLS := tmux curl
 
 test: deps lint ## run lint, the test suites except LabTests, a release build and simulate
 	swift build --build-tests $(BUILD_FLAGS)

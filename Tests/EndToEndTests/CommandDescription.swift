@@ -15,7 +15,6 @@ struct CommandDescription: Decodable {
 
     let commandName: String
     let aliases: [String]?
-    let superCommands: [String]?
     let subcommands: [CommandDescription]?
     let arguments: [Argument]?
 
@@ -32,9 +31,13 @@ struct CommandDescription: Decodable {
     private var flags: [String] { (arguments ?? []).flatMap { $0.names ?? [] }.map(\.flag) }
 
     /// One line each for the command and its flags, followed by the lines of all subcommands.
+    ///
+    /// An alias has the same lines as its command.
     var lines: [String] {
-        let path = ((superCommands ?? []) + [commandName]).joined(separator: " ")
-        return [path] + flags.map { "\(path) \($0)" } + (subcommands ?? []).flatMap(\.lines)
+        let rest = flags + (subcommands ?? []).flatMap(\.lines)
+        return ([commandName] + (aliases ?? [])).flatMap { name in
+            [name] + rest.map { "\(name) \($0)" }
+        }
     }
 
     /// Returns the first argument that is not a known subcommand or flag, or `nil` if there is

@@ -11,21 +11,22 @@ extension EndToEndTests {
     /// lists come from the released binary's `--experimental-dump-help` and `config keys`, and from
     /// its command and route reference pages.
     @Suite struct ReleasedInterfaceTests {
-        private static let release = URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "Released/0.1.0")
+        static let directory = URL(filePath: #filePath).deletingLastPathComponent()
+            .appending(path: "Released")
+        private static let releases = ["0.1.0", "4989208d"].map { directory.appending(path: $0) }
 
+        /// Returns the lines of a list from all releases.
         private func recorded(_ name: String) throws -> Set<String> {
-            let text = try String(
-                contentsOf: Self.release.appending(path: name),
-                encoding: .utf8
-            )
-            let lines = Set(text.split(separator: "\n").map { String($0) })
-            #expect(lines.count > 30, "a list that says nothing")
-            return lines
+            try Self.releases.reduce(into: []) { all, release in
+                let text = try String(contentsOf: release.appending(path: name), encoding: .utf8)
+                let lines = text.split(separator: "\n").map { String($0) }
+                #expect(lines.count > 30, "a list that says nothing")
+                all.formUnion(lines)
+            }
         }
 
         private func page(_ name: String) throws -> String {
-            let path = Self.release.appending(path: "../../../../docs/\(name)").standardized
+            let path = Self.directory.appending(path: "../../../docs/\(name)").standardized
             return try String(contentsOf: path, encoding: .utf8)
         }
 
@@ -54,7 +55,7 @@ extension EndToEndTests {
                 !usages.contains { $0 == command || $0.hasPrefix(command + " ") }
             }
             // The reference omits aliases, so the next test covers the renamed commands.
-            #expect(gone.subtracting(["deck", "hold"]) == [])
+            #expect(gone.subtracting(["at", "deck", "hold", "reach", "where"]) == [])
         }
 
         @Test func `renamed prompt commands keep their released names as aliases`() throws {
@@ -67,6 +68,12 @@ extension EndToEndTests {
             try skep.command("hold")
             try skep.see("usage: pause-update SERVICE")
             try skep.type("<esc>")
+            try skep.command("at services")
+            try skep.seeNo("┌─ replica map")
+            try skep.command("where")
+            try skep.see("address is services")
+            try skep.command("reach")
+            try skep.see("┌─ node connections")
             try skep.leave()
         }
 
@@ -86,9 +93,11 @@ extension EndToEndTests {
         func `accepts a configuration and a theme that use every released setting`(
             arguments: [String]
         ) throws {
-            let file = Self.release.appending(path: arguments[2]).path
-            let result = try run(arguments[0], arguments[1], file)
-            #expect(result.code == 0, "\(result.output)")
+            for release in Self.releases {
+                let file = release.appending(path: arguments[2]).path
+                let result = try run(arguments[0], arguments[1], file)
+                #expect(result.code == 0, "\(result.output)")
+            }
         }
     }
 }

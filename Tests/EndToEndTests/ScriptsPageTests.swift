@@ -23,40 +23,8 @@ extension EndToEndTests {
             return command.hasPrefix("skep ") ? String(command) : nil
         }
 
-        /// A served cluster and a way to run shell commands against it.
-        private struct Pipeline {
-            let home: Home
-            let server: TerminalSession
-            private let environment: [String: String]
-
-            init() throws {
-                home = try Home()
-                let socket = "unix://\(home.directory.path)/engine.sock"
-                server = try Skep.start(["serve", "--nodes", "2", "--listen", socket], in: home)
-                try server.see("Press Ctrl-C to stop")
-                let directory = URL(filePath: Skep.binary).deletingLastPathComponent().path
-                var environment = home.environment
-                environment["PATH"] = "\(directory):/usr/bin:/bin"
-                environment["DOCKER_HOST"] = socket
-                self.environment = environment
-            }
-
-            func run(_ line: String) throws -> Command.Output {
-                try Command(
-                    ["/bin/sh", "-c", line],
-                    environment: environment,
-                    directory: home.directory.path
-                ).runHere()
-            }
-
-            func end() throws {
-                try server.type("^c")
-                _ = try server.waitForEnd()
-            }
-        }
-
         @Test func `every command on the page works as described`() throws {
-            let pipeline = try Pipeline()
+            let pipeline = try Pipeline(in: Home(), options: ["--nodes", "2"])
             try pipeline.home.write(Self.stack, to: "stack.yml")
             let lines = try Manual.lines().filter {
                 $0.page == "docs/scripts.md" && !$0.isInSentence
@@ -72,7 +40,7 @@ extension EndToEndTests {
         }
 
         @Test func `exit codes match the command reference`() throws {
-            let pipeline = try Pipeline()
+            let pipeline = try Pipeline(in: Home(), options: ["--nodes", "2"])
             try pipeline.home.write(Self.stack, to: "stack.yml")
             let stuck = Self.stack.replacing(
                 "web:1.0\", deploy: {",
@@ -111,7 +79,7 @@ extension EndToEndTests {
         }
 
         @Test func `a failed deployment reports the cause as text and as JSON`() throws {
-            let pipeline = try Pipeline()
+            let pipeline = try Pipeline(in: Home(), options: ["--nodes", "2"])
             // The container exits after one second, which must fall within the monitor period.
             let good = Self.stack.replacing("replicas: 2", with: "replicas: 1")
                 .replacing("monitor: 1s", with: "monitor: 3s")

@@ -70,10 +70,11 @@ struct ViewMemoryTests {
         #expect(ViewMemory(text) == nil)
     }
 
-    @Test func `recognizes every column of the first release`() throws {
+    @Test(arguments: ["0.1.0", "4989208d"])
+    func `recognizes every released column`(release: String) throws {
         let names = try String(
             contentsOf: Golden.root
-                .appending(path: "Tests/EndToEndTests/Released/0.1.0/columns.txt"),
+                .appending(path: "Tests/EndToEndTests/Released/\(release)/columns.txt"),
             encoding: .utf8
         )
         .split(separator: "\n")
