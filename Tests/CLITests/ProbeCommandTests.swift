@@ -49,7 +49,9 @@ import Testing
         let port = "ports: [\"\(Int.random(in: 20_000..<30_000)):80\"]"
         let registry = try swarm.write("", to: "registry")
         func file(_ release: Int) throws -> String {
-            let environment = "environment: {RELEASE: \(release), REGISTRY: \(registry)}"
+            // Without a published port, the server would bind port 80, which needs root.
+            let own = mode == "proxy" ? ", PORT: 19080" : ""
+            let environment = "environment: {RELEASE: \(release), REGISTRY: \(registry)\(own)}"
             let services =
                 mode == "proxy"
                 ? Self.service("web", "graceful", environment)
