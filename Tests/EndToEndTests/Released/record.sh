@@ -1,16 +1,19 @@
 #!/bin/bash
-# Records the interfaces and the stored data of release 4989208d in this directory.
+# Records the interfaces and the stored data of a release, in a directory named after its commit.
 # Usage: record.sh CHECKOUT, where CHECKOUT is that commit after `swift build --product skep`.
 #
 # Requires curl, docker, jq and tmux.
 set -euo pipefail
 checkout=$(realpath "$1")
-fixtures=$(dirname "$(realpath "$0")")
+scripts=$(dirname "$(realpath "$0")")
+fixtures=$scripts/$(git -C "$checkout" rev-parse --short=8 HEAD)
 work=$(mktemp -d)
-trap 'kill $(jobs -p) 2>/dev/null || true; rm -rf "$work"' EXIT
+screen() { tmux -S "$work/tmux" "$@"; }
+trap 'kill $(jobs -p) 2>/dev/null || true; screen kill-server 2>/dev/null || true; rm -rf "$work"' EXIT
 export HOME=$work XDG_STATE_HOME=$work/state XDG_CONFIG_HOME=$work/config LANG=C.UTF-8 GITHUB_ACTOR=ci
 export PATH=$checkout/.build/debug:$PATH DOCKER_HOST=unix://$work/engine.sock DOCKER_BUILDKIT=0
 
+mkdir "$fixtures"
 cd "$fixtures"
 skep --experimental-dump-help | jq -r '
     .command | recurse(.subcommands[]?) | ((.superCommands // []) + [.commandName] | join(" ")) as $path
@@ -18,7 +21,7 @@ skep --experimental-dump-help | jq -r '
     sort -u > flags.txt
 skep config keys | cut -d ' ' -f 1 | sort -u > actions.txt
 sed -n '/^## Commands/,$p' "$checkout/docs/keys.md" | grep -oP '^\| `\K(stack rm|[a-z-]+)' | sort -u > commands.txt
-sed -n '/^enum ColumnID/,/^}/s/^    case //p' "$(git -C "$checkout" grep -l 'enum ColumnID' | sed "s|^|$checkout/|")" |
+sed -n '/^enum ColumnID/,/^}/s/^    case //p' "$(git -C "$checkout" grep -l 'enum ColumnID' Sources | sed "s|^|$checkout/|")" |
     sed 's/.* = "\(.*\)"/\1/; s/, /\n/g' | sort > columns.txt
 awk '/^  \//{ path = $1; sub(/:$/, "", path) } /^    (get|put|post|delete|head):$/{ sub(/:/, ""); print toupper($1), path }' \
     "$checkout/docs/dev/openapi.yaml" | sort > routes.txt
@@ -32,8 +35,14 @@ serve() {
     server=$!
     await "docker node ls"
 }
-screen() { tmux -S "$work/tmux" "$@"; }
 see() { await "screen capture-pane -p | grep -q '$1'"; }
+record_commands() {
+    while read -r line; do
+        code=0
+        output=$(eval "skep $line --format json" </dev/null) || code=$?
+        jq -c --arg line "$line" --argjson code $code '{$line, $code, output: .}' <<<"$output"
+    done
+}
 
 serve --nodes 4 --managers 3 --seed 7
 echo password > password.txt
@@ -78,11 +87,10 @@ see node1
 screen send-keys :services Enter
 see IMAGE
 screen send-keys ':columns name image replicas' Enter :q Enter
-see timecheck
+see F2
 screen send-keys ':docker service create -d --name timecheck diamol/ch12-timecheck:1.0' Enter
-see Create
-screen send-keys Enter
-await "grep -q create state/skep/lessons-reached"
+see Cancel
+await "screen send-keys Enter; grep -q create state/skep/lessons-reached"
 screen kill-server
 
 # These commands follow the last snapshot, so a later release must replay them.
@@ -96,11 +104,7 @@ sleep 3
 for path in nodes services tasks networks secrets configs volumes images/json containers/single/json; do
     curl -fsS --unix-socket engine.sock "http://localhost/v1.41/$path" | jq -c --arg path "/$path" '{$path, response: .}'
 done > "$work/responses.jsonl"
-while read -r line; do
-    code=0
-    output=$(eval "skep $line --format json" </dev/null) || code=$?
-    jq -c --arg line "$line" --argjson code $code '{$line, $code, output: .}' <<<"$output"
-done > "$work/commands.jsonl" <<'LINES'
+record_commands > "$work/commands.jsonl" <<'LINES'
 status --exit-code
 status --checks
 why big
@@ -116,7 +120,13 @@ top
 reach
 prune --dry-run
 pull nginx
+rollout history shop_web
+upgrade plan --to 28.0.0
+recover
+network check
 LINES
 kill -KILL $server; wait $server || true
 cp "$checkout"/lessons/{02,28}-*.yml .
 tar --owner 0 --group 0 -czf "$fixtures/home.tar.gz" cluster state ./*.jsonl ./*.yml recording.skep password.txt settings.txt
+
+source "$scripts/record-operations.sh"

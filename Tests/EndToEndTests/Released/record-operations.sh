@@ -1,0 +1,73 @@
+# Part of record.sh. Records one cluster for each kind of unfinished operation, with a backup from
+# before the operation and one from during it.
+
+# The health check makes each new task take a minute, which leaves time to interrupt skep.
+write_stack() {
+    cat > stack.yml <<'STACK'
+version: "3.8"
+services:
+  web:
+    image: web:${TAG:-1.1}
+    depends_on: [db]
+    configs: [settings]
+    healthcheck: {test: "exit 0", interval: 60s}
+    deploy: {replicas: 4, update_config: {failure_action: rollback, monitor: 2s}}
+  db:
+    image: postgres:16
+    volumes: ["data:/data"]
+    deploy: {placement: {constraints: [node.hostname == node4]}}
+volumes: {data: {}}
+configs: {settings: {file: settings.txt}}
+STACK
+    echo color=blue > settings.txt
+}
+has_label() { docker service inspect "$1" --format '{{json .Spec.Labels}}' | grep -q "$2"; }
+kill_when() {
+    skep "${@:2}" &
+    await "$1"
+    kill -KILL $!; wait $! || true
+}
+pause_update() {
+    TAG=1.2 skep deploy -c stack.yml shop
+    await "docker service ps shop_web | grep web:1.2"
+    skep rollout pause shop_web
+}
+
+for operation in canary pause supervise rollback drain rebalance maintenance volume deployment; do
+    mkdir -p "$work/operations/$operation"
+    cd "$work/operations/$operation"
+    export XDG_STATE_HOME=$PWD/state
+    write_stack
+    serve --nodes 4 --managers 1 --seed 7 --speed 20
+    [ $operation != rebalance ] || skep drain node2
+    skep deploy -c stack.yml shop --wait
+    skep activate node2
+    skep backup -o before.tar
+    case $operation in
+        canary) TAG=1.2 skep deploy -c stack.yml shop --steps 1,50% ;;
+        pause) pause_update ;;
+        supervise) pause_update; TAG=1.3 skep deploy -c stack.yml shop; has_label shop_web supervise ;;
+        rollback) pause_update; kill_when "has_label shop_web 'kind.....rollback'" rollout undo shop_web --wait ;;
+        drain) kill_when "has_label shop_web skep.safe-drain" drain node2 --safe ;;
+        rebalance) kill_when "has_label shop_web skep.rebalance" rebalance ;;
+        maintenance) skep maintenance node4 --stop-in-place shop_db -- test -e repaired || true ;;
+        volume)
+            mkfifo progress
+            skep volume move shop_data --to node3 --force 2> progress &
+            grep -q stopping progress
+            kill -KILL $!; wait $! || true
+            rm progress
+            has_label shop_db stoppedReplicas
+            ;;
+        deployment) TAG=1.2 kill_when "has_label shop_web web:1.2" deploy -c stack.yml shop --ordered --atomic ;;
+    esac
+    skep backup -o during.tar
+    record_commands > commands.jsonl <<<"restore before.tar --rehearse"
+    [ $operation != canary ] || record_commands >> commands.jsonl <<'LINES'
+rollout status shop
+restore before.tar --dry-run
+LINES
+    kill -KILL $server; wait $server || true
+done
+cd "$work/operations"
+tar --owner 0 --group 0 -czf "$fixtures/operations.tar.gz" -- *
