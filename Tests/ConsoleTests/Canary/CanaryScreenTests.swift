@@ -29,6 +29,30 @@ struct CanaryScreenTests {
         live.run(.seconds(15))
     }
 
+    @Test(
+        arguments: ["image web myapp:v2", "scale web 3", "drain node4", "canary web myapp:v2"],
+        [1, -1]
+    )
+    mutating func `each Tab highlights the next button on the screen`(command: String, step: Int)
+        throws
+    {
+        live.command(command)
+        let dialog = try #require(live.driver.dialog)
+        let buttons = [Dialog.Focus.cancel, .accept, .alternative, .canary].filter {
+            ($0 != .alternative || dialog.contents.alternative != nil)
+                && ($0 != .canary || dialog.contents.offersCanary)
+        }
+        let start = try #require(buttons.firstIndex(of: dialog.highlighted))
+        for presses in 1...buttons.count {
+            live.type(step == 1 ? "<tab>" : "<shift-tab>")
+            #expect(
+                live.driver.dialog?.highlighted
+                    == buttons[(start + buttons.count + presses * step) % buttons.count]
+            )
+        }
+        #expect(live.driver.dialog?.focus == dialog.focus)
+    }
+
     @Test mutating func `the image dialog starts a canary, and the rollout screen aborts it`()
         throws
     {

@@ -45,14 +45,18 @@ extension ConsoleModel {
         case .escape:
             layer = nil
             return []
-        case .tab: dialog.moveFocus(by: 1)
-        case .backTab: dialog.moveFocus(by: -1)
         case .up: scroll(&dialog, by: -1)
         case .down: scroll(&dialog, by: 1)
         case .enter: return enter(dialog)
         case .control("y") where !dialog.dockerLine.isEmpty: return copy(dialog.dockerLine)
-        case .left where dialog.focus != .field, .right where dialog.focus != .field:
-            dialog.moveFocus(by: key == .left ? -1 : 1)
+        case .left where dialog.focus != .field, .right where dialog.focus != .field, .tab,
+            .backTab:
+            let step = key == .left || key == .backTab ? -1 : 1
+            if lessons.isPressingKey {
+                dialog.moveLessonFocus(by: step)
+            } else {
+                dialog.moveFocus(by: step, entersField: key == .tab || key == .backTab)
+            }
         case .character where dialog.focus != .field: dialog.rejectStrayText()
         default:
             guard dialog.focus == .field, dialog.field.handle(key) else { break }

@@ -204,14 +204,32 @@ struct Dialog: Sendable {
 
     mutating func keepFocus() { hasMoved = true }
 
-    mutating func moveFocus(by step: Int) {
-        defer { (hasMoved, isUnread) = (true, false) }
-        hasStrayText = false
-        var order: [Focus] = hasField ? [.field, .cancel] : [.cancel]
-        if isReady { order.append(.accept) }
-        if isReady, contents.alternative != nil { order.append(.alternative) }
-        if isReady, contents.offersCanary { order.append(.canary) }
-        let index = order.firstIndex(of: focus) ?? 0
+    /// The buttons that can be pressed, from left to right.
+    private var buttons: [Focus] {
+        guard isReady else { return [.cancel] }
+        return [.cancel, .accept] + (contents.alternative == nil ? [] : [.alternative])
+            + (contents.offersCanary ? [.canary] : [])
+    }
+
+    /// The button that Enter presses, or the field while its text is invalid.
+    var highlighted: Focus { focus == .field && isReady ? .accept : focus }
+
+    /// Highlights the next button to the right, or to the left for a negative step.
+    ///
+    /// With `entersField`, the field gets the keys whenever the main button is highlighted.
+    mutating func moveFocus(by step: Int, entersField: Bool) {
+        moveFocus(from: highlighted, by: step, in: buttons + (hasField && !isReady ? [.field] : []))
+        if focus == .accept, hasField, entersField { focus = .field }
+    }
+
+    /// Moves the focus in the order that lesson files rely on, which has the field before Cancel.
+    mutating func moveLessonFocus(by step: Int) {
+        moveFocus(from: focus, by: step, in: (hasField ? [.field] : []) + buttons)
+    }
+
+    private mutating func moveFocus(from start: Focus, by step: Int, in order: [Focus]) {
+        (hasMoved, isUnread, hasStrayText) = (true, false, false)
+        let index = order.firstIndex(of: start) ?? 0
         focus = order[(index + step + order.count) % order.count]
     }
 }

@@ -75,8 +75,7 @@ extension Painter {
             buttons.append((.alternative, alternative.verb))
         }
         if dialog.contents.offersCanary { buttons.append((.canary, "Canary")) }
-        // While the field has the focus, Enter presses the main button.
-        let focus = dialog.focus == .field && dialog.isReady ? .accept : dialog.focus
+        let focus = dialog.highlighted
         var column = rect.column
         for (button, verb) in buttons {
             let usual: StyleRole = button == .cancel ? .text : (dialog.isReady ? ready : .off)
