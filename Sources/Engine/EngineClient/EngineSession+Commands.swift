@@ -16,6 +16,8 @@ extension EngineSession {
         try checkContact()
         defer {
             schedule.expectChange()
+            // The event stream may not be open yet.
+            if let list = command.rarelyReadList { schedule.reload(list, changedAt: .now) }
             nudge.yield()
         }
         switch command {
@@ -178,6 +180,17 @@ extension EngineSession {
         _ = try await connection.unverified.send(EngineRequest(.post, "/swarm/unlock", body: body))
         schedule = ReadSchedule(now: .now)
         nudge.yield()
+    }
+}
+
+extension ClusterCommand {
+    fileprivate var rarelyReadList: EngineList? {
+        switch self {
+        case .createNetwork, .removeNetwork: .networks
+        case .createSecret, .updateSecret, .removeSecret: .secrets
+        case .createConfig, .updateConfig, .removeConfig: .configs
+        default: nil
+        }
     }
 }
 

@@ -29,6 +29,8 @@ struct ReadSchedule: Sendable {
     static let mostNamed = 50
 
     private var marked = Set(EngineList.allCases)
+    /// When each list last changed, because a read that began earlier may not show the change.
+    private var changedAt: [EngineList: Instant] = [:]
     private var touched: Set<ServiceID> = []
     private var shaken: Set<NodeID> = []
     private var warm: [ServiceID: Instant] = [:]
@@ -124,7 +126,7 @@ struct ReadSchedule: Sendable {
         failures = 0
         switch read {
         case .list(let kind):
-            marked.remove(kind)
+            if changedAt[kind] ?? start <= start { marked.remove(kind) }
             switch kind {
             case .services: servicesDue = start + max(Self.calmPace, took * 20)
             case .nodes: nodesDue = start + max(Self.nodesPace, took * 20)
@@ -177,6 +179,12 @@ struct ReadSchedule: Sendable {
     /// Schedules a reload of the lists that a command is about to change.
     mutating func expectChange() { marked.formUnion([.services, .nodes, .cluster, .volumes]) }
 
+    /// Schedules a reload of a list that is otherwise read only once a minute.
+    mutating func reload(_ list: EngineList, changedAt time: Instant) {
+        marked.insert(list)
+        changedAt[list] = time
+    }
+
     /// Schedules a changed service's tasks to be read now and polled for a while.
     mutating func touch(_ service: ServiceID, at now: Instant) {
         touched.insert(service)
@@ -202,9 +210,9 @@ struct ReadSchedule: Sendable {
             marked.insert(.services)
             if event.action != "remove", let id = ServiceID(event.id) { touch(id, at: now) }
         case "network" where ["create", "remove", "destroy", "update"].contains(event.action):
-            marked.insert(.networks)
-        case "secret": marked.insert(.secrets)
-        case "config": marked.insert(.configs)
+            reload(.networks, changedAt: now)
+        case "secret": reload(.secrets, changedAt: now)
+        case "config": reload(.configs, changedAt: now)
         case "volume" where ["create", "destroy"].contains(event.action):
             volumesDue = max(now, volumesFrom)
         // Ignore exec events, which health checks generate constantly.
