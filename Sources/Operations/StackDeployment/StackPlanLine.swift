@@ -68,13 +68,17 @@ extension StackNote {
             StackPlanLine(
                 message: risk.message,
                 kind: nil,
-                values: [services.joined(separator: ", ")]
+                values: [services.joined(separator: ", ")] + risk.values
             )
         }
     }
 }
 
 extension DowntimeRisk {
+    fileprivate var values: [String] {
+        if case .traefikBypass(let label) = self { [label.rawValue] } else { [] }
+    }
+
     fileprivate var message: String {
         switch self {
         case .singleReplica:
@@ -82,7 +86,7 @@ extension DowntimeRisk {
         case .noHealthCheck:
             "%@: a published port without a health check can get requests before it is ready. Add one, unless the image has one."
         case .traefikBypass:
-            "%@: Traefik bypasses the virtual IP and can keep using stopped tasks. Set the label traefik.swarm.lbswarm=true."
+            "%@: Traefik bypasses the virtual IP and can keep using stopped tasks. Set the label %@=true."
         }
     }
 }

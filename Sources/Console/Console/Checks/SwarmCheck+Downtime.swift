@@ -1,3 +1,4 @@
+import Basics
 import Localization
 import Operations
 import SwarmModel
@@ -27,9 +28,18 @@ extension SwarmCheck {
             .note,
             "Traefik routes that bypass the virtual IP",
             reason: "Traefik polls the tasks every 15 seconds, so it can keep using a stopped task",
-            fix: "docker service update --label-add traefik.swarm.lbswarm=true SERVICE",
-            subjects: subjects(with: .traefikBypass)
-        ),
+            fix: "route to the virtual IP"
+        ) { context in
+            context.services.compactMap { service in
+                TraefikLabel(missingIn: service.userSpec).map { label in
+                    context.subject(
+                        service,
+                        command:
+                            "docker service update --label-add \(label.rawValue)=true \(service.name)"
+                    )
+                }
+            }
+        },
     ]
 
     private static func subjects(with risk: DowntimeRisk)

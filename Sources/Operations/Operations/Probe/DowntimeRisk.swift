@@ -2,7 +2,12 @@ package import SwarmModel
 
 /// A setting that loses requests during an update, as far as the spec alone shows it.
 package enum DowntimeRisk: Hashable, CaseIterable, Sendable {
-    case singleReplica, noHealthCheck, traefikBypass
+    case singleReplica, noHealthCheck
+    /// Setting the label to `true` makes Traefik use the service's virtual IP.
+    case traefikBypass(TraefikLabel)
+
+    package static let allCases: [Self] =
+        [.singleReplica, .noHealthCheck] + TraefikLabel.allCases.map(traefikBypass)
 
     package func applies(to spec: ServiceSpec) -> Bool {
         guard !spec.mode.isJob else { return false }
@@ -13,15 +18,7 @@ package enum DowntimeRisk: Hashable, CaseIterable, Sendable {
                 && spec.task.container.mounts.allSatisfy(\.readOnly)
         case .noHealthCheck:
             return spec.endpoint?.ports.isEmpty == false && !spec.task.container.hasHealthCheck
-        case .traefikBypass:
-            // The name of the label depends on the version of Traefik.
-            let usesVirtualIP = ["traefik.docker.lbswarm", "traefik.swarm.lbswarm"].contains {
-                spec.labels[$0] == "true"
-            }
-            return !usesVirtualIP && spec.labels["traefik.enable"] != "false"
-                && spec.labels.keys.contains {
-                    $0.hasPrefix("traefik.") && $0.contains(".loadbalancer.")
-                }
+        case .traefikBypass(let label): return TraefikLabel(missingIn: spec) == label
         }
     }
 }
