@@ -291,7 +291,11 @@ let suites: [Target] = [
     tests("SwarmStore", ["SwarmStore"]),
     tests("SwarmWorld", ["SwarmWorld"]),
 
-    tests("Compose", ["Compose", "ProgramKit"], exclude: ["Cases"]),
+    tests(
+        "Compose",
+        ["Compose", "DockerCommands", "EngineClient", "ProgramKit"],
+        exclude: ["Cases"]
+    ),
     tests("DockerCommands", ["DockerCommands"]),
     tests("EngineAPI", ["EngineAPI"]),
     tests(
@@ -332,12 +336,12 @@ let suites: [Target] = [
     tests("Tidy", []),
     // The fuzzer needs testable imports, so only `make fuzz-parsers` can build it.
     Context.environment["SKEP_LIBFUZZER"] == nil
-        ? tests("Parser", parsers, exclude: ["LibFuzzer.swift", "limits.dict"])
+        ? tests("Parser", parsers, exclude: ["LibFuzzer.swift", "limits.dict", "Samples"])
         : .executableTarget(
             name: "ParserFuzzer",
             dependencies: parsers,
             path: "Tests/ParserTests",
-            exclude: ["FindingTests.swift", "MutationTests.swift", "limits.dict"],
+            exclude: ["FindingTests.swift", "MutationTests.swift", "limits.dict", "Samples"],
             swiftSettings: house + [.unsafeFlags(["-parse-as-library"])]
         ),
 ]

@@ -106,6 +106,7 @@ struct SuggestedFixTests {
             cause:
                 "\(create) --label traefik.http.services.web.loadbalancer.server.port=80 plain:1.0"
         ),
+        Problem(check: "marker", cause: "\(create) --label skep.canary=edited plain:1.0"),
         Problem(check: "managers", managers: 2, choices: ["WORKER": "node3"]),
         Problem(check: "managers", managers: 3, choices: ["WORKER": "node4", "MANAGER": "node3"]) {
             try $0.power(false, "node3")
@@ -193,6 +194,30 @@ struct SuggestedFixTests {
         #expect(fix.contains("--label-") == expected.contains("--label-"))
         try swarm.follow(fix, choosing: ["NODE": "node3"])
         #expect(swarm.world.store.taskTally.running == 1)
+    }
+
+    @Test(
+        arguments: [
+            ("", "traefik.swarm.lbswarm"), ("-l traefik.swarm.network=a", "traefik.swarm.lbswarm"),
+            ("-l traefik.docker.network=a", "traefik.docker.lbswarm"),
+            ("--endpoint-mode dnsrr", nil), ("-l traefik.docker.LBSwarm=false", nil),
+            ("-l traefik.http.services.web.loadBalancer.sticky.cookie=true", nil),
+        ] as [(String, String?)]
+    )
+    func `suggests a Traefik label only if the route keeps working`(flags: String, label: String?)
+        throws
+    {
+        var swarm = try TestSwarm()
+        try swarm.docker(
+            "\(Self.create) -l traefik.http.services.web.loadbalancer.server.port=80 \(flags) plain:1.0"
+        )
+        let finding = SwarmChecks(swarm.snapshot, at: swarm.now).all.first {
+            $0.check == "traefik-bypasses-vip"
+        }
+        #expect(
+            finding?.subjects.first?.command.text
+                == label.map { "docker service update --label-add \($0)=true web" }
+        )
     }
 
     @Test func `shows the values that the nodes have and the plugin that they lack`() throws {

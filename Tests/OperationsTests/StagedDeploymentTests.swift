@@ -9,7 +9,9 @@ struct StagedDeploymentTests {
 
     init() throws {
         cluster = try TestCluster()
-        for name in ["db", "web"] { try cluster.create(name, replicas: 2) }
+        for name in ["db", "web"] {
+            try cluster.create(name, replicas: 2) { $0.labels[StackLabel.namespace] = "s" }
+        }
     }
 
     private var record: DeploymentRecord? { DeploymentRecord(of: "s", in: cluster.store) }
@@ -31,7 +33,7 @@ struct StagedDeploymentTests {
         ].map { name, image in
             let stored = cluster.store.service(named: name)?.userSpec
             var spec = stored ?? ServiceSpec(name: name)
-            spec.task.container.image = image
+            (spec.task.container.image, spec.labels[StackLabel.namespace]) = (image, "s")
             if name == "migrate" {
                 (spec.mode, spec.task.restart) = (
                     .replicatedJob(maxConcurrent: 1, totalCompletions: 1),

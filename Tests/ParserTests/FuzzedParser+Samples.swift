@@ -45,6 +45,19 @@ extension FuzzedParser {
                         + "0;12;5M\u{1B}[1;5A".utf8
                 ]
             case .logs: Self.logSamples
+            case .record:
+                try Self.files(in: "Tests/ParserTests/Samples", ending: ".jsonl").flatMap {
+                    $0.split(separator: 10)
+                }.map { Array($0) }
+                    + Self.bytes(
+                        "1,0,pause,5,0,stop-first",
+                        "replicas=3",
+                        "active,canceling",
+                        "1,25%",
+                        "2m",
+                        "1"
+                    )
+            case .backup: try Self.files(in: "Tests/ParserTests/Samples", ending: "backup.json")
             case .classroom:
                 Self.bytes("at first-service 1 5 30 a.sock", String(repeating: "a", count: 50))
             }

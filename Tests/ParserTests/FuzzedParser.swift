@@ -22,7 +22,7 @@ import SwarmStore
 /// A parser may reject any input. It must not crash, hang or run out of memory.
 enum FuzzedParser: String, CaseIterable {
     case stack, env, template, json, lesson, theme, recording, docker, shell, regex, keys, logs
-    case classroom
+    case classroom, record, backup
 
     /// Parses the bytes, and evaluates the result where a command would.
     ///
@@ -48,13 +48,15 @@ enum FuzzedParser: String, CaseIterable {
         case .regex: return Self.search(text)
         case .keys: return Self.decodeKeys(bytes)
         case .logs: return Self.readLogs(bytes)
+        case .record: return Self.readRecord(text)
+        case .backup: return (try? Self.restore(bytes)) != nil
         case .classroom:
             let fields = text.split(separator: " ").map(String.init)
             return ClassLine.Location(fields)?.fields != nil || ClassCode(text) != nil
         }
     }
 
-    private static let epoch = WallTime(nanoseconds: 1_800_000_000_000_000_000)
+    static let epoch = WallTime(nanoseconds: 1_800_000_000_000_000_000)
 
     private static func loadStack(_ stack: [UInt8], env: [UInt8]) -> Bool {
         [StackRules.stack, .compose].count { rules in

@@ -257,8 +257,10 @@ struct MaintenanceCommand: AsyncParsableCommand {
         }
         if !parts.command.isEmpty { plan.command = parts.command }
         guard !plan.command.isEmpty else {
+            let store = await nodes.session.snapshot().store
+            let names = plan.stops.map { NodeID($0.id).flatMap(store.node)?.displayName ?? $0.name }
             throw Failure(
-                "this maintenance began on another machine, and the cluster does not store its command. "
+                "this machine has no command for the maintenance of \(names.joined(separator: ", ")). "
                     + "Run skep maintenance --resume -- COMMAND."
             )
         }

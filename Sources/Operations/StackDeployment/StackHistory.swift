@@ -105,7 +105,7 @@ package struct StackHistory: Sendable {
         for id in services.flatMap({ $0.spec.task.networks.map(\.target) }) {
             record.networks["\(id)"] = store.network(id)?.name
         }
-        record.number = (history.records.last?.number ?? 0) + 1
+        record.number = history.nextNumber
         var (retries, mayExist) = (0, false)
         while true {
             do throws(EngineError) {
@@ -141,5 +141,5 @@ package struct StackHistory: Sendable {
         (try? await Task.sleep(for: .seconds(1))) != nil
     }
 
-    private var nextNumber: Int { (records.last?.number ?? 0) + 1 }
+    var nextNumber: Int { (records.last?.number ?? 0) + 1 }
 }

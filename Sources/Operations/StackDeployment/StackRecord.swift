@@ -92,6 +92,7 @@ extension StackRecord {
             changes: texts("Changes"),
             services: nil
         )
+        guard hasValidNumber else { return nil }
         outcome = config.spec.labels[Self.outcomeLabel].flatMap(ReleaseOutcome.init) ?? .unknown
         guard json["Version"]?.integer == Int64(Self.version), let specs = json["Services"] else {
             return

@@ -52,6 +52,7 @@ private struct OperationScenarioWriter {
 
     private mutating func service(_ name: String) -> ServicePlan {
         var spec = ServiceSpec(name: name)
+        spec.labels[StackLabel.namespace] = SimulatedOperator.stack
         spec.task.container.image = image(isGood: true)
         spec.mode = draw.choice([
             (3, .replicated(replicas: 1)), (6, .replicated(replicas: UInt64(draw.number(2...5)))),

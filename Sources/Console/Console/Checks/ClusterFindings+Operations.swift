@@ -7,7 +7,6 @@ import SwarmStore
 // Findings about skep's own operations: temporary changes to service specs, and `skep maintenance`.
 extension ClusterFinding {
     static func aboutMarker(of service: Service, in store: Store) -> ClusterFinding? {
-        guard let marker = service.spec.marker else { return nil }
         func finding(_ kind: Kind, _ text: LocalizedText, _ fix: String) -> ClusterFinding {
             let id = service.id.description
             return ClusterFinding(
@@ -17,6 +16,17 @@ extension ClusterFinding {
                 name: service.name,
                 message: text,
                 reason: fix
+            )
+        }
+        guard let marker = service.spec.marker else {
+            guard let label = service.spec.invalidMarkerLabel else { return nil }
+            // Removing a label would give one more task the release of a paused update.
+            let first =
+                service.spec.isPausedByOperator ? "roll back or resume the update, then " : ""
+            return finding(
+                .marker,
+                "has an invalid \(label) label, which skep ignores",
+                first + "run docker service update --label-rm \(label) \(service.name)"
             )
         }
         let node = marker.node.flatMap { store.node($0) }?.displayName ?? "NODE"
@@ -83,7 +93,7 @@ extension ClusterFinding {
                     : "the deployment by \(progress.author) stopped in wave \(progress.wave) of \(progress.waves)",
                 reason: isActive
                     ? ""
-                    : "deploy again to resume it, or run skep rollout abort \(record.stack) to undo it"
+                    : "deploy again to resume it, or run skep rollout abort \(QuotedCommand.quoted(record.stack)) to undo it"
             )
         }
     }

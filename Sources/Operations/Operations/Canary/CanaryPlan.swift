@@ -76,6 +76,9 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
         self.isManual = isManual || bake == nil && !hasGates
     }
 
+    /// Whether a user could have entered this plan, which decoding does not check.
+    var isValid: Bool { (try? Self(steps: steps, bake: bake)) != nil }
+
     /// Whether the plan is an ordinary update, with nothing to wait for.
     var isEmpty: Bool { partial.isEmpty && bake == .zero && !hasGates }
 

@@ -22,6 +22,7 @@ package struct CanaryState: Hashable, Codable, Sendable {
     var isFull = false
 
     package var isAtLastStep: Bool { plan.isLast(step) }
+    var isValid: Bool { plan.isValid && (0...plan.count).contains(step) }
 }
 
 extension ServiceSpec {

@@ -147,7 +147,10 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         local: MaintenancePlan?
     ) -> MaintenancePlan? {
         guard var recorded else { return local?.isInCluster == true ? nil : local }
-        guard let local, local.startedAt == recorded.startedAt else { return recorded }
+        // The user gave the command for these nodes only, and other clients can edit the record.
+        guard let local, local.startedAt == recorded.startedAt,
+            local.stops.map(\.id) == recorded.stops.map(\.id)
+        else { return recorded }
         recorded.command = local.command
         return recorded.position.lexicographicallyPrecedes(local.position) ? local : recorded
     }

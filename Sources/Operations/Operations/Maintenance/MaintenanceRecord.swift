@@ -31,7 +31,7 @@ package struct MaintenanceRecord: Sendable {
             plan.version == MaintenancePlan.currentVersion
         else { return nil }
         self.config = config
-        self.plan = plan
+        self.plan = plan.withoutCommand
         owner = config.spec.labels[Self.ownerLabel] ?? ""
     }
 

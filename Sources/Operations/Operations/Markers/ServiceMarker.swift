@@ -44,8 +44,10 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// The marker labels in order of precedence.
     ///
     /// skep's first release wrote both the rebalance label and the drain label during a rebalance.
-    private static let labels = [Kind.rebalance, .drain, .maintenance, .pause, .canary, .volume]
-        .map(\.label)
+    fileprivate static let labels = [
+        Kind.rebalance, .drain, .maintenance, .pause, .canary, .volume,
+    ]
+    .map(\.label)
 
     package let kind: Kind
     package var node: NodeID?
@@ -74,14 +76,21 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         self.constraints = constraints
     }
 
-    fileprivate init?(of spec: ServiceSpec) {
-        guard let label = Self.labels.first(where: { spec.labels[$0] != nil }),
-            let text = spec.labels[label],
+    fileprivate init?(label: String, of spec: ServiceSpec) {
+        guard let text = spec.labels[label],
             let marker = (try? JSONValue(bytes: Array(text.utf8)).decoded(Self.self))
                 ?? Self(legacyLabel: label, of: spec),
-            marker.kind.label == label
+            marker.kind.label == label, marker.isValid
         else { return nil }
         self = marker
+    }
+
+    /// Whether skep could have written this marker, because any client can edit a label.
+    private var isValid: Bool {
+        guard kind == .canary ? canary?.isValid == true : canary == nil else { return false }
+        let update = savedUpdate ?? .standard
+        return stoppedReplicas ?? 0 <= Int32.max && (0...1).contains(update.maxFailureRatio)
+            && update.delay >= .zero && update.monitor ?? .zero >= .zero
     }
 
     package static func constraint(avoiding node: NodeID) -> String { "node.id != \(node)" }
@@ -145,7 +154,19 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
 }
 
 extension ServiceSpec {
-    package var marker: ServiceMarker? { ServiceMarker(of: self) }
+    package var marker: ServiceMarker? {
+        for label in ServiceMarker.labels {
+            if let marker = ServiceMarker(label: label, of: self) { return marker }
+        }
+        return nil
+    }
+
+    /// A marker label that skep ignores, because its value is invalid.
+    package var invalidMarkerLabel: String? {
+        ServiceMarker.labels.first {
+            labels[$0] != nil && ServiceMarker(label: $0, of: self) == nil
+        }
+    }
 
     package var withoutMarker: ServiceSpec { marker?.removed(from: self).withoutMarker ?? self }
 

@@ -24,6 +24,11 @@ package protocol HistoryEntry {
     var restores: Int? { get }
 }
 
+extension HistoryEntry {
+    /// Whether later entries can be numbered from this one, which any client could have stored.
+    package var hasValidNumber: Bool { (1...Int(Int32.max)).contains(number) }
+}
+
 extension Array where Element: HistoryEntry {
     /// The newest entry before the last one that a rollback may restore.
     ///

@@ -29,7 +29,7 @@ package struct ReleaseRecord: Codable, Sendable {
     init?(of service: ServiceID, in store: Store) {
         guard let config = Self.configs(of: service, in: store).last,
             let record = try? JSONValue(bytes: config.spec.data).decoded(Self.self),
-            record.version == Self.currentVersion
+            record.version == Self.currentVersion, record.releases.allSatisfy(\.hasValidNumber)
         else { return nil }
         self = record
         // Each skep session measures time from its own starting point, so shift the stored times to

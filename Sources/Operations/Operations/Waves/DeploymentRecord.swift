@@ -49,19 +49,23 @@ package struct DeploymentRecord: Sendable {
 
     package init?(of stack: String, in store: Store) {
         guard let config = store.config(named: Self.name(of: stack)) else { return nil }
-        self.init(config)
+        self.init(config, in: store)
     }
 
-    private init?(_ config: Config) {
+    private init?(_ config: Config, in store: Store) {
         guard let text = config.spec.labels[Self.progressLabel], let stack = config.stack,
-            let progress = try? JSONValue(bytes: Array(text.utf8)).decoded(Progress.self),
-            progress.version == Self.currentVersion
+            var progress = try? JSONValue(bytes: Array(text.utf8)).decoded(Progress.self),
+            progress.version == Self.currentVersion, config.name == Self.name(of: stack)
         else { return nil }
+        // Any client can edit the record, so it must not make an undo change services of others.
+        progress.baselines.removeAll {
+            store.service(named: $0.name).map { $0.stack != stack } ?? false
+        }
         (self.stack, self.progress, self.config) = (stack, progress, config)
     }
 
     package static func all(in store: Store) -> [DeploymentRecord] {
-        store.configs.compactMap { Self($0) }
+        store.configs.compactMap { Self($0, in: store) }
     }
     package static func isRecord(_ config: Config) -> Bool {
         config.spec.labels[progressLabel] != nil

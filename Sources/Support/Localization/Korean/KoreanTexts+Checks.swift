@@ -124,6 +124,8 @@ extension KoreanTexts {
             skep의 임시 변경이 남아 있음 (%@)
         is pinned to %@ by a maintenance run that did not finish
             끝나지 않은 유지보수 때문에 %@에 고정되어 있음
+        has an invalid %@ label, which skep ignores
+            %@ 레이블이 올바르지 않아 skep이 무시합니다
         is rolling back with a temporary update config
             임시 업데이트 설정으로 롤백 중
         is updating with Swarm's automatic rollback disabled

@@ -1,0 +1,121 @@
+import Basics
+import ClusterSession
+import Console
+import SwarmModel
+import SwarmStore
+
+@testable import Operations
+@testable import StackDeployment
+
+// The readers of the labels, configs and backups in which skep stores its own state.
+extension FuzzedParser {
+    private static let now = Moment.zero + .seconds(3_600)
+
+    /// Stores the text in each of skep's labels and configs, and continues the work they describe.
+    static func readRecord(_ text: String) -> Bool {
+        let labels = [
+            "safe-drain", "rebalance", "maintenance", "rollout", "canary", "volume-move", "overlap",
+            "canary.steps", "canary.bake",
+        ]
+        var store = cluster(
+            labels: Dictionary(uniqueKeysWithValues: labels.map { ("skep." + $0, text) })
+        )
+        let service = store.services[0]
+        var random = SeededGenerator(seed: 2)
+        for (name, label, value, data) in [
+            ("skep-maintenance", "skep.maintenance", text, ""),
+            ("skep-deploying.shop", "skep.deploying", text, ""),
+            ("skep-releases.1", "skep.releases", "\(service.id)", text),
+            ("shop_deploy.1", "skep.deploy", "1", text),
+            ("shop_deploy.2", "skep.deploy", text, #"{"Time":"2026-01-01T00:00:00Z"}"#),
+        ] {
+            let labels = [label: value, StackLabel.namespace: "shop"]
+            store.put(
+                Config(
+                    id: ConfigID(using: &random),
+                    spec: ConfigSpec(name: name, labels: labels, data: Array(data.utf8))
+                )
+            )
+        }
+        let snapshot = ClusterSnapshot(
+            store: store,
+            now: now,
+            epoch: epoch,
+            source: .live(context: "a"),
+            managers: ManagersSummary(nodes: store.nodes)
+        )
+        _ = SwarmChecks(snapshot, at: epoch).page(width: 80)
+        _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)
+        _ = try? SwarmBackup(store, now: now, time: epoch)
+        let history = StackHistory(of: "shop", in: store)
+        _ = (history.previousGood(in: store, now: now), history.nextNumber)
+        for command in nextCommands(for: service, in: snapshot) {
+            _ = ReleaseBookkeeping(around: command, in: store, now: now)
+        }
+        return service.spec.marker != nil
+    }
+
+    private static func nextCommands(for service: Service, in snapshot: ClusterSnapshot)
+        -> [ClusterCommand]
+    {
+        let store = snapshot.store
+        var supervisor = RolloutSupervisor()
+        supervisor.add(service)
+        let plan = MaintenanceRecord(in: store)?.plan
+        precondition(plan?.command.isEmpty != false, "a command was read from the cluster")
+        let operations: [any ClusterOperation] = [
+            supervisor, MarkerCleanup(store), VolumeMove(aborting: service, owner: "a"),
+            SafeDrain(store.nodes[0], parallelism: plan?.manner.parallelism ?? 1, in: store),
+        ]
+        var commands = [UpdatePause.resume(service, in: store, now: now)]
+        for var operation in operations { commands += operation.step(store, now: now) }
+        commands += Canary(of: service, in: store, now: now)?.promotion() ?? []
+        commands += DeploymentRecord.all(in: store).flatMap(\.progress.baselines).compactMap {
+            $0.undo(in: store)
+        }
+        if let rollback = try? Rollback(of: service, in: store, now: now) {
+            commands.append(rollback.command)
+        }
+        return commands
+    }
+
+    /// Plans a restore onto an empty swarm, and onto one that has a service of the backup.
+    static func restore(_ bytes: [UInt8]) throws {
+        let (backup, store) = (try SwarmBackup(json: bytes), cluster(labels: [:]))
+        for target in [store, Store(cluster: store.cluster)] {
+            _ = try RestorePlan(backup, .init(), in: target, now: now)
+        }
+    }
+
+    /// A node that runs `shop_web`, of whose four tasks one is updated.
+    private static func cluster(labels: [String: String]) -> Store {
+        var random = SeededGenerator(seed: 1)
+        var store = Store(cluster: Cluster(id: ClusterID(using: &random)))
+        store.beginTransaction()
+        var node = Node(
+            id: NodeID(using: &random),
+            spec: NodeSpec(),
+            description: NodeDescription(hostname: "node1")
+        )
+        (node.spec.labels, node.status.state) = (labels, .ready)
+        store.put(node)
+        let id = ServiceID(using: &random)
+        for slot in 1...4 {
+            var spec = ServiceSpec(name: "shop_web", mode: .replicated(replicas: 4))
+            spec.labels = labels.merging([StackLabel.namespace: "shop"]) { $1 }
+            spec.task.container.image = slot < 4 ? "web:1.1" : "web:1.2"
+            let service = Service(id: id, spec: spec)
+            var task = SwarmTask(
+                id: TaskID(using: &random),
+                service: service,
+                slot: slot,
+                nodeID: node.id,
+                now: .zero
+            )
+            task.status.state = .running
+            store.put(service)
+            store.create(task)
+        }
+        return store
+    }
+}
