@@ -56,14 +56,20 @@ final class StandInEngine: Sendable {
         _ files: [String],
         _ environment: [String: String]
     ) async throws -> (sent: JSONValue?, said: String) {
+        let deploy = ["stack", "deploy", "--detach", "--resolve-image", "never"]
+        return try await docker(deploy + files.flatMap { ["-c", $0] } + ["shop"], environment)
+    }
+
+    func docker(_ arguments: [String], _ environment: [String: String] = [:]) async throws -> (
+        sent: JSONValue?, said: String
+    ) {
         requests.withLock { $0 = [] }
         let own = [
             "PATH": ProcessInfo.processInfo.environment["PATH"] ?? "",
             "DOCKER_HOST": "unix://\(directory.path)/s", "DOCKER_CONFIG": directory.path,
         ]
         let result = try await Command(
-            ["docker", "stack", "deploy", "--detach", "--resolve-image", "never"]
-                + files.flatMap { ["-c", $0] } + ["shop"],
+            ["docker"] + arguments,
             environment: environment.merging(own) { _, own in own }
         ).run()
         guard result.code == 0 else { return (nil, result.errors) }

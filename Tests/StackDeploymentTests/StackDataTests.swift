@@ -66,6 +66,32 @@ import Testing
         #expect(await session.commands == [])
     }
 
+    @Test func `a changed template driver is reported, and applied by a renewal`() async throws {
+        let session = StubSession()
+        _ = try await session.deploy(keyed(), as: "s")
+        let text = Self.text.replacing(".txt}", with: ".txt, template_driver: golang}")
+        let changed = try stack(text, files: ["key.txt": "old", "conf.txt": "old"])
+        #expect(
+            try await session.plan(changed, as: "s").count {
+                $0.hasSuffix("differs: template_driver")
+            } == 2
+        )
+        _ = try await session.deploy(changed, as: "s", StackOptions(renewsData: true))
+        _ = try await session.deploy(changed, as: "s")
+        let store = await session.store
+        #expect(
+            store.service(named: "s_a")?.spec.task.container.configs.map(\.name) == ["s_conf-v2"]
+        )
+        #expect(store.secret(named: "s_key-v2")?.spec.templating?.name == "golang")
+    }
+
+    @Test func `leaves the check of a secret's driver to the engine`() async throws {
+        let session = StubSession()
+        let text = Self.text.replacing("file: key.txt", with: "driver: vault")
+        _ = try await session.deploy(stack(text, files: ["conf.txt": "a"]), as: "s")
+        #expect(await session.store.secret(named: "s_key")?.spec.driver?.name == "vault")
+    }
+
     @Test func `the plan shows that the old file restores the original objects`() async throws {
         let session = StubSession()
         _ = try await session.deploy(keyed(), as: "s")

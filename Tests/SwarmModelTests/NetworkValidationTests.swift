@@ -88,9 +88,7 @@ import Testing
             return DataValidation.rejection(of: spec)?.message
         }
         #expect(rejection("") == invalid("secret driver must have a name"))
-        #expect(
-            rejection("nosuch") == "rpc error: code = Unknown desc = plugin \"nosuch\" not found"
-        )
+        #expect(rejection("vault") == nil)
     }
 
     @Test func `SEC-4 only the labels of secrets and configs can be updated`() {

@@ -26,7 +26,6 @@ struct DataRotating {
         let name = rotation.newName
         let store = await session.snapshot().store
         let users = rotation.users(in: store)
-        let labels = rotation.labels(in: store)
         let creation = "Creating \(rotation.kind.rawValue) \(name)"
         let lines = [creation] + users.map { "Updating service \($0.name) (id: \($0.id))" }
         var next = 0
@@ -47,9 +46,7 @@ struct DataRotating {
             let bytes = try contents.get()
             guard begins() else { return end() }
             let made = try await session.performUnlessCalledOff(
-                rotation.kind == .secret
-                    ? .createSecret(SecretSpec(name: name, labels: labels, data: .plain(bytes)))
-                    : .createConfig(ConfigSpec(name: name, labels: labels, data: bytes))
+                rotation.creation(with: bytes, in: store)
             )
             guard let id = made.createdID else {
                 throw EngineError(

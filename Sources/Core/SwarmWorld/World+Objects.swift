@@ -1,3 +1,4 @@
+import Agents
 import Basics
 import SwarmModel
 import SwarmStore
@@ -8,6 +9,10 @@ extension World {
     /// - Source: SEC-1, SEC-2, SEC-3.
     mutating func createSecret(_ spec: SecretSpec) throws(EngineError) -> CommandOutcome {
         if let rejection = DataValidation.rejection(of: spec) { throw rejection }
+        // Simulated nodes have no secret drivers. A forecast cannot know those of a real swarm.
+        if let driver = spec.driver, agents.replicas != .forecast {
+            throw .rpc(.unknown, "plugin \(goQuoted(driver.name)) not found")
+        }
         if store.secret(named: spec.name) != nil {
             throw .rpc(.alreadyExists, "secret \(spec.name) already exists")
         }

@@ -57,6 +57,8 @@ enum EngineCommand: Sendable {
         case .createNetwork(let spec):
             var body = try JSONValue(encoding: spec)
             body["CheckDuplicate"] = .bool(true)
+            // Drivers such as macvlan default to a network that exists only on this manager.
+            if spec.driverName != "overlay" { body["Scope"] = "swarm" }
             self = .request(EngineRequest(.post, "/networks/create", body: body))
         case .removeNetwork(let id): self = .request(EngineRequest(.delete, "/networks/\(id)"))
         case .createSecret(let spec):
@@ -64,12 +66,11 @@ enum EngineCommand: Sendable {
                 self = .impossible("the secret's data is not available")
                 return
             }
-            self = try Self.creation(of: "secrets", spec.name, spec.labels, data)
+            self = try Self.creation(of: "secrets", EngineSecretRequest(spec, data: data))
         case .updateSecret(let id, let version, let labels):
             self = Self.labeling("/secrets/\(id)", version, labels)
         case .removeSecret(let id): self = .request(EngineRequest(.delete, "/secrets/\(id)"))
-        case .createConfig(let spec):
-            self = try Self.creation(of: "configs", spec.name, spec.labels, spec.data)
+        case .createConfig(let spec): self = try Self.creation(of: "configs", spec)
         case .updateConfig(let id, let version, let labels):
             self = Self.labeling("/configs/\(id)", version, labels)
         case .removeConfig(let id): self = .request(EngineRequest(.delete, "/configs/\(id)"))
@@ -89,9 +90,7 @@ enum EngineCommand: Sendable {
     private static func creation(of spec: ServiceSpec) throws -> EngineCommand {
         var spec = spec
         spec.task.container.image = ImageReference.tagged(spec.task.container.image)
-        return .request(
-            EngineRequest(.post, "/services/create", body: try JSONValue(encoding: spec))
-        )
+        return try creation(of: "services", spec)
     }
 
     private static func update(
@@ -113,16 +112,8 @@ enum EngineCommand: Sendable {
         }
     }
 
-    private static func creation(
-        of kind: String,
-        _ name: String,
-        _ labels: [String: String],
-        _ data: [UInt8]
-    ) throws -> EngineCommand {
-        let request = EngineSecretRequest(name: name, labels: labels, data: data)
-        return .request(
-            EngineRequest(.post, "/\(kind)/create", body: try JSONValue(encoding: request))
-        )
+    private static func creation(of kind: String, _ spec: some Encodable) throws -> EngineCommand {
+        .request(EngineRequest(.post, "/\(kind)/create", body: try JSONValue(encoding: spec)))
     }
 
     private static func labeling(
@@ -138,19 +129,6 @@ enum EngineCommand: Sendable {
 }
 
 extension JSONValue {
-    /// Returns this spec with `change` applied to the fields that skep models.
-    func changed<Spec: Codable>(as type: Spec.Type, _ change: (inout Spec) -> Void) throws
-        -> JSONValue
-    {
-        let before = try decoded(type)
-        var after = before
-        change(&after)
-        return applying(
-            changeFrom: try JSONValue(encoding: before),
-            to: try JSONValue(encoding: after)
-        )
-    }
-
     fileprivate func labeled(_ labels: [String: String]) -> JSONValue {
         var spec = self
         spec["Labels"] = JSONValue(labels)

@@ -35,11 +35,7 @@ extension EngineSession {
     /// Managers check the data before the version, and return a distinct error if it differs
     /// (swarmkit: manager/controlapi/secret.go, `UpdateSecret`).
     package func holds(_ data: [UInt8], in secret: Secret) async -> Bool? {
-        let request = EngineSecretRequest(
-            name: secret.name,
-            labels: secret.spec.labels,
-            data: data
-        )
+        let request = EngineSecretRequest(secret.spec, data: data)
         guard let body = try? JSONValue(encoding: request) else { return nil }
         var probe = EngineRequest(
             .post,

@@ -11,6 +11,8 @@ extension StackSteps {
         let labels: [String: String]
         /// Whether its data matches the file, or `nil` if unknown.
         let isSame: Bool?
+        /// The immutable settings that differ from the file.
+        let differences: [String]
         let isUsed: Bool
         let relabeled: @Sendable ([String: String]) -> ClusterCommand
     }
@@ -29,6 +31,9 @@ extension StackSteps {
                         name: secret.name,
                         labels: secret.spec.labels,
                         isSame: isSame(secret, spec.data),
+                        differences: (secret.spec.driver == spec.driver ? [] : ["driver"])
+                            + (secret.spec.templating == spec.templating
+                                ? [] : ["template_driver"]),
                         isUsed: used.contains(secret.id)
                     ) { .updateSecret(secret.id, version: secret.meta.version, labels: $0) }
                 },
@@ -55,6 +60,8 @@ extension StackSteps {
                         name: config.name,
                         labels: config.spec.labels,
                         isSame: config.spec.data == spec.data,
+                        differences: config.spec.templating == spec.templating
+                            ? [] : ["template_driver"],
                         isUsed: used.contains(config.id)
                     ) { .updateConfig(config.id, version: config.meta.version, labels: $0) }
                 },
@@ -84,6 +91,14 @@ extension StackSteps {
     /// Selects the version whose data matches the file, preferring the original.
     ///
     /// If the data cannot be compared, the version that the services use is kept.
+    private func match(for name: String, among versions: [Stored]) -> Stored? {
+        let (same, unclear) = (
+            versions.filter { $0.isSame == true }, versions.filter { $0.isSame == nil }
+        )
+        return same.first { $0.name == name } ?? same.last ?? unclear.last(where: \.isUsed)
+            ?? unclear.first { $0.name == name }
+    }
+
     private func step(
         _ kind: StackPlan.Kind,
         _ name: String,
@@ -93,12 +108,10 @@ extension StackSteps {
         create: (String) -> ClusterCommand
     ) -> Step {
         let first = versions.first { $0.name == name }
-        let unclear = versions.filter { $0.isSame == nil }
+        // Like docker, a plain deployment keeps an object that differs only in its drivers.
         let found =
-            first?.isSame == true
-            ? first
-            : versions.last { $0.isSame == true } ?? unclear.last(where: \.isUsed)
-                ?? unclear.first { $0.name == name }
+            match(for: name, among: versions.filter(\.differences.isEmpty))
+            ?? (options.renewsData ? nil : match(for: name, among: versions))
         if let found { return step(kind, found, labels: labels) }
         func added(_ name: String, _ change: StackPlan.Change) -> Step {
             let rejection = rejection.map { refused("create \(kind.rawValue) \(name)", $0) }
@@ -128,6 +141,7 @@ extension StackSteps {
             Step(item: .init(kind: kind, name: stored.name, change: change))
         }
         guard stored.labels != labels else {
+            guard stored.differences.isEmpty else { return step(.fixed(stored.differences)) }
             return step(stored.isSame == nil ? .unreadable : .unchanged)
         }
         let keys = Set(stored.labels.keys).union(labels.keys).sorted()

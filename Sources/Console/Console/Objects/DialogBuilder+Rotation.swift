@@ -65,19 +65,43 @@ package struct DataRotation: Hashable, Sendable {
     /// Returns the old object's labels.
     ///
     /// The new object inherits them so that it belongs to the same stack.
-    package func labels(in store: Store) -> [String: String] {
+    private func labels(in store: Store) -> [String: String] {
         let labels =
             kind == .secret
             ? store.secret(named: name)?.spec.labels : store.config(named: name)?.spec.labels
         return labels ?? [:]
     }
 
+    private func templating(in store: Store) -> DriverSpec? {
+        kind == .secret
+            ? store.secret(named: name)?.spec.templating
+            : store.config(named: name)?.spec.templating
+    }
+
+    /// Returns the command that creates the new object, with the old one's settings.
+    package func creation(with data: [UInt8], in store: Store) -> ClusterCommand {
+        let (labels, templating) = (labels(in: store), templating(in: store))
+        return kind == .secret
+            ? .createSecret(
+                SecretSpec(
+                    name: newName,
+                    labels: labels,
+                    data: .plain(data),
+                    templating: templating
+                )
+            )
+            : .createConfig(
+                ConfigSpec(name: newName, labels: labels, data: data, templating: templating)
+            )
+    }
+
     /// Returns the Docker command that creates the new object.
     func dockerCreation(in store: Store) -> QuotedCommand {
-        let labels: [QuotedCommand] = labels(in: store).sorted { $0.key < $1.key }.map {
+        var flags: [QuotedCommand] = labels(in: store).sorted { $0.key < $1.key }.map {
             "--label \($0.key + "=" + $0.value)"
         }
-        return .joining(["docker \(kind.rawValue) create"] + labels + ["\(newName) \(path)"])
+        if let driver = templating(in: store) { flags.append("--template-driver \(driver.name)") }
+        return .joining(["docker \(kind.rawValue) create"] + flags + ["\(newName) \(path)"])
     }
 
     /// Returns the Docker command that switches a service from the old object to the new one.

@@ -27,12 +27,7 @@ struct RotationDryRun: ForecastScript {
         case .through: return []
         case .making:
             isWaiting = true
-            let name = rotation.newName
-            return [
-                rotation.kind == .secret
-                    ? .createSecret(SecretSpec(name: name, data: .plain(Self.standIn)))
-                    : .createConfig(ConfigSpec(name: name, data: Self.standIn))
-            ]
+            return [rotation.creation(with: Self.standIn, in: store)]
         case .moving(let id):
             var left = users ?? rotation.users(in: store).map(\.id)
             while !left.isEmpty {

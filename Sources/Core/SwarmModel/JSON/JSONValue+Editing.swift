@@ -50,6 +50,19 @@ extension JSONValue {
         }
     }
 
+    /// Returns this spec with `change` applied to the fields that skep models.
+    package func changed<Spec: Codable>(as type: Spec.Type, _ change: (inout Spec) -> Void) throws
+        -> JSONValue
+    {
+        let before = try decoded(type)
+        var after = before
+        change(&after)
+        return applying(
+            changeFrom: try JSONValue(encoding: before),
+            to: try JSONValue(encoding: after)
+        )
+    }
+
     /// Applies the change from `before` to `after` to this value.
     ///
     /// Both may lack fields that this value has.
@@ -83,7 +96,7 @@ extension JSONValue {
     private func remainder(without known: JSONValue) -> JSONValue? {
         guard case .object = self, case .object = known else { return nil }
         let rest = applying(changeFrom: known, to: .object([]))
-        return rest.members.isEmpty ? JSONValue?.none : rest
+        return rest.members.isEmpty ? nil : rest
     }
 
     /// Returns the `desired` array elements, keeping the fields that their counterparts have in

@@ -6,14 +6,12 @@ import Basics
 package enum DataValidation {
     /// Returns the first validation error for a new secret, or `nil` if it is valid.
     ///
-    /// No node has a secret driver, so any named driver is reported as not found.
+    /// Only the engine can check whether a driver is installed.
     package static func rejection(of spec: SecretSpec) -> EngineError? {
         if let rejection = NameRules.rejection(ofDataName: spec.name) { return rejection }
         if let driver = spec.driver {
-            if driver.name.isEmpty {
-                return .rpc(.invalidArgument, "secret driver must have a name")
-            }
-            return .rpc(.unknown, "plugin \(goQuoted(driver.name)) not found")
+            return driver.name.isEmpty
+                ? .rpc(.invalidArgument, "secret driver must have a name") : nil
         }
         guard case .sealed(_, let size) = spec.data, (1..<512_000).contains(size) else {
             return .rpc(

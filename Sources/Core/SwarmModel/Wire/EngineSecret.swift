@@ -82,9 +82,8 @@ package struct EngineSecretRequest: Codable, Sendable {
         case templating = "Templating"
     }
 
-    package init(name: String, labels: [String: String], data: [UInt8]) {
-        self.name = name
-        self.labels = labels
+    package init(_ spec: SecretSpec, data: [UInt8]) {
+        (name, labels, driver, templating) = (spec.name, spec.labels, spec.driver, spec.templating)
         self.data = data
     }
 
