@@ -55,4 +55,15 @@ struct BackupCommandTests {
         let plan = try await source.skep("plan", "-c", file + ".d/stack.yml", "s")
         #expect(plan.code == 0, "\(plan.output)")
     }
+
+    @Test func `an export into an existing directory is private`() async throws {
+        let directory = file + ".d"
+        try FileManager.default.createDirectory(
+            atPath: directory + "/configs",
+            withIntermediateDirectories: true
+        )
+        #expect(try await source.skep("stack", "export", "s", "-o", directory).code == 0)
+        let modes = try await Command(["find", directory, "-type", "f", "-printf", "%m "]).run()
+        #expect(modes.output == "600 600 ")
+    }
 }

@@ -1,6 +1,7 @@
 import Foundation
 import ProgramKit
 import TerminalKit
+import Testing
 
 /// A served cluster and a way to run shell commands against it.
 struct Pipeline {
@@ -26,6 +27,18 @@ struct Pipeline {
             environment: environment,
             directory: home.directory.path
         ).runHere()
+    }
+
+    /// Runs a command that must succeed.
+    @discardableResult
+    func output(of line: String) throws -> String {
+        let result = try run(line)
+        try #require(result.code == 0, "\(line): \(result.errors)")
+        return result.output
+    }
+
+    func get(_ path: String) throws -> String {
+        try output(of: "curl -fsS --unix-socket engine.sock http://localhost\(path)")
     }
 
     func end() throws {

@@ -5,120 +5,70 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Opens the home directory that release `4989208d` wrote, and continues its work.
+    /// Opens the home directory that each release wrote, and continues its work.
     ///
-    /// `Released/4989208d/record.sh` describes the contents. That release was killed at the end, so
+    /// `Released/record.sh` describes the contents. The release was killed at the end, so
     /// the journal has commands after its last snapshot.
     @Suite struct ReleasedDataTests {
-        /// The JSON keys whose values scripts match on, unlike free text and measurements.
-        private static let stableKeys: Set = [
-            "Schema", "Status", "Severity", "Kind", "Check", "State", "Outcome", "Change", "Cause",
-            "Basis", "Index", "Deploy", "Image", "IsRefused", "ExitCode",
-        ]
+        static let archives = ["4989208d/home.tar.gz", "6b996cd2/home.tar.gz"]
 
-        private let home: Home
-
-        init() throws {
-            home = try Home()
-            let archive = ReleasedInterfaceTests.directory.appending(path: "4989208d/home.tar.gz")
-            let tar = ["tar", "-xzf", archive.path, "--no-same-owner", "-C", home.directory.path]
-            try #require(try Command(tar, environment: home.environment).runHere().code == 0)
-        }
-
-        private func serve() throws -> Pipeline {
-            try Pipeline(in: home, options: ["--state", "cluster", "--speed", "10"])
-        }
-
-        private func records(_ name: String) throws -> [[String: Any]] {
-            let lines = try Data(contentsOf: home.directory.appending(path: name))
-                .split(separator: UInt8(ascii: "\n"))
-            #expect(lines.count > 5)
-            return try lines.map {
-                try #require(try JSONSerialization.jsonObject(with: $0) as? [String: Any])
-            }
-        }
-
-        /// Returns the recorded keys and values that `output` lacks.
-        ///
-        /// New keys and list items are allowed. Values are compared only for `keys`, or everywhere
-        /// if it is `nil`.
-        private func missing(_ recorded: Any?, in output: String, keys: Set<String>? = nil) throws
-            -> [String]
-        {
-            func lines(_ value: Any?, at path: [String]) -> [String] {
-                if let list = value as? [Any] { return list.flatMap { lines($0, at: path) } }
-                if let object = value as? [String: Any] {
-                    let id = keys == nil ? object["ID"] as? String ?? "" : ""
-                    return object.flatMap { lines($1, at: path + [id + $0]) }
-                }
-                let isCompared = keys?.contains(path.last ?? "") ?? true
-                return [path.joined(separator: ".") + (isCompared ? "=\(value ?? "")" : "")]
-            }
-            let found = try JSONSerialization.jsonObject(with: Data(output.utf8))
-            return Set(lines(recorded, at: [])).subtracting(lines(found, at: [])).sorted()
-        }
-
-        @Test func `the Engine API returns every object as that release did`() throws {
-            let pipeline = try serve()
-            for record in try records("responses.jsonl") {
+        @Test(arguments: archives)
+        func `the Engine API returns every object as that release did`(archive: String) throws {
+            let release = try ReleasedHome(archive)
+            let pipeline = try release.serve()
+            for record in try release.records("responses.jsonl") {
                 let path = try #require(record["path"] as? String)
-                let response = try pipeline.run(
-                    "curl -fsS --unix-socket engine.sock http://localhost/v1.41\(path)"
-                )
-                // That release listed a log plugin that dockerd does not list.
-                let lost = try missing(record["response"], in: response.output)
+                let response = try pipeline.get("/v1.41" + path)
+                // Release 4989208d listed a log plugin that dockerd does not list.
+                let lost = try release.missing(record["response"], in: response)
                     .filter { !$0.hasSuffix("Plugins.Name=none") }
                 #expect(lost == [], "\(path)")
             }
             try pipeline.end()
         }
 
-        @Test func `commands keep their exit codes and JSON`() throws {
-            let pipeline = try serve()
-            for record in try records("commands.jsonl") {
-                let line = try #require(record["line"] as? String)
-                let result = try pipeline.run("skep \(line) --format json")
-                #expect(Int(result.code) == record["code"] as? Int, "\(line): \(result.errors)")
-                let lost = try missing(record["output"], in: result.output, keys: Self.stableKeys)
-                #expect(lost == [], "\(line)")
-            }
+        @Test(arguments: archives)
+        func `commands keep their exit codes and JSON`(archive: String) throws {
+            let release = try ReleasedHome(archive)
+            let pipeline = try release.serve()
+            try release.compareCommands(in: pipeline)
             try pipeline.end()
         }
 
-        @Test func `interrupted work continues`() throws {
-            let pipeline = try serve()
-            func run(_ line: String) throws -> String {
-                let result = try pipeline.run(line)
-                #expect(result.code == 0, "\(line): \(result.errors)")
-                return result.output
-            }
-            func inspect(_ path: String) throws -> String {
-                try run("curl -fsS --unix-socket engine.sock http://localhost/\(path)")
-            }
-            _ = try run("skep exec script touch /go")
-            let logs = try run("until skep logs script | grep input; do sleep 0.1; done")
+        @Test(arguments: archives)
+        func `interrupted work continues`(archive: String) throws {
+            let release = try ReleasedHome(archive)
+            let pipeline = try release.serve()
+            try pipeline.output(of: "skep exec script touch /go")
+            let logs = try pipeline.output(
+                of: "until skep logs script | grep input; do sleep 0.1; done"
+            )
             #expect(logs.contains("the saved input"))
 
-            _ = try run("skep maintenance --resume --skip-command --steady 1s")
-            #expect(try inspect("nodes/node4").contains(#""Availability":"active""#))
+            try pipeline.output(of: "skep maintenance --resume --skip-command --steady 1s")
+            #expect(try pipeline.get("/nodes/node4").contains(#""Availability":"active""#))
 
-            _ = try run("skep rollout resume paused")
-            let resumed = try inspect("services/paused").split(separator: "PreviousSpec")[0]
+            try pipeline.output(of: "skep rollout resume paused")
+            let resumed = try pipeline.get("/services/paused").split(separator: "PreviousSpec")[0]
             #expect(resumed.contains(#""Delay":3600000000000,"#))
 
-            let undone = try run("skep rollout undo shop --wait --format '{{.Name}} {{.Image}}'")
+            let undone = try pipeline.output(
+                of: "skep rollout undo shop --wait --format '{{.Name}} {{.Image}}'"
+            )
             #expect(undone.contains("shop_web web:1.0"))
             try pipeline.end()
         }
 
-        @Test func `a watch reports only problems that it has not reported yet`() throws {
-            let pipeline = try serve()
+        @Test(arguments: archives)
+        func `a watch reports only problems that it has not reported yet`(archive: String) throws {
+            let release = try ReleasedHome(archive)
+            let pipeline = try release.serve()
             let change = try pipeline.run("skep drain node1")
             #expect(change.code == 0, "\(change.errors)")
             try pipeline.end()
             let watch = try Skep.start(
                 ["watch", "--state", "cluster", "--speed", "10", "--after", "1s"],
-                in: home
+                in: release.home
             )
             try watch.see("shop_db")
             #expect(!watch.picture.lines.contains { $0.contains("big") })
@@ -126,8 +76,10 @@ extension EndToEndTests {
             _ = try watch.waitForEnd()
         }
 
-        @Test func `a recording opens with the saved table layout`() throws {
-            let replay = try Skep.start(["replay", "recording.skep", "--paused"], in: home)
+        @Test(arguments: archives)
+        func `a recording opens with the saved table layout`(archive: String) throws {
+            let release = try ReleasedHome(archive)
+            let replay = try Skep.start(["replay", "recording.skep", "--paused"], in: release.home)
             try replay.see("node4")
             try replay.open("services")
             try replay.see("postgres:16")
@@ -135,12 +87,14 @@ extension EndToEndTests {
             try replay.leave()
         }
 
-        @Test func `lesson progress and lesson files still work`() throws {
+        @Test(arguments: archives)
+        func `lesson progress and lesson files still work`(archive: String) throws {
+            let release = try ReleasedHome(archive)
             func learn(_ arguments: String...) throws -> Command.Output {
                 try Command(
                     [Skep.binary, "learn"] + arguments,
-                    environment: home.environment,
-                    directory: home.directory.path
+                    environment: release.home.environment,
+                    directory: release.home.directory.path
                 ).runHere()
             }
             #expect(try learn().output.contains("1/2  skep learn first-service"))

@@ -13,7 +13,9 @@ extension EndToEndTests {
     @Suite struct ReleasedInterfaceTests {
         static let directory = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "Released")
-        private static let releases = ["0.1.0", "4989208d"].map { directory.appending(path: $0) }
+        private static let releases = ["0.1.0", "4989208d", "6b996cd2"].map {
+            directory.appending(path: $0)
+        }
 
         /// Returns the lines of a list from all releases.
         private func recorded(_ name: String) throws -> Set<String> {

@@ -11,7 +11,7 @@ import Testing
         let value = try parse(
             #" {"a": [1, -2.5e3, true, null], "b": {"c": "\u00e4\ud83d\ude00\n"}, "n": 18446744073709551615} "#
         )
-        #expect(value["a"]?.elements == [1, .number("-2.5e3"), true, nil])
+        #expect(value["a"]?.elements == [1, .number("-2.5e3"), true, .null])
         #expect(value["b"]?["c"] == "ä😀\n")
         #expect(value["n"] == .number("18446744073709551615"))
     }

@@ -127,7 +127,7 @@ import Testing
             changed
         )
         #expect(update.status == 200)
-        #expect(update.json == ["Warnings": nil])
+        #expect(update.json == ["Warnings": .null])
         let during = try await kit.send("GET", "/services/minimal")
         #expect(during.json["UpdateStatus"]?["State"]?.text != "completed")
         await kit.host.skip(.seconds(30))

@@ -25,8 +25,8 @@ import Testing
         #expect(try await kit.send("POST", "/services/create", service, to: "node1").status == 201)
         let node = try await kit.send("GET", "/nodes/\(first.node)", to: "node1")
         let joining: JSONValue = [
-            "RemoteAddrs": [node.json["ManagerStatus"]?["Addr"] ?? nil],
-            "JoinToken": first.swarm["JoinTokens"]?["Worker"] ?? nil,
+            "RemoteAddrs": [node.json["ManagerStatus"]?["Addr"] ?? .null],
+            "JoinToken": first.swarm["JoinTokens"]?["Worker"] ?? .null,
         ]
         #expect(try await kit.send("POST", "/swarm/join", joining, to: "node2").status == 200)
         let leave = "/swarm/leave?force=1"
@@ -65,8 +65,8 @@ import Testing
     /// The requests are docker-py's, and the expected values are those of real managers.
     @Test(
         arguments: [
-            (["DefaultAddrPool": nil], ["10.0.0.0/8"], 24),
-            (["DefaultAddrPool": [], "SubnetSize": 24], nil, 24),
+            (["DefaultAddrPool": .null], ["10.0.0.0/8"], 24),
+            (["DefaultAddrPool": [], "SubnetSize": 24], .null, 24),
             (["DefaultAddrPool": ["10.0.0.0/8"], "SubnetSize": 26], ["10.0.0.0/8"], 26),
             (["DefaultAddrPool": ["2.0.0.0/16", "3.0.0.0/16"]], ["2.0.0.0/16", "3.0.0.0/16"], 24),
         ] as [(JSONValue, JSONValue, JSONValue)]

@@ -1,9 +1,6 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import ContainerShell
-import FoundationEssentials
-import Glibc
 import Operations
 import POSIX
 import SwarmModel
@@ -39,12 +36,9 @@ struct BackupCommand: AsyncParsableCommand {
     func run() async throws {
         let progress = ProgressLine(isQuiet: quiet)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
-            let backup = try await Self.backup(of: session)
-            let json = Array((try OrderedJSON.indented(backup) + "\n").utf8)
-            try Self.writePrivately(
-                SingleFileArchive.bytes(of: json, named: SwarmBackup.fileName, at: .now),
-                to: output
-            )
+            let snapshot = await session.snapshot()
+            let backup = try await Self.backup(of: snapshot, session)
+            try BackupFile.write(backup, of: snapshot.store, to: output)
             let counts = [
                 (backup.services.count, "service"), (backup.networks.count, "network"),
                 (backup.configs.count, "config"), (backup.nodes.count, "node"),
@@ -59,13 +53,20 @@ struct BackupCommand: AsyncParsableCommand {
                     "these \(noun) are not in the backup: \(names.joined(separator: ", "))"
                 )
             }
+            for service in snapshot.store.services
+            where service.spec.canary != nil || UpdatePause.isPaused(service) {
+                progress.warn(
+                    "\(service.name) has an unfinished update. A restore starts all its tasks with the new release."
+                )
+            }
             return .done
         }
     }
 
     /// Fails instead of returning a backup that silently lacks objects.
-    private static func backup(of session: any ClusterSession) async throws -> SwarmBackup {
-        let snapshot = await session.snapshot()
+    private static func backup(of snapshot: ClusterSnapshot, _ session: any ClusterSession)
+        async throws -> SwarmBackup
+    {
         if let lost = snapshot.lostContact {
             throw Failure("the cluster is unreachable: \(lost.reason)")
         }
@@ -85,26 +86,5 @@ struct BackupCommand: AsyncParsableCommand {
         }
         let store = try await session.addingPredefinedNetworks(to: snapshot.store)
         return try SwarmBackup(store, specs: specs, now: snapshot.now, time: .now)
-    }
-
-    /// Replaces the file atomically, so that a failure leaves the previous backup intact.
-    private static func writePrivately(_ bytes: [UInt8], to path: String) throws {
-        var existing = stat()
-        guard stat(path, &existing) != 0 || existing.st_mode & S_IFMT == S_IFREG else {
-            throw Failure("cannot write \(path): it is not a regular file")
-        }
-        var template = Array((path + ".XXXXXX").utf8CString)
-        let descriptor = mkstemp(&template)
-        guard descriptor >= 0, let file = fdopen(descriptor, "w") else {
-            throw Failure("cannot write \(path): \(String(cString: strerror(errno)))")
-        }
-        defer { fclose(file) }
-        guard fwrite(bytes, 1, bytes.count, file) == bytes.count, fflush(file) == 0,
-            fsync(descriptor) == 0, rename(template, path) == 0
-        else {
-            let reason = String(cString: strerror(errno))
-            unlink(template)
-            throw Failure("cannot write \(path): \(reason)")
-        }
     }
 }

@@ -1,9 +1,7 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import ContainerShell
 import Operations
-import POSIX
 import SwarmModel
 import SwarmStore
 
@@ -49,8 +47,6 @@ struct RestoreCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    private static let sizeLimit = 256 << 20
-
     func validate() throws {
         guard nodes == nil || rehearse else { throw ValidationError("--nodes requires --rehearse") }
         guard (1...1_000).contains(nodes ?? 1) else {
@@ -62,7 +58,8 @@ struct RestoreCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let (progress, backup) = (output.progress, try read())
+        let (progress, backup) = (output.progress, try BackupFile.read(StackFiles.expanded(file)))
+        for damage in backup.damage { progress.warn("skep: the backup is damaged: \(damage)") }
         var options = RestorePlan.Options()
         options.runsJobs = runJobs
         if rehearse {
@@ -86,6 +83,7 @@ struct RestoreCommand: AsyncParsableCommand {
                     "nothing was changed. First create: \(plan.missing.joined(separator: ", "))"
                 )
             }
+            if isDryRun, backup.hasLostServices { return .failed }
             if isDryRun { return plan.hasChanges ? .changes : .done }
             try await session.writeGate.check()
             var restore = SwarmRestore(backup, options)
@@ -94,6 +92,11 @@ struct RestoreCommand: AsyncParsableCommand {
             if let failure = restore.failure {
                 throw Failure("\(failure). Fix the cause, and run the restore again.")
             }
+            guard !backup.hasLostServices else {
+                throw Failure(
+                    "the backup is restored without its lost services. Deploy them again, or also restore an earlier backup."
+                )
+            }
             if plan.hasChanges {
                 progress.note(
                     "The backup is restored. Run skep status to see whether its tasks start."
@@ -101,13 +104,6 @@ struct RestoreCommand: AsyncParsableCommand {
             }
             return .done
         }
-    }
-
-    private func read() throws -> SwarmBackup {
-        let bytes = try InputFile.read(StackFiles.expanded(file), limit: Self.sizeLimit)
-        // An extracted file works too, so that it can be edited.
-        let json = SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes) ?? bytes
-        do { return try SwarmBackup(json: json) } catch { throw Failure("\(file): \(error)") }
     }
 
     private static func report(of plan: RestorePlan, _ backup: SwarmBackup) -> CommandReport {
@@ -120,6 +116,7 @@ struct RestoreCommand: AsyncParsableCommand {
             .init(key: "CreatedAt", value: .string(backup.createdAt)),
             .init(key: "Missing", value: JSONValue(plan.missing)),
             .init(key: "Volumes", value: JSONValue(backup.volumes)),
+            .init(key: "Damage", value: JSONValue(backup.damage.map(\.description))),
         ]
         report.rows = plan.items.map { item in
             let isChange = item.action == .create || item.action == .update

@@ -68,6 +68,7 @@ struct RestoreRehearsal {
         await host.skip(.seconds(30))
         let snapshot = await session.snapshot()
         await session.close()
+        problems = backup.damage.filter(\.isLoss).map { ("backup", $0.description) }
         if let failure = restore.failure { problems.append(("restore", failure)) }
         for service in snapshot.store.services {
             let diagnosis = ServiceDiagnosis(of: service, in: snapshot)

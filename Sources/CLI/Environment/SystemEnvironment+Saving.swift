@@ -92,13 +92,14 @@ extension SystemEnvironment {
             && isDirectory
     }
 
-    /// Replaces a file atomically.
+    /// Replaces a file atomically, without widening its permissions.
     ///
     /// Returns 0 or an `errno` value.
     private static func replace(_ path: String, _ text: String) -> Int32 {
         if isDirectory(path) { return EISDIR }
         let draft = "\(path).skep-\(getpid())"
-        let error = create(draft, text)
+        var old = stat()
+        let error = create(draft, text, mode: stat(path, &old) == 0 ? old.st_mode & 0o777 : 0o666)
         guard error == 0, rename(draft, path) != 0 else { return error }
         defer { _ = unlink(draft) }
         return errno
@@ -107,8 +108,8 @@ extension SystemEnvironment {
     /// Creates a file that must not exist yet.
     ///
     /// Returns 0 or an `errno` value.
-    static func create(_ path: String, _ text: String) -> Int32 {
-        let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
+    static func create(_ path: String, _ text: String, mode: mode_t = 0o666) -> Int32 {
+        let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
         guard file >= 0 else { return errno }
         var error: Int32 = 0
         Array(text.utf8).withUnsafeBytes { bytes in

@@ -50,14 +50,12 @@ enum MovedStack {
             )
         }
         for (path, data) in files {
-            let directory = URL(filePath: path)
-            // Environment variables can contain passwords, so keep the directory private.
             try manager.createDirectory(
-                at: directory.deletingLastPathComponent(),
+                at: URL(filePath: path).deletingLastPathComponent(),
                 withIntermediateDirectories: true,
                 attributes: [.posixPermissions: 0o700]
             )
-            try data.write(to: directory, options: .atomic)
+            try PrivateFile.write(Array(data), to: path)
         }
         return export
     }

@@ -18,7 +18,7 @@ struct LessonWriter {
                 "\(path) already exists: choose another name with :lesson from here OTHER.yml"
             )
         }
-        try text.write(toFile: path, atomically: true, encoding: .utf8)
+        try PrivateFile.write(Array(text.utf8), to: path)
     }
 
     /// The lesson file, with a placeholder for the first step.
@@ -83,8 +83,11 @@ struct LessonWriter {
     private var data: [String] {
         store.configs.map { config in
             let text = ShellQuoting.quoted(String(decoding: config.spec.data, as: UTF8.self))
-            return
-                "printf %s \(text) | docker config create\(labels(config.spec.labels)) \(config.name) -"
+            let driver = config.spec.templating.map {
+                " --template-driver " + ShellQuoting.quoted($0.name)
+            }
+            let flags = labels(config.spec.labels) + (driver ?? "")
+            return "printf %s \(text) | docker config create\(flags) \(config.name) -"
         }
             + store.secrets.map { secret in
                 "echo secret | docker secret create\(labels(secret.spec.labels)) \(secret.name) -"

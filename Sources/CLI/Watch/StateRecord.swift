@@ -70,13 +70,7 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
 
     /// - Throws: a write error, such as a full disk.
     func write(_ value: Value) throws {
-        do {
-            let text = try OrderedJSON.indented(value) + "\n"
-            try Data(text.utf8).write(to: URL(filePath: path), options: .atomic)
-            _ = chmod(path, 0o600)
-        } catch {
-            throw Failure("cannot write the state: \(errorText(error))")
-        }
+        try PrivateFile.write(Array((try OrderedJSON.indented(value) + "\n").utf8), to: path)
     }
 
     func remove() { _ = unlink(path) }

@@ -55,7 +55,7 @@ enum ChangeTrace: Sendable {
                     path: String(path.dropLast("/update".count)),
                     version: version,
                     before: before ?? body,
-                    after: isRollback ? JSONValue?.none : body
+                    after: isRollback ? nil : body
                 )
             } else {
                 return nil

@@ -56,7 +56,7 @@ extension JSONValue {
         for change in changes {
             let isGone = change.value == .null
             let old = result[change.key] ?? .null
-            result[change.key] = isGone ? JSONValue?.none : old.patched(by: change.value)
+            result[change.key] = isGone ? nil : old.patched(by: change.value)
         }
         return result
     }

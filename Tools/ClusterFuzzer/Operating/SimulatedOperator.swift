@@ -109,8 +109,19 @@ struct SimulatedOperator {
             add(.volume(VolumeMove(plan, owner: "skep-\(jobCount)"), plan, copyEnds: nil), now)
         case .backUp:
             do {
-                let saved = try SwarmBackup(store, now: now, time: snapshot.wallTime(of: now))
+                let specs = Dictionary(
+                    uniqueKeysWithValues: try store.services.map {
+                        ($0.id, try JSONValue(encoding: $0.spec))
+                    }
+                )
+                let saved = try SwarmBackup(
+                    store,
+                    specs: specs,
+                    now: now,
+                    time: snapshot.wallTime(of: now)
+                )
                 backup = try SwarmBackup(json: Array(try OrderedJSON.compact(saved).utf8))
+                try backup?.verify(against: store)
             } catch {
                 preconditionFailure("skep cannot write and read a backup: \(error)")
             }

@@ -69,7 +69,7 @@ extension ContainerView {
             "RestartCount": 0,
             "Driver": "simulated", "Platform": "linux",
             "MountLabel": "", "ProcessLabel": "", "AppArmorProfile": "",
-            "ExecIDs": nil,
+            "ExecIDs": .null,
             "HostConfig": hostConfig,
             "Mounts": .array(spec.mounts.map(mountForm)),
             "Config": config(image),
@@ -146,12 +146,12 @@ extension ContainerView {
             "ExposedPorts": exposedForm(image),
             "Tty": .bool(spec.tty), "OpenStdin": .bool(spec.openStdin), "StdinOnce": false,
             "Env": JSONValue(environment(image)),
-            "Cmd": spec.args.isEmpty ? nil : JSONValue(spec.args),
+            "Cmd": spec.args.isEmpty ? .null : JSONValue(spec.args),
             "Image": .string(task.image),
-            "Volumes": nil,
+            "Volumes": .null,
             "WorkingDir": .string(spec.directory),
-            "Entrypoint": spec.command.isEmpty ? nil : JSONValue(spec.command),
-            "OnBuild": nil,
+            "Entrypoint": spec.command.isEmpty ? .null : JSONValue(spec.command),
+            "OnBuild": .null,
             "Labels": JSONValue(labels),
         ]
         return healthCheckForm(image).map { form.adding("Healthcheck", $0) } ?? form
@@ -175,9 +175,9 @@ extension ContainerView {
             let names = [task.name, id.short, hostname]
             var value: JSONValue = [
                 "IPAMConfig": ["IPv4Address": .string(plain)],
-                "Links": nil,
+                "Links": .null,
                 // Since API 1.45, the short ID is in `DNSNames` instead.
-                "Aliases": view.form.keeps(until: 45) ? [.string(id.short)] : nil,
+                "Aliases": view.form.keeps(until: 45) ? [.string(id.short)] : .null,
                 "NetworkID": .string(network.id.description),
                 "EndpointID": .string(StableDigits.text(of: "\(task.id)/\(network.id)")),
                 "Gateway": "",
@@ -185,7 +185,7 @@ extension ContainerView {
                 "IPPrefixLen": JSONValue(parts.count > 1 ? Int(parts[1]) ?? 0 : 0),
                 "IPv6Gateway": "", "GlobalIPv6Address": "", "GlobalIPv6PrefixLen": 0,
                 "MacAddress": .string(HardwareAddress.text(of: address)),
-                "DriverOpts": nil,
+                "DriverOpts": .null,
             ]
             if view.form.has(45) {
                 var seen: Set<String> = []
@@ -235,7 +235,7 @@ extension ContainerView {
         }
         for exposed in image?.exposedPorts ?? []
         where !members.contains(where: { $0.key == exposed }) {
-            members.append(.init(key: exposed, value: nil))
+            members.append(.init(key: exposed, value: .null))
         }
         return .object(members)
     }

@@ -137,7 +137,7 @@ package struct SimulatedUse: Sendable {
     }
 
     private func blockStatistics(_ age: Int64) -> JSONValue {
-        guard isRunning else { return ["io_service_bytes_recursive": nil] }
+        guard isRunning else { return ["io_service_bytes_recursive": .null] }
         return [
             "io_service_bytes_recursive": [
                 ["major": 8, "minor": 0, "op": "Read", "value": JSONValue(load.bytesRead)],

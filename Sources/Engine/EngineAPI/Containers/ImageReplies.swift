@@ -76,7 +76,7 @@ extension EngineView {
             "Containers": JSONValue(form.has(51) ? users : -1),
             "Created": JSONValue(image.createdAt.nanoseconds / 1_000_000_000),
             "Id": .string(image.id),
-            "Labels": image.labels.isEmpty ? nil : JSONValue(image.labels),
+            "Labels": image.labels.isEmpty ? .null : JSONValue(image.labels),
             "ParentId": .string(image.parent),
             "RepoDigests": JSONValue(digests),
             "RepoTags": JSONValue(names),
@@ -96,7 +96,7 @@ extension EngineView {
                 "CreatedBy": .string(layer.createdBy),
                 "Id": .string(own == nil ? "<missing>" : layer.image),
                 "Size": JSONValue(layer.size),
-                "Tags": (own?.tags ?? []).isEmpty ? nil : JSONValue(own?.tags ?? []),
+                "Tags": (own?.tags ?? []).isEmpty ? .null : JSONValue(own?.tags ?? []),
             ]
         }
         return try .json(rows)
@@ -126,7 +126,7 @@ extension EngineView {
             "Config": image.config.value,
             "Architecture": "amd64", "Os": "linux",
             "Size": JSONValue(image.size),
-            "GraphDriver": ["Data": nil, "Name": "simulated"],
+            "GraphDriver": ["Data": .null, "Name": "simulated"],
             "RootFS": ["Type": "layers", "Layers": JSONValue(layers)],
             "Metadata": ["LastTagTime": .string(image.taggedAt?.rfc3339 ?? WallTime.zeroText)],
         ]

@@ -107,9 +107,9 @@ package struct SingleContainerView: Sendable {
             "RestartCount": JSONValue(container.run.restarts),
             "Driver": "simulated", "Platform": "linux",
             "MountLabel": "", "ProcessLabel": "", "AppArmorProfile": "",
-            "ExecIDs": nil,
+            "ExecIDs": .null,
             "HostConfig": hostConfig,
-            "GraphDriver": ["Data": nil, "Name": "simulated"],
+            "GraphDriver": ["Data": .null, "Name": "simulated"],
             "Mounts": .array(container.mounts.map(Self.mount)),
             "Config": container.config.value,
             "NetworkSettings": [
@@ -119,7 +119,7 @@ package struct SingleContainerView: Sendable {
                 ),
                 "SandboxKey": "", "HairpinMode": false,
                 "LinkLocalIPv6Address": "", "LinkLocalIPv6PrefixLen": 0,
-                "SecondaryIPAddresses": nil, "SecondaryIPv6Addresses": nil,
+                "SecondaryIPAddresses": .null, "SecondaryIPv6Addresses": .null,
                 "Ports": portMap,
                 "EndpointID": .string(main?.id ?? ""), "Gateway": .string(main?.gateway ?? ""),
                 "GlobalIPv6Address": .string(main?.address6 ?? ""),
@@ -204,12 +204,12 @@ package struct SingleContainerView: Sendable {
         let hasShortID = view.form.has(44) || container.run.startedAt != nil
         if hasNames, hasShortID, view.form.keeps(until: 45) { aliases.append(container.id.short) }
         let value = { (key: String) in
-            options[key].flatMap { $0 == .null ? nil : $0 } ?? JSONValue.null
+            options[key] ?? .null
         }
         var form: JSONValue = [
             "IPAMConfig": value("IPAMConfig"),
             "Links": value("Links"),
-            "Aliases": aliases.isEmpty ? nil : JSONValue(aliases),
+            "Aliases": aliases.isEmpty ? .null : JSONValue(aliases),
             "NetworkID": .string(endpoint.networkID),
             "EndpointID": .string(endpoint.id),
             "Gateway": .string(endpoint.gateway),
@@ -227,7 +227,7 @@ package struct SingleContainerView: Sendable {
         ]
         if view.form.has(45) {
             let names = hasNames ? MachineEngine.names(of: container, on: endpoint) : []
-            form = form.adding("DNSNames", names.isEmpty ? nil : JSONValue(names))
+            form = form.adding("DNSNames", names.isEmpty ? .null : JSONValue(names))
         }
         return view.form.has(48) ? form.adding("GwPriority", 0) : form
     }
@@ -264,7 +264,7 @@ package struct SingleContainerView: Sendable {
         }
         var members = order.map { JSONValue.Member(key: $0, value: .array(bindings[$0] ?? [])) }
         for name in exposed where bindings[name] == nil {
-            members.append(.init(key: name, value: nil))
+            members.append(.init(key: name, value: .null))
         }
         return .object(members)
     }

@@ -73,7 +73,7 @@ extension EngineView {
             "Plugins": [
                 "Volume": ["local"],
                 "Network": ["bridge", "host", "ipvlan", "macvlan", "null", "overlay"],
-                "Authorization": nil,
+                "Authorization": .null,
                 "Log": JSONValue(EnginePlugin.builtInLogDrivers),
             ],
             "MemoryLimit": true, "SwapLimit": true, "CpuCfsPeriod": true, "CpuCfsQuota": true,
@@ -155,7 +155,7 @@ extension EngineView {
             ],
             "NCPU": JSONValue(resources.nanoCPUs / 1_000_000_000),
             "MemTotal": JSONValue(resources.memoryBytes),
-            "GenericResources": nil,
+            "GenericResources": .null,
             "DockerRootDir": "/var/lib/docker",
             "HttpProxy": "", "HttpsProxy": "", "NoProxy": "",
             "Name": .string(machine),
@@ -185,13 +185,13 @@ extension EngineView {
         guard let node else {
             return [
                 "NodeID": "", "NodeAddr": "", "LocalNodeState": "inactive",
-                "ControlAvailable": false, "Error": "", "RemoteManagers": nil,
+                "ControlAvailable": false, "Error": "", "RemoteManagers": .null,
             ]
         }
         if isLocked {
             return [
                 "NodeID": "", "NodeAddr": "", "LocalNodeState": "locked",
-                "ControlAvailable": false, "Error": "", "RemoteManagers": nil,
+                "ControlAvailable": false, "Error": "", "RemoteManagers": .null,
             ]
         }
         let managers = store.nodes.filter { $0.manager != nil }

@@ -66,7 +66,7 @@ extension EngineView {
                     ["1", "true"].contains($0) != mounted.contains(volume.name)
                 }
         }
-        return try .json(["Volumes": .array(kept.map(\.form)), "Warnings": nil] as JSONValue)
+        return try .json(["Volumes": .array(kept.map(\.form)), "Warnings": .null] as JSONValue)
     }
 
     private func fits(_ requested: [String], _ test: (String) -> Bool) -> Bool {
@@ -144,10 +144,10 @@ extension MachineVolume {
         [
             "CreatedAt": .string(createdAt.rfc3339),
             "Driver": "local",
-            "Labels": labels.isEmpty ? nil : JSONValue(labels),
+            "Labels": labels.isEmpty ? .null : JSONValue(labels),
             "Mountpoint": .string(Self.directory(of: name)),
             "Name": .string(name),
-            "Options": options.isEmpty ? nil : JSONValue(options),
+            "Options": options.isEmpty ? .null : JSONValue(options),
             "Scope": "local",
         ]
     }

@@ -29,7 +29,7 @@ extension EngineEndpoint {
             if case .updateService(let id, _, _) = command {
                 await recordRegistryAuth(of: request, id, view)
             }
-            let warnings: JSONValue = outcome.warnings.isEmpty ? nil : JSONValue(outcome.warnings)
+            let warnings: JSONValue = outcome.warnings.isEmpty ? .null : JSONValue(outcome.warnings)
             return try .json(["Warnings": warnings] as JSONValue)
         case .removeService(let name):
             return try await done(try view.removeService(name), 200, view)

@@ -155,7 +155,7 @@ extension EngineEndpoint {
     private static func pruned(_ ids: [String], _ size: Int) throws(EngineError) -> APIReply {
         try .json(
             [
-                "ContainersDeleted": ids.isEmpty ? nil : JSONValue(ids),
+                "ContainersDeleted": ids.isEmpty ? .null : JSONValue(ids),
                 "SpaceReclaimed": JSONValue(size),
             ] as JSONValue
         )

@@ -93,7 +93,7 @@ extension EngineEndpoint {
         }
         return try .json(
             [
-                "ImagesDeleted": removals.isEmpty ? nil : .array(removals.map(Self.form)),
+                "ImagesDeleted": removals.isEmpty ? .null : .array(removals.map(Self.form)),
                 "SpaceReclaimed": JSONValue(size),
             ] as JSONValue
         )

@@ -99,7 +99,7 @@ extension EngineEndpoint {
             names.append(network.name)
         }
         return try .json(
-            ["NetworksDeleted": names.isEmpty ? nil : JSONValue(names)] as JSONValue
+            ["NetworksDeleted": names.isEmpty ? .null : JSONValue(names)] as JSONValue
         )
     }
 
@@ -188,7 +188,7 @@ extension EngineEndpoint {
         }
         return try .json(
             [
-                "VolumesDeleted": names.isEmpty ? nil : JSONValue(names),
+                "VolumesDeleted": names.isEmpty ? .null : JSONValue(names),
                 "SpaceReclaimed": JSONValue(size),
             ] as JSONValue
         )

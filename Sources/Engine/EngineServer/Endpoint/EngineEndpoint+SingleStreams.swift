@@ -204,7 +204,7 @@ extension EngineEndpoint {
                         }
                         guard !Task.isCancelled else { return continuation.finish() }
                         let code = await engine.lastExitCode(of: id) ?? 0
-                        let form: JSONValue = ["Error": nil, "StatusCode": JSONValue(code)]
+                        let form: JSONValue = ["Error": .null, "StatusCode": JSONValue(code)]
                         if let bytes = try? APIReply.jsonBytes(form) { continuation.yield(bytes) }
                         continuation.finish()
                     }

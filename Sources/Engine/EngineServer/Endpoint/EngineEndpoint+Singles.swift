@@ -178,7 +178,7 @@ extension EngineEndpoint {
             try await engine.change { engine, now throws(EngineError) in
                 try engine.update(id, body, at: now)
             }
-            return try .json(["Warnings": nil] as JSONValue)
+            return try .json(["Warnings": .null] as JSONValue)
         }
     }
 

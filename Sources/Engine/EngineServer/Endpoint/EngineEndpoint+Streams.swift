@@ -111,7 +111,7 @@ extension EngineEndpoint {
                 pieces: AsyncStream { continuation in
                     let waiting = Task {
                         let code = await Self.exitCode(of: task, session)
-                        let form: JSONValue = ["Error": nil, "StatusCode": JSONValue(code)]
+                        let form: JSONValue = ["Error": .null, "StatusCode": JSONValue(code)]
                         if let bytes = try? APIReply.jsonBytes(form) { continuation.yield(bytes) }
                         continuation.finish()
                     }

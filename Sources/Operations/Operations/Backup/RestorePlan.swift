@@ -202,8 +202,14 @@ package struct RestorePlan: Sendable {
         return (resolved, unresolved)
     }
 
-    private func withNewNodeIDs(_ saved: ServiceSpec) -> ServiceSpec {
+    /// Updates the references that have no name: the credential spec and `node.id` constraints.
+    private func withNewIDs(_ saved: ServiceSpec) -> ServiceSpec {
         var spec = saved
+        if case .config? = saved.task.container.privileges?.credentials,
+            let config = saved.task.container.configs.first(where: { $0.file == nil })
+        {
+            spec.task.container.privileges?.credentials = .config(config.id)
+        }
         spec.task.placement.constraints = saved.task.placement.constraints.map { constraint in
             guard
                 let old = backup.nodes.first(where: {
@@ -220,7 +226,7 @@ package struct RestorePlan: Sendable {
     {
         let (json, unresolved) = resolve(saved.spec)
         let spec: ServiceSpec
-        do { spec = withNewNodeIDs(try json.decoded(ServiceSpec.self)) } catch {
+        do { spec = withNewIDs(try json.decoded(ServiceSpec.self)) } catch {
             throw .init(description: "the spec of service \(saved.name) cannot be read (\(error))")
         }
         if let stored = store.service(named: spec.name), stored.name == spec.name {
@@ -278,7 +284,7 @@ package struct RestorePlan: Sendable {
             guard unresolved.isEmpty, var release = try? json.decoded(Release.self) else {
                 return nil
             }
-            release.spec = withNewNodeIDs(release.spec)
+            release.spec = withNewIDs(release.spec)
             return release
         }
     }

@@ -76,6 +76,13 @@ package struct SwarmBackup: Codable, Sendable {
     /// The names of the secrets and volumes, whose contents the backup does not have.
     package let secrets: [String]
     package let volumes: [String]
+    /// The services that had no spec in the file.
+    package private(set) var damage: [BackupRepair.Damage] = []
+
+    private enum CodingKeys: CodingKey {
+        case version, createdAt, settings, hadAutolock, nodes, networks, configs, services
+        case secrets, volumes
+    }
 
     /// - Parameters:
     ///   - store: The cluster.
@@ -118,9 +125,13 @@ package struct SwarmBackup: Codable, Sendable {
                 json["startedAt"] = nil
                 return json
             }
-            let spec =
-                try specs[service.id].flatMap { service.spec == service.userSpec ? $0 : nil }
-                ?? JSONValue(encoding: service.userSpec)
+            let raw = try specs[service.id] ?? JSONValue(encoding: service.spec)
+            let spec = try raw.changed(as: ServiceSpec.self) { spec in
+                // The engine's spec can be newer than the store's, and have another marker.
+                var latest = service
+                latest.spec = spec
+                spec = latest.userSpec
+            }
             return SavedService(
                 spec: spec.replacingIDsWithNames(in: store),
                 releases: releases.count > 1 ? releases : []
@@ -137,18 +148,31 @@ package struct SwarmBackup: Codable, Sendable {
             let json = try JSONValue(bytes: bytes)
             if json["version"]?.integer ?? 0 <= Int64(Self.currentVersion) {
                 self = try json.decoded(Self.self)
-                services = (json["services"]?.elements ?? []).map {
+                let saved = (json["services"]?.elements ?? []).map {
                     SavedService(
                         spec: $0["spec"] ?? .null,
                         releases: $0["releases"]?.elements ?? []
                     )
                 }
+                let repair = BackupRepair(saved, configs: configs)
+                (services, damage) = (repair.services, repair.damage)
                 return
             }
         } catch {
             throw Invalid(description: "the file is damaged or is not a skep backup (\(error))")
         }
         throw Invalid(description: "a newer skep wrote this backup. Upgrade skep to restore it.")
+    }
+
+    package var hasLostServices: Bool { damage.contains(where: \.isLoss) }
+
+    /// Checks that a restore can read every service of the swarm that was saved.
+    package func verify(against store: Store) throws(Invalid) {
+        if let damage = damage.first { throw Invalid(description: damage.description) }
+        if let name = Set(store.services.map(\.name)).subtracting(services.map(\.name)).min() {
+            throw Invalid(description: "service \(name) is missing")
+        }
+        _ = try RestorePlan(self, .init(), in: Store(cluster: store.cluster), now: .zero)
     }
 
     /// The names of the networks that the services use.
@@ -187,8 +211,11 @@ extension JSONValue {
     }
 
     fileprivate func replacingIDsWithNames(in store: Store) -> JSONValue {
-        replacingReferences { kind, name in
-            kind == .network ? NetworkID(name).flatMap { store.network($0)?.name } ?? name : nil
+        replacingIDsWithNames { NetworkID($0).flatMap { store.network($0)?.name } }
+    }
+
+    func replacingIDsWithNames(networkName: (String) -> String?) -> JSONValue {
+        replacingReferences { kind, target in kind == .network ? networkName(target) ?? target : nil
         }
     }
 

@@ -96,7 +96,7 @@ struct ContainerPlan {
             "StopSignal": .string(spec.stopSignal),
             "Tty": .bool(spec.tty),
             "OpenStdin": .bool(spec.openStdin),
-            "Healthcheck": traits.checksHealth ? Self.json(spec.healthCheck) : nil,
+            "Healthcheck": traits.checksHealth ? Self.json(spec.healthCheck) : .null,
             "ExposedPorts": .object(ports.map { .init(key: $0, value: [:]) }),
             "NetworkingConfig": ["EndpointsConfig": .object(first)],
             "HostConfig": host(filesIn: directory),
@@ -135,8 +135,9 @@ struct ContainerPlan {
             "MemorySwap": JSONValue(swap),
             "PidsLimit": JSONValue(limits.pids),
             // Limit CPU with a quota, because a simulated node may have more CPUs than this host.
-            "CpuPeriod": limits.nanoCPUs > 0 ? 100_000 : nil,
-            "CpuQuota": limits.nanoCPUs > 0 ? JSONValue(max(1_000, limits.nanoCPUs / 10_000)) : nil,
+            "CpuPeriod": limits.nanoCPUs > 0 ? 100_000 : .null,
+            "CpuQuota": limits.nanoCPUs > 0
+                ? JSONValue(max(1_000, limits.nanoCPUs / 10_000)) : .null,
         ])
     }
 

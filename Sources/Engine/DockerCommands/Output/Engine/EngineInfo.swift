@@ -50,7 +50,7 @@ struct EngineInfo {
             "Images": JSONValue(engine.machine?.images.count ?? 0),
             "Driver": .string(isSimulated ? "simulated" : ""),
             "Plugins": [
-                "Volume": plugins("Volume"), "Network": plugins("Network"), "Authorization": nil,
+                "Volume": plugins("Volume"), "Network": plugins("Network"), "Authorization": .null,
                 "Log": plugins("Log"),
             ],
             "SystemTime": .string(engine.snapshot.wallTime(of: engine.snapshot.now).rfc3339),

@@ -201,8 +201,7 @@ extension JSONValue {
         case (.structure(let name), .object(let members)):
             let fields = GoTypes.flatFields(of: name)
             let known = fields.compactMap { field in
-                (self[field.key] ?? (field.isAlwaysWritten ? field.type.zero : JSONValue?.none)).map
-                {
+                (self[field.key] ?? (field.isAlwaysWritten ? field.type.zero : nil)).map {
                     Member(key: field.key, value: $0.ordered(as: field.type))
                 }
             }

@@ -183,7 +183,7 @@ struct ContainerList {
                 "Networks": .string(
                     networks(of: task).map(\.name).sorted().joined(separator: ",")
                 ),
-                "Platform": nil,
+                "Platform": .null,
             ]
         )
     }

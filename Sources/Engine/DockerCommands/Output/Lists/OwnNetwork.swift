@@ -42,7 +42,7 @@ struct OwnNetwork {
         return [
             "Name": .string(name), "Id": .string(id), "Created": .string(created),
             "Scope": "local", "Driver": .string(driver), "EnableIPv4": true, "EnableIPv6": false,
-            "IPAM": ["Driver": "default", "Options": nil, "Config": .array(subnets)],
+            "IPAM": ["Driver": "default", "Options": .null, "Config": .array(subnets)],
             "Internal": false, "Attachable": false, "Ingress": false,
             "ConfigFrom": ["Network": ""], "ConfigOnly": false, "Containers": [:],
             "Options": [:], "Labels": [:],

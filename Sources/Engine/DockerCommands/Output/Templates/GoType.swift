@@ -66,7 +66,7 @@ indirect enum GoType: Hashable, Sendable {
         case .flag: false
         case .time: "0001-01-01T00:00:00Z"
         case .structure: [:]
-        case .any, .bytes, .list, .map, .pointer: nil
+        case .any, .bytes, .list, .map, .pointer: .null
         }
     }
 }

@@ -1,0 +1,26 @@
+import Foundation
+import Operations
+import ProgramKit
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+import Testing
+
+@testable import CLI
+
+struct BackupFileTests {
+    @Test func `a backup that lacks a service does not replace the earlier file`() throws {
+        var swarm = try TestSwarm()
+        let directory = try ScratchDirectory("backup")
+        let path = directory.path + "/b.tar"
+        try Data("earlier".utf8).write(to: URL(filePath: path))
+        let backup = try SwarmBackup(swarm.world.store, now: swarm.world.now, time: swarm.now)
+        try swarm.create("web")
+        let error = #expect(throws: Failure.self) {
+            try BackupFile.write(backup, of: swarm.world.store, to: path)
+        }
+        #expect(error?.description.contains("service web is missing") == true)
+        #expect(try String(contentsOfFile: path, encoding: .utf8) == "earlier")
+        #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == ["b.tar"])
+    }
+}
