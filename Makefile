@@ -1,7 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
-.PHONY: fuzz-parsers test-contract test-release
-.PHONY: run demo build casts screenshot test unit lint format golden screens fidelity bench clean
+.PHONY: fuzz-parsers test-build test-system test-sockets test-release test-real test-smoke
+.PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
 BUILD_FLAGS ?= --no-color-diagnostics
@@ -22,27 +22,29 @@ AGREEMENT_SEEDS ?= 8
 FUZZ_SECONDS ?= 600
 FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
-# The contract scripts that `make test` runs against a real dockerd. The `leader` script is omitted because it
-# waits a long time after a real swarm loses its leader. `make contract` runs all scripts.
-STEADY := chapter12,chapter13,chapter14,errors,logs,nodes,objects,progress,quorum,sdk,services,swarm
-# The time limit for those scripts, in minutes. Scripts that have not run by then are reported.
-CONTRACT_MINUTES ?= 15
-# Suites that use sockets, terminals, processes and timeouts run a few tests at a time. They would time out if
-# they ran all at once or alongside the thousands of CPU-bound tests.
-TIMED := ^(CLI|ConsoleLoop|Curses|EndToEnd|EngineClient|EngineServer|Hosting|Journey|LocalReplicas|NodeAccess|PortBalancing|Program|TLS|Terminal)
+
+# These patterns divide the tests among the three test commands. `make test` runs every test that matches
+# none of REAL, SYSTEM and LONG, and also QUICK.
+REAL := ^LabTests|^ContractTests.(?!Normalizer|ContractScript|KnownDifferences)
+# Suites that use sockets, terminals, processes or the docker CLI.
+SYSTEM := ^(ConsoleLoop|Curses|EndToEnd|EngineClient|EngineServer|Hosting|Journey|LocalReplicas|NodeAccess|PortBalancing|Program|TLS|Terminal)
+SYSTEM := $(SYSTEM)|^CLITests.([A-Za-z]*Command|ReadOnly|Webhook)|^ComposeTests.DockerComparison
+# Tests that each need about a minute of CPU time or more.
+LONG := ^ClassroomTests|incrementally updated list|detects an injected bug|random keys, snapshots|idle rollout predicts|extreme value
+# The part of SYSTEM that `make test` runs instead: compatibility with the releases, and a few journeys.
+QUICK := ^EndToEndTests.*(Released|quick journey)|^HostingTests.(StoredState|Recovery)
+# The scripts limit the number of their engines themselves. All other tests on real engines run serially.
+SCRIPTS := ^ContractTests.ContractTests
+# Tests with timeouts run a few at a time, and never alongside the thousands of CPU-bound tests.
 FEW := --experimental-maximum-parallelization-width 8
-# Suites that change a real swarm or engine run serially, because they wait for its containers.
-REAL_SWARM := ContractTests.(LocalReplica|RealSwarm|RegistryTests)
-# Suites that need Docker, root or tmux.
-SYSTEM := ^(Contract|EndToEnd|Lab)Tests
-# Kills a suite that hangs, so that the run fails instead of blocking.
-BOUNDED := timeout --foreground -k 10 2400
-# Runs the built tests during another build. `swift test` would wait for that build's lock on .build.
-# See Documentation/CommandlineDebugging.md in swiftlang/swift-testing.
-TEST_PROGRAM := .build/debug/skepPackageTests.xctest --testing-library swift-testing
+# What the tests need, as PROGRAM or PROGRAM:PACKAGE.
+ENGINE_TOOLS := curl openssl pgrep:procps docker:docker.io docker-py:python3-docker dockerd:docker.io \
+    busybox:busybox-static ip:iproute2 iptables
+REAL_TOOLS := $(ENGINE_TOOLS) podman /usr/lib/podman/netavark:netavark /usr/lib/podman/aardvark-dns:aardvark-dns \
+    docker-registry htpasswd:apache2-utils sshd:openssh-server
 
 help: ## list the targets
-	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
+	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
 
 deps: ## install missing system packages with apt
 	@missing=""; \
@@ -50,7 +52,8 @@ deps: ## install missing system packages with apt
 	[ -e /usr/include/sqlite3.h ] || missing="$$missing libsqlite3-dev"; \
 	[ -e /usr/include/yaml.h ] || missing="$$missing libyaml-dev"; \
 	[ -e /usr/include/openssl/evp.h ] || missing="$$missing libssl-dev"; \
-	for tool in git $(TOOLS); do command -v $$tool >/dev/null || missing="$$missing $$tool"; done; \
+	has() { if [ $$1 = docker-py ]; then python3 -c 'import docker'; else PATH=$$PATH:/usr/sbin command -v $$1; fi; }; \
+	for tool in git $(TOOLS); do has $${tool%:*} >/dev/null 2>&1 || missing="$$missing $${tool#*:}"; done; \
 	if [ -n "$$missing" ]; then \
 	    echo "installing$$missing"; \
 	    if [ "$$(id -u)" = 0 ]; then sudo=; else sudo=sudo; fi; \
@@ -69,21 +72,31 @@ run: build ## run the console on the simulated demo cluster
 
 demo: run ## alias for run
 
-test lab-test: TOOLS := tmux curl
+test: TOOLS := curl
+test-system test-smoke: TOOLS := $(ENGINE_TOOLS)
+test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
-test: deps lint ## run lint, the test suites except LabTests, a release build and simulate
+test-build: deps
 	swift build --build-tests $(BUILD_FLAGS)
-	$(BOUNDED) swift test --skip-build --skip 'ContractTests|LabTests' --skip '$(TIMED)' $(BUILD_FLAGS)
-	$(BOUNDED) swift test --skip-build --filter '$(TIMED)' $(FEW) $(BUILD_FLAGS)
-	$(MAKE) -j2 test-contract test-release
-	$(MAKE) simulate
-	$(SKEP) --version
 
-# The contract tests mostly wait for Docker, so `make test` runs these two steps at the same time.
-test-contract:
-	SKEP_CONTRACT_SCRIPTS=$(STEADY) SKEP_CONTRACT_MINUTES=$(CONTRACT_MINUTES) \
-	    $(BOUNDED) $(TEST_PROGRAM) --filter ContractTests --skip '$(REAL_SWARM)'
-	$(BOUNDED) $(TEST_PROGRAM) --no-parallel --filter '$(REAL_SWARM)'
+test: deps lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
+	Tests/run.sh --filter '$(QUICK)' $(FEW)
+
+test-system: test-build ## test the release build, sockets, terminals, the simulator and agreement (needs the docker CLI)
+	@docker stack deploy --help | grep -q -- --detach || { \
+	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
+	$(MAKE) -j2 test-sockets test-release
+	Tests/run.sh --filter '$(LONG)'
+	$(MAKE) simulate
+
+test-real: contract lab-test ## run the contract and lab tests on real engines (needs root and an idle machine)
+
+test-smoke: test-build ## run a short test on one real engine (needs root)
+	Tests/run.sh --filter ^ContractTests.SmokeTests
+
+# These tests mostly wait, so the release is built at the same time.
+test-sockets:
+	Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)' $(FEW)
 
 # Code that compiles in debug mode can fail to optimize. The low priority keeps the tests from timing out.
 test-release:
@@ -123,20 +136,20 @@ fuzz-parser-%:
 	    -artifact_prefix=$(CORPUS)/$*- > $(CORPUS)/$*.log 2>&1 || { echo "$*: failed, see $(CORPUS)/$*.log"; exit 1; }
 	@echo "$*: $$(tail -n 1 $(CORPUS)/$*.log)"
 
-unit: deps ## run the tests that need no Docker, root or tmux (SUITE=Scheduling for one suite, FILTER=regex for some tests)
+unit: deps ## run the in-process suites (SUITE=Scheduling for one suite, FILTER=regex for some tests)
 ifdef SUITE
 	SKEP_TESTS=$(SUITE) swift test $(if $(FILTER),--filter '$(FILTER)') $(FEW) $(BUILD_FLAGS)
 else
 	swift build --build-tests $(BUILD_FLAGS)
-	swift test --skip-build --skip '$(SYSTEM)' --skip '$(TIMED)' $(BUILD_FLAGS)
-	swift test --skip-build --skip '$(SYSTEM)' --filter '$(TIMED)' $(FEW) $(BUILD_FLAGS)
+	Tests/run.sh --skip '$(REAL)' --skip '$(SYSTEM)' --skip '$(LONG)'
 endif
 
-lab-test: deps ## test the console and the operations on real five-node swarms (needs root and docker.io)
-	swift test --filter LabTests $(BUILD_FLAGS)
+lab-test: test-build ## test the console and the operations on real five-node swarms (needs root)
+	Tests/run.sh --filter ^LabTests
 
-contract: deps ## compare skep's responses to docker commands with a real dockerd's (needs root and docker.io)
-	swift test --filter ContractTests $(BUILD_FLAGS)
+contract: test-build ## compare skep with a real dockerd (needs root)
+	Tests/run.sh --filter '$(SCRIPTS)'
+	Tests/run.sh --filter '$(REAL)' --skip '$(SCRIPTS)' --skip ^LabTests --no-parallel
 
 contract-fuzz: build ## fuzz the API server with requests from docs/dev/openapi.yaml (SEED=1; needs access to PyPI)
 	Tests/contract-fuzz.sh $(SKEP) 25 $(or $(SEED),1)
@@ -153,10 +166,6 @@ golden: deps ## regenerate the golden screens and theme cards, and list the chan
 
 screens: deps ## compare the golden screens with the last commit, side by side in .build/screens.html
 	@swift run $(BUILD_FLAGS) ScreenReview
-
-fidelity: deps ## regenerate the table of rules and their tests in docs/dev/fidelity.md
-	SKEP_WRITE_FIDELITY=1 swift test --filter FidelityTests $(BUILD_FLAGS)
-	git diff --stat -- docs
 
 bench: build ## run the benchmarks of docs/dev/performance.md and print "name value unit" lines
 	$(RELEASE) --product skep-bench $(BUILD_FLAGS)

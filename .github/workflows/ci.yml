@@ -5,6 +5,8 @@ on:
     branches: [main]
     tags: ["v*"]
   pull_request:
+  schedule:
+    - cron: "17 3 * * *"
 
 permissions:
   contents: read
@@ -12,16 +14,21 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 150
     container:
       image: swift:6.3-bookworm
       # The contract tests start Docker engines in their own namespaces.
       options: --privileged
+      # The tests need a newer docker CLI than Debian 12 has.
+      volumes: ["/usr/bin/docker:/usr/local/bin/docker:ro"]
     steps:
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends make
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+        if: github.event_name != 'schedule'
+      - run: make test-real
+        if: github.event_name == 'schedule'
 
   package:
     if: github.ref_type == 'tag'

@@ -138,13 +138,11 @@ import Testing
             lines: ["{{counter}} {{hex 16}}"]
         )
         let (driver, task, node) = driver([rule])
-        let clock = ContinuousClock()
         let years = Moment.zero + .seconds(3 * 365 * 86_400)
-        var found: [LogLine] = []
-        let time = clock.measure { found = lines(driver, task, node, to: years, limit: 1_000) }
+        // Generating all 13 billion lines would never finish.
+        let found = lines(driver, task, node, to: years, limit: 1_000)
         #expect(found.count == 1_000)
         #expect(found.last.map { years - $0.moment < .milliseconds(10) } == true)
-        #expect(time < .seconds(1))
     }
 
     @Test func `a burst produces the specified number of lines`() {

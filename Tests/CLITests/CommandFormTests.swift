@@ -114,9 +114,7 @@ struct CommandFormTests {
         ]
         let watch = try swarm.start(arguments)
         // The first response is an error, so the notice is sent again.
-        for _ in 0..<600 where server.calls.count < 2 {
-            try await Task.sleep(for: .milliseconds(50))
-        }
+        try await swarm.wait(for: "two notices") { server.calls.count >= 2 }
         watch.end()
         let text =
             "trouble: service shop_big: 0/1 running, down: no suitable node "
@@ -126,9 +124,7 @@ struct CommandFormTests {
         #expect(try await swarm.skep("scale", "shop_big=0").code == 0)
         // The service must be healthy for 30 seconds.
         let end = "well: service shop_big: all replicas are running again"
-        for _ in 0..<1_800 where server.calls.last?.body != end {
-            try await Task.sleep(for: .milliseconds(50))
-        }
+        try await swarm.wait(for: "the recovery notice") { server.calls.last?.body == end }
         other.end()
         #expect(server.calls.last?.body == end)
         // A watch that was stopped before it received the response sends the notice once more.

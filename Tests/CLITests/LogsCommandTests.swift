@@ -1,3 +1,4 @@
+import Foundation
 import ProgramKit
 import Testing
 
@@ -20,8 +21,15 @@ struct LogsCommandTests {
         #expect(try await sources("s", "--grep", "v[2-9] started") == ["s_b.1@node1"])
         #expect(try await sources("s", "--since", "2099-01-01T00:00:00Z") == [])
         #expect(try await sources("s_b", "--format", "{{.Service}}") == ["s_b"])
-        let following = try await swarm.skep("logs", "s", "--follow", "--timeout", "2s")
-        #expect(following.output.contains("s_b.1@node1 | myapp:v2 started"))
+        let output = try swarm.write("", to: "output")
+        let following = try swarm.start(["logs", "s", "--follow"], output: output)
+        defer { following.end() }
+        try await swarm.wait(for: "a followed line") {
+            try String(contentsOfFile: output, encoding: .utf8).contains(
+                "s_b.1@node1 | myapp:v2 started"
+            )
+        }
+        #expect(try await swarm.skep("logs", "s", "--follow", "--timeout", "1s").code == 124)
         let unknown = try await swarm.skep("logs", "nope")
         #expect(
             unknown.code == 1

@@ -153,7 +153,7 @@ struct ReleaseCommandTests {
         let path = try swarm.write("services:\n" + web("v2"), to: "held.yml")
         let held = try swarm.start(["deploy", "-c", path, "s", "--atomic", "--canary", "1"])
         defer { held.end() }
-        for _ in 0..<100 where try await status("{{.Image}}") == "myapp:v2\n" { break }
+        try await swarm.wait(for: "the canary") { try await status("{{.Image}}") == "myapp:v2\n" }
         let second = try await deploy(web("v3"))
         #expect(
             second.code == 1 && second.errors.contains("is being deployed by")
@@ -194,7 +194,7 @@ struct ReleaseCommandTests {
 
     @Test func `a plan shows the waves and the settings that lose requests`() async throws {
         let text =
-            "services:\n  db: {image: x, volumes: [\"/d\"]}\n  web: {image: x, depends_on: [db], ports: [\"80:80\"], deploy: {labels: [traefik.http.services.w.loadbalancer.server.port=80]}}\n"
+            "services:\n  db: {image: x, volumes: [\"/d\"]}\n  web: {image: x, depends_on: [db], ports: [\"80:80\"], deploy: {labels: [traefik.docker.network=a, traefik.http.services.w.loadbalancer.server.port=80]}}\n"
         let plan = try await swarm.skep(
             "plan",
             "-c",
@@ -204,7 +204,7 @@ struct ReleaseCommandTests {
         ).output
         for line in [
             "Wave 1: s_db", "Wave 2: s_web", "\ns_web: one replica", "s_web: a published port",
-            "s_web: Traefik",
+            "s_web: Traefik", "traefik.docker.lbswarm=true",
         ] {
             #expect(plan.contains(line), "\(plan)")
         }

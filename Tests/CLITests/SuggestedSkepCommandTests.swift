@@ -54,11 +54,15 @@ struct SuggestedSkepCommandTests {
     @Test(arguments: ["drain", "rebalance"], [0, 1])
     func `each suggested command clears a killed operation`(check: String, choice: Int) async throws
     {
+        // A replacement becomes healthy only while `gate` runs, so the operation cannot end early.
         let text = """
             services:
+              gate: {image: nginx, deploy: {placement: {constraints: [node.role == manager]}}}
               web:
-                image: plain:1.0
-                healthcheck: {test: "exit 0", interval: 60s}
+                image: alpine
+                command: sleep 1d
+                init: true
+                healthcheck: {test: "wget -q -O /dev/null http://gate", interval: 2s, retries: 1000000}
                 deploy: {replicas: 3}
 
             """
@@ -66,11 +70,12 @@ struct SuggestedSkepCommandTests {
         let file = try swarm.write(text, to: "s.yml")
         #expect(try await swarm.skep("deploy", "-c", file, "shop", "--wait").code == 0)
         _ = try await swarm.skep("activate", "node2")
+        #expect(try await swarm.skep("scale", "shop_gate=0", "--wait").code == 0)
         let operation = try swarm.start(check == "drain" ? ["drain", "--safe", "node2"] : [check])
-        let deadline = ContinuousClock.now + .seconds(60)
-        while try await advice(check).isEmpty, .now < deadline {}
+        try await swarm.wait(for: "the \(check) to start") { try await !advice(check).isEmpty }
         kill(operation.id, SIGKILL)
-        _ = operation.wait()
+        #expect(operation.wait() == 128 + SIGKILL)
+        #expect(try await swarm.skep("scale", "shop_gate=1", "--wait").code == 0)
 
         try await follow(choice, of: check)
         #expect(try await swarm.skep("wait", "shop").code == 0)

@@ -99,18 +99,4 @@ struct ContractTests {
 
     /// The script that calls the engines through docker-py.
     private static let sdk = "sdk"
-
-    @Test func `API-12 the table of known differences names only existing scripts`() throws {
-        let page = try String(
-            contentsOf: ShellRun.root.appending(path: "docs/dev/fidelity.md"),
-            encoding: .utf8
-        )
-        for row in KnownDifferences(page: page).rows {
-            #expect(!row.reason.isEmpty, "\(row.name) has no reason")
-            for script in row.scripts {
-                let file = Self.directory.appending(path: script + ".contract").path
-                #expect(FileManager.default.fileExists(atPath: file), "\(row.name): \(script)")
-            }
-        }
-    }
 }

@@ -158,39 +158,3 @@ import Testing
         #expect(found.met.isEmpty)
     }
 }
-
-@Suite struct FindingsTests {
-    private static func found(_ locations: Findings.Location...) -> Findings {
-        Findings(all: locations.map { .init(location: $0, text: "\($0)") })
-    }
-
-    @Test func `API-12 fails only on differences that repeat`() {
-        let verdict = Self.found(.line(3), .row("x"), .line(7))
-            .weighed(against: Self.found(.line(2), .line(3), .row("x")))
-        #expect(verdict.repeated.map(\.location) == [.line(3), .row("x")])
-        #expect(verdict.single.map(\.location) == [.line(2), .line(7)])
-        #expect(Self.found().weighed(against: Self.found(.line(2))).repeated.isEmpty)
-    }
-
-    @Test func `API-12 an aborted run does not clear a difference`() {
-        let brokeOff = Self.found(.line(2), .machines)
-        let after = Self.found(.line(5)).weighed(against: brokeOff)
-        #expect(after.repeated.map(\.location) == [.line(5)])
-        #expect(after.single.map(\.location) == [.line(2), .machines])
-        let before = brokeOff.weighed(against: Self.found(.line(2), .line(5)))
-        #expect(before.repeated.map(\.location) == [.line(5), .line(2), .machines])
-        #expect(before.single.isEmpty)
-        #expect(Self.found().weighed(against: brokeOff).repeated.isEmpty)
-    }
-
-    @Test func `API-12 a difference that the second run did not reach is not a failure`() {
-        let first = Self.found(.line(2), .line(5))
-        var second = Self.found(.line(2))
-        second.stop = .timeIsUp(message: 2, steps: 9)
-        let verdict = second.weighed(against: first)
-        #expect(verdict.repeated.map(\.location) == [.line(2)])
-        #expect(verdict.single.map(\.location) == [.line(5)])
-        #expect(!Findings(stop: .noRealMachines("no namespaces")).isClean)
-        #expect(Findings().isClean)
-    }
-}

@@ -8,20 +8,19 @@ extension EndToEndTests {
         private static let directory = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "../../Journeys").standardized
 
-        /// All scripts, except those that need the Docker CLI if it is not installed.
-        static let names: [String] = {
-            let files = try? FileManager.default.contentsOfDirectory(atPath: directory.path)
-            return (files ?? []).filter { $0.hasSuffix(".journey") }.sorted().filter { name in
-                let text = try? String(contentsOf: directory.appending(path: name), encoding: .utf8)
-                let journey = text.flatMap { try? JourneyReader.read($0) }
-                return journey?.needsDocker != true || JourneyStage.docker != nil
-            }
-        }()
+        /// The scripts that `make test` plays, which need no Docker CLI.
+        static let quick = ["failed-update.journey", "safe-drain.journey", "stack.journey"]
+        static let others =
+            ((try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? [])
+            .filter { $0.hasSuffix(".journey") && !quick.contains($0) }.sorted()
 
-        @Test func `finds the journey scripts`() { #expect(Self.names.count >= 12) }
+        @Test(arguments: quick)
+        func `each quick journey runs as scripted`(name: String) throws { try play(name) }
 
-        @Test(arguments: names)
-        func `each journey runs as scripted`(name: String) throws {
+        @Test(arguments: others)
+        func `each journey runs as scripted`(name: String) throws { try play(name) }
+
+        private func play(_ name: String) throws {
             let text = try String(contentsOf: Self.directory.appending(path: name), encoding: .utf8)
             let journey = try JourneyReader.read(text)
             let stage = try JourneyStage(binary: Skep.binary) { path in

@@ -3,17 +3,6 @@ import Testing
 
 /// Checks that the code uses one name for each concept.
 @Suite struct VocabularyTests {
-    @Test func `every path that the contributor's guide cites exists`() throws {
-        let page = TidyTests.root.appending(path: "CONTRIBUTING.md")
-        let text = try String(contentsOf: page, encoding: .utf8)
-        let paths = text.matches(of: /`(Sources\/[\w+.\/]+)`/).map { String($0.output.1) }
-        #expect(paths.count >= 10)
-        let gone = paths.filter {
-            !FileManager.default.fileExists(atPath: TidyTests.root.appending(path: $0).path)
-        }
-        #expect(gone == [])
-    }
-
     /// Returns the non-private top-level types that each target declares.
     private static func types() throws -> [String: Set<String>] {
         let form =

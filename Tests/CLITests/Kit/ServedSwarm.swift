@@ -51,21 +51,32 @@ final class ServedSwarm: Sendable {
             environment: environment,
             streams: .init(input: nothing, output: nothing, errors: nothing)
         )
-        for _ in 0..<300 where access(socket, F_OK) != 0 {
-            try await Task.sleep(for: .milliseconds(50))
-        }
+        try await wait(for: "the engine's socket") { access(socket, F_OK) == 0 }
     }
 
     deinit { server.end() }
 
-    /// Starts a command that runs until it is terminated.
-    func start(_ arguments: [String]) throws -> ChildProcess {
-        let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
-        defer { close(nothing) }
+    /// Polls a condition.
+    ///
+    /// The deadline only keeps a failing test from hanging.
+    func wait(for event: String, _ condition: () async throws -> Bool) async throws {
+        let deadline = ContinuousClock.now + .seconds(180)
+        while try await !condition() {
+            guard .now < deadline else { throw ProgramError("timed out waiting for \(event)") }
+            try await Task.sleep(for: .milliseconds(50))
+        }
+    }
+
+    /// Starts a command that runs until it is terminated, and writes its stdout to an existing file.
+    func start(_ arguments: [String], output path: String = "/dev/null") throws -> ChildProcess {
+        let (nothing, output) = (
+            open("/dev/null", O_RDWR | O_CLOEXEC), open(path, O_WRONLY | O_CLOEXEC)
+        )
+        defer { for descriptor in [nothing, output] { close(descriptor) } }
         return try ChildProcess.start(
             [Self.binary] + arguments + ["--host", "unix://\(directory.path)/s"],
             environment: environment,
-            streams: .init(input: nothing, output: nothing, errors: nothing)
+            streams: .init(input: nothing, output: output, errors: nothing)
         )
     }
 

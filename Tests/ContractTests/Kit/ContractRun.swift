@@ -4,9 +4,8 @@ import Testing
 
 /// Runs one script against a real cluster and skep, and compares each response.
 ///
-/// A real engine responds late under load. A script that differs is therefore rerun from the start
-/// on fresh machines, and finally with no other script running. A difference that occurs every time
-/// fails the test. Other differences are reported as warnings.
+/// A script passes only if one complete run has no difference. A real engine responds late under
+/// load, so a script that differs while others run is decided by a run on its own.
 struct ContractRun {
     let script: ContractScript
     /// The path of the Docker client.
@@ -16,6 +15,8 @@ struct ContractRun {
     private static let room = 10
     static let gate = Gate(room: room)
     private static let timeout = Duration.seconds(90)
+    /// Later differences would only repeat the first ones, and each can cost a timeout.
+    private static let differenceLimit = 3
 
     /// The two clusters, each with the variables captured from its output.
     private struct Pair {
@@ -28,70 +29,39 @@ struct ContractRun {
     private typealias Responses = (real: TimedResponse, skep: TimedResponse)
     private typealias TimedResponse = (text: ShellResponse, took: Duration)
 
+    /// - Throws: An error if the engines do not start or are lost.
     func run() async throws {
-        let first = await attempt(taking: script.nodes)
-        guard !first.isClean else { return }
-        guard !first.all.isEmpty, !Limits.isTimeUp else { return warn(first) }
+        guard let first = try await differences(taking: script.nodes).first else { return }
         Issue.record(
-            "rerunning \(script.name) because its output differed:\n\(first.all.first?.text ?? "")",
+            "running \(name) alone, because its output differed:\n\(first)",
             severity: .warning
         )
-        var status = first
-        for room in [script.nodes, Self.room] where !status.all.isEmpty {
-            let next = await attempt(taking: room)
-            let verdict = next.weighed(against: status)
-            warn(Findings(all: verdict.single, stop: next.stop))
-            status = Findings(all: verdict.repeated)
-        }
-        for finding in status.all { Issue.record("\(finding.text)") }
+        for difference in try await differences(taking: Self.room) { Issue.record("\(difference)") }
     }
 
     /// Runs the script once there is capacity for `room` machines.
-    private func attempt(taking room: Int) async -> Findings {
+    private func differences(taking room: Int) async throws -> [String] {
         await Self.gate.enter(room)
-        let findings = await attempt()
-        await Self.gate.leave(room)
-        return findings
-    }
-
-    /// Reports inconclusive findings as warnings.
-    private func warn(_ findings: Findings) {
-        for finding in findings.all {
-            Issue.record("did not differ in every run: \(finding.text)", severity: .warning)
-        }
-        if let stop = findings.stop {
-            Issue.record("\(script.name): \(stop)", severity: .warning)
-        }
-    }
-
-    /// Runs the script once.
-    private func attempt() async -> Findings {
-        defer { Whereabouts.shared.leave(name) }
         Whereabouts.shared.enter(name, "starting the machines")
-        var findings = Findings()
-        do {
-            try await Lab.with(script.nodes) { lab in
-                try await ServedCluster.with(script.nodes) { cluster in
-                    try await report(lab, cluster, &findings)
-                    Whereabouts.shared.enter(name, "stopping the machines")
-                }
-            }
-        } catch let error as LabError {
-            findings.stop = .noRealMachines(error.text)
-        } catch {
-            findings.all.append(.init(location: .machines, text: "\(script.name): \(error)"))
+        defer {
+            Whereabouts.shared.leave(name)
+            Task { await Self.gate.leave(room) }
         }
-        return findings
+        var found: [String] = []
+        try await Lab.with(script.nodes) { lab in
+            try await ServedCluster.with(script.nodes) { cluster in
+                found = try await differences(between: lab, and: cluster)
+                Whereabouts.shared.enter(name, "stopping the machines")
+            }
+        }
+        return found
     }
 
     /// The names of the script and its client.
     private var name: String { "\(script.name) with \(client)" }
 
-    private func report(
-        _ lab: Lab,
-        _ cluster: ServedCluster,
-        _ findings: inout Findings
-    ) async throws {
+    private func differences(between lab: Lab, and cluster: ServedCluster) async throws -> [String]
+    {
         let directory = try ScratchDirectory("contract")
         try FileManager.default.createSymbolicLink(
             atPath: directory.path + "/docker",
@@ -108,15 +78,9 @@ struct ContractRun {
         )
         pair.skepVariables["DOCKER_API_VERSION"] = Self.value(version)
         var met: Set<String> = []
-        for (reported, step) in script.steps.enumerated() {
-            guard !Limits.isTimeUp else {
-                findings.stop = .timeIsUp(message: reported, steps: script.steps.count)
-                return
-            }
-            guard findings.all.count < Limits.differences else {
-                findings.stop = .muchDiffers
-                return
-            }
+        var found: [String] = []
+        for step in script.steps {
+            guard found.count < Self.differenceLimit else { return found }
             switch step {
             case .power(let node, let isOn, let line):
                 Whereabouts.shared.enter(name, "line \(line)")
@@ -132,15 +96,14 @@ struct ContractRun {
                 met.formUnion(comparison.met)
                 guard !comparison.isSame else { continue }
                 let location = "\(script.name):\(command.line): \(command.text)"
-                let text = "\(location)\n\(comparison.report)"
-                findings.all.append(.init(location: .line(command.line), text: text))
+                found.append("\(location)\n\(comparison.report)")
             }
         }
         for row in known where !met.contains(row.name) {
             let advice = "did not occur. Remove it from docs/dev/fidelity.md"
-            let text = "\(script.name): the known difference \(row.name) \(advice)"
-            findings.all.append(.init(location: .row(row.name), text: text))
+            found.append("\(script.name): the known difference \(row.name) \(advice)")
         }
+        return found
     }
 
     private func compare(

@@ -1,23 +1,6 @@
 import Foundation
 import Synchronization
 
-/// The total time limit for all scripts: `SKEP_CONTRACT_MINUTES`, or unlimited by default.
-///
-/// A machine on which a real swarm is too slow for a comparison must not block the other tests.
-enum Limits {
-    /// The deadline, which is set when the first script reads it.
-    static let end: ContinuousClock.Instant? = ProcessInfo.processInfo
-        .environment["SKEP_CONTRACT_MINUTES"].flatMap(Double.init)
-        .map { ContinuousClock.now + .seconds($0 * 60) }
-
-    static var isTimeUp: Bool { end.map { ContinuousClock.now >= $0 } ?? false }
-
-    /// A run stops after this many differences.
-    ///
-    /// Later ones would only repeat them, and each can cost a timeout.
-    static let differences = 3
-}
-
 /// Prints each script's position to stderr once a minute.
 ///
 /// The test runner's output is delayed, so a killed run would otherwise leave no trace.
