@@ -11,7 +11,9 @@ enum BackupFile {
     static func read(_ path: String) throws -> SwarmBackup {
         let bytes = try InputFile.read(path, limit: sizeLimit)
         // An extracted file works too, so that it can be edited.
-        let json = SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes) ?? bytes
+        let json =
+            SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
+            ?? (try? Array(TextFile.text(of: bytes).utf8)) ?? bytes
         do { return try SwarmBackup(json: json) } catch { throw Failure("\(path): \(error)") }
     }
 
