@@ -8,7 +8,7 @@ import Testing
 
 /// Compares container usage in the console with `docker stats` and the kernel.
 extension LabTests {
-    @Test func `usage figures match docker stats and the kernel`() async throws {
+    @Test func `usage figures match the kernel's counters`() async throws {
         try lab.docker(
             "m1",
             "service",
@@ -36,13 +36,13 @@ extension LabTests {
         )
 
         // The engine reads the kernel's counters between two of the test's own readings.
-        let before = try kernel.processorTime()
+        let (before, firstSent) = (try kernel.processorTime(), ContinuousClock.now)
         let earlier = try await statistics(of: id, from: engine)
-        let between = try kernel.processorTime()
+        let (between, firstReceived) = (try kernel.processorTime(), ContinuousClock.now)
         try await Task.sleep(for: .seconds(5))
-        let then = try kernel.processorTime()
+        let (then, secondSent) = (try kernel.processorTime(), ContinuousClock.now)
         let later = try await statistics(of: id, from: engine)
-        let after = try kernel.processorTime()
+        let (after, secondReceived) = (try kernel.processorTime(), ContinuousClock.now)
         let first = try #require(UsageReading(earlier))
         let second = try #require(UsageReading(later))
         #expect((before...between).contains(first.processorTime))
@@ -52,19 +52,11 @@ extension LabTests {
         let memory = try kernel.memory()
         #expect(Self.isClose(Double(usage.memory), Double(memory)))
 
-        // Apply Docker's formula to the same responses. It measures time in whole-machine ticks,
-        // and the one second that `docker stats` waits can be three percent short.
-        func used(_ path: String...) throws -> Double {
-            Double(try later.count(path) - earlier.count(path))
-        }
-        let docker =
-            try used("cpu_stats", "cpu_usage", "total_usage")
-            / used("cpu_stats", "system_cpu_usage")
-            * Double(later.count(["cpu_stats", "online_cpus"]))
-        #expect(
-            Self.isClose(usage.processors, docker),
-            "skep: \(usage.processors), docker: \(docker)"
-        )
+        // Docker's own percentage is no reference, because it divides by the machine's CPU ticks,
+        // which can fall behind real time on a virtual machine.
+        let used = Duration.nanoseconds(second.processorTime - first.processorTime)
+        let bounds = used / (secondReceived - firstSent)...used / (secondSent - firstReceived)
+        #expect(bounds.contains(usage.processors))
         await engine.close()
     }
 
@@ -94,13 +86,6 @@ extension LabTests {
             )
         )
         return try JSONValue(bytes: response)
-    }
-}
-
-extension JSONValue {
-    fileprivate func count(_ path: [String]) throws -> Int64 {
-        let value = path.reduce(Optional(self)) { $0?[$1] }
-        return try #require(value?.integer)
     }
 }
 
