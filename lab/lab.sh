@@ -2,10 +2,15 @@
 # Runs a real five-node Docker Swarm on one Linux machine, for trying out skep.
 #
 # Each node is a dockerd in its own network, mount, PID and UTS namespaces. The bridge that connects the nodes
-# also has its own network namespace, so the lab changes no interface, iptables rule or setting of this
-# machine. The images are built from BusyBox, so nothing is pulled.
+# also has its own network namespace, so the lab changes no interface or iptables rule of this machine. The
+# images lab/web:* are built from BusyBox, so nothing is pulled.
 #
 #   lab.sh up [--tcp | --tls]  start a swarm of three managers (m1 m2 m3) and two workers (w1 w2)
+#   lab.sh up --apps           also start a registry with nginx, Redis and Traefik, for shop/stack.yml
+#   lab.sh clients NODE        start clients of that stack, whose proxy runs on NODE
+#   lab.sh missing PORT [NODE] count the acknowledged writes that the Redis on PORT has lost
+#   lab.sh registry start|stop start or stop the registry
+#   lab.sh run CMD...          run a command on the lab's network, outside the nodes
 #   lab.sh images              build the images on every node (`up` also does this)
 #   lab.sh status              show the status of each node and link
 #   lab.sh env NODE            print a line for eval: export DOCKER_HOST=...
@@ -24,18 +29,29 @@
 # $LAB_STATE/tls/client for a valid certificate and the engines' CA. For testing failures, tls/stranger has a
 # client certificate that the engines do not trust, and tls/impostor trusts a different CA.
 #
+# With --apps, the engines are Debian sid's current Docker, and fetch.sh downloads the programs once. The clients
+# append each acknowledged write to $LAB_STATE/writes-PORT.log, and the time, status and release of each response
+# to $LAB_STATE/requests.log. On a kernel with IPVS, ingress needs this machine's net.ipv4.ip_forward, so the lab
+# turns it on until `down`.
+#
 # Requires: root, Linux, dockerd, docker, ip, iptables, nsenter, unshare and a static busybox.
 # Environment variables (defaults in parentheses): LAB_STATE (/var/lib/skep-lab), LAB_NAME (skl; the prefix of
-# namespace and link names), LAB_NET (192.168.97), LAB_STORAGE (vfs; dockerd's storage driver), LAB_SSHD
-# (/usr/sbin/sshd).
+# namespace and link names), LAB_NET (192.168.97), LAB_STORAGE (vfs, or overlay2 with --apps; dockerd's storage
+# driver), LAB_SSHD (/usr/sbin/sshd), LAB_CACHE (/var/cache/skep-lab; downloaded programs). `up` also reads LAB_NODES
+# (5, or 1 for m1 alone) and LAB_ENGINE (installed, or current with --apps).
 set -u -o pipefail
 
 STATE=${LAB_STATE:-/var/lib/skep-lab}
 NAME=${LAB_NAME:-skl}
 NET=${LAB_NET:-192.168.97}
-STORAGE=${LAB_STORAGE:-vfs}
 SSHD=${LAB_SSHD:-/usr/sbin/sshd}
+HERE=$(dirname "$(readlink -f "$0")")
+CACHE=${LAB_CACHE:-/var/cache/skep-lab}
+APPS=$CACHE/apps
+LAYERS=$CACHE/layers
+LIBRARIES=$APPS/usr/lib/$(uname -m)-linux-gnu
 NODES=(m1 m2 m3 w1 w2)
+[ -e "$STATE/single" ] && NODES=(m1)
 export PATH=$PATH:/usr/sbin:/sbin
 unset DOCKER_HOST DOCKER_CONTEXT DOCKER_TLS_VERIFY
 
@@ -66,7 +82,8 @@ nsenter util-linux
 unshare util-linux
 busybox busybox-static
 LIST
-  [ "${1:-}" != --tls ] || command -v openssl >/dev/null || echo "openssl (Debian, Ubuntu: openssl)"
+  [[ " $* " != *" --apps "* ]] || command -v curl >/dev/null || echo "curl (Debian, Ubuntu: curl)"
+  [[ " $* " != *" --tls "* ]] || command -v openssl >/dev/null || echo "openssl (Debian, Ubuntu: openssl)"
 }
 need() {
   local lines; lines=$(missing "$@")
@@ -103,6 +120,21 @@ finish() { # SIGNAL FILE TIMEOUT (tenths of a second) -> 0 once the process has 
 
 # ---- the bridge and its links
 
+in_switch() { nsenter --net="/run/netns/$NAME-switch" "$@"; }
+in_background() { # NAME COMMAND...: runs on the bridge until `down`, and appends its output to NAME.log
+  local name=$1; shift
+  living "$STATE/$name.pid" >/dev/null && return 0
+  (cd / && exec setsid nsenter --net="/run/netns/$NAME-switch" "$@") </dev/null >>"$STATE/$name.log" 2>&1 &
+  disown; remember $! "$STATE/$name.pid"
+}
+# The ingress namespaces inherit this setting from the machine's first namespace when an engine creates them.
+forward_for_ingress() {
+  local setting=/proc/sys/net/ipv4/ip_forward
+  modprobe -q ip_vs 2>/dev/null
+  [ -e /proc/net/ip_vs ] && [ "$(<$setting)" = 0 ] || return 0
+  echo 1 >$setting && touch "$STATE/forwarding"
+}
+
 switch_up() {
   local space=$NAME-switch
   [ -e "/run/netns/$space" ] || ip netns add "$space" || die "cannot create a network namespace"
@@ -134,7 +166,7 @@ authority() { # DIRECTORY: creates a CA that is valid for a year
     -keyout "$1/ca-key.pem" -out "$1/ca.pem" 2>/dev/null || die "openssl failed to create a CA"
 }
 certificate() { # CA DIRECTORY NAME ADDRESS...: ca.pem, cert.pem, key.pem; ADDRESS makes it a server cert
-  local signer=$1 dir=$2 name=$3 use=clientAuth names= address; shift 3
+  local signer=$1 dir=$2 name=$3 use=clientAuth names='' address; shift 3
   for address; do names+=,IP:$address use=serverAuth; done
   mkdir -p "$dir"
   openssl req -new -newkey rsa:2048 -nodes -sha256 -subj "/CN=$name" \
@@ -213,16 +245,18 @@ machine_up() { # starts PID 1 of the namespaces; killing it kills all their proc
   remember "$(cat "$dir/up")" "$dir/machine.pid"
 }
 engine_up() {
-  local node=$1 dir machine started count child more=(); dir=$(folder "$node")
+  local node=$1 dir machine started count child more=() storage=vfs path=$PATH; dir=$(folder "$node")
   living "$dir/dockerd.pid" >/dev/null && return 0
   machine=$(living "$dir/machine.pid") || die "$node is powered off"
   [ -e "$STATE/tcp" ] && more=(-H "tcp://$(address "$node"):2375" --tls=false)
   [ -e "$STATE/tls" ] && more=(-H "tcp://$(address "$node"):2376" --tlsverify
     --tlscacert "$STATE/tls/$node/ca.pem" --tlscert "$STATE/tls/$node/cert.pem" --tlskey "$STATE/tls/$node/key.pem")
+  [ -e "$STATE/apps" ] && more+=(--insecure-registry "$REGISTRY") storage=overlay2
+  [ -e "$STATE/current" ] && path=$CACHE/engine/usr/sbin:$CACHE/engine/usr/bin:$PATH
   rm -f "$dir/docker.pid" "$dir/docker.sock"
-  (cd / && exec setsid nsenter -t "$machine" -m -u -i -n -p dockerd \
+  (cd / && PATH=$path exec setsid nsenter -t "$machine" -m -u -i -n -p dockerd \
     --data-root "$dir/data" --exec-root "$dir/exec" -H "unix://$dir/docker.sock" \
-    --pidfile "$dir/docker.pid" --storage-driver "$STORAGE" --shutdown-timeout 5 \
+    --pidfile "$dir/docker.pid" --storage-driver "${LAB_STORAGE:-$storage}" --shutdown-timeout 5 \
     --exec-opt native.cgroupdriver=cgroupfs --cgroup-parent "/$NAME/$node" \
     --bip "172.30.$(number "$node").1/24" ${more[@]+"${more[@]}"}) </dev/null >>"$dir/log" 2>&1 &
   started=$!; disown
@@ -315,6 +349,11 @@ images() { # NODE
     'HEALTHCHECK --interval=2s --retries=2 CMD ["false"]'
 }
 
+# shellcheck source=lab/registry.sh
+. "$HERE/registry.sh"
+# shellcheck source=lab/clients.sh
+. "$HERE/clients.sh"
+
 # ---- commands
 
 each() { # FUNCTION [ARGUMENT]: runs it for all nodes in parallel
@@ -324,12 +363,25 @@ each() { # FUNCTION [ARGUMENT]: runs it for all nodes in parallel
   return $failed
 }
 command_up() {
-  local node
+  local node option engine=installed
   umask 077; mkdir -p "$STATE" || die "cannot create $STATE"
-  case ${1:-} in
-    --tcp) touch "$STATE/tcp" ;;
-    --tls) certificates ;;
-    ?*) usage 2 ;;
+  case ${LAB_NODES:-5} in
+    1) touch "$STATE/single"; NODES=(m1) ;;
+    5) ;;
+    *) die "LAB_NODES must be 1 or 5" ;;
+  esac
+  for option; do
+    case $option in
+      --tcp) touch "$STATE/tcp" ;;
+      --tls) certificates ;;
+      --apps) "$HERE/fetch.sh" apps "$APPS" || exit 1; touch "$STATE/apps"; engine=current; forward_for_ingress ;;
+      *) usage 2 ;;
+    esac
+  done
+  case ${LAB_ENGINE:-$engine} in
+    current) "$HERE/fetch.sh" engine "$CACHE/engine" || exit 1; touch "$STATE/current" ;;
+    installed) ;;
+    *) die "LAB_ENGINE must be current or installed" ;;
   esac
   switch_up
   if [ -e "$STATE/tcp" ] || [ -e "$STATE/tls" ]; then host_leg; fi
@@ -338,6 +390,7 @@ command_up() {
   root_archive
   each images &
   form; wait
+  if [ -e "$STATE/apps" ]; then registry_up; push_shop; fi
   say "started ${NODES[*]}. To connect, run: eval \"\$($0 env m1)\", or: skep attach unix://$STATE/m1/docker.sock"
 }
 command_status() {
@@ -395,9 +448,11 @@ command_ssh() { # $STATE/ssh/key grants root on the node; ssh -F $STATE/ssh/conf
   echo "ssh://root@$(address "$node")$(folder "$node")/docker.sock"
 }
 command_down() {
-  local node count group mount space
+  local node count group mount space file
   [ -d "$STATE" ] || compgen -G "/run/netns/$NAME-*" >/dev/null || { say "the lab is not running"; return 0; }
+  for file in "$STATE"/*.pid; do finish KILL "$file" 50; done
   [ -d "$STATE" ] && each machine_down gently
+  [ -e "$STATE/forwarding" ] && echo 0 >/proc/sys/net/ipv4/ip_forward
   for ((count = 0; count < 50; count++)); do
     group=$(find /sys/fs/cgroup -mindepth 1 -type d -path "*/$NAME*" 2>/dev/null | grep -E "/$NAME(/|\$)" | sort -r)
     [ -z "$group" ] && break
@@ -422,6 +477,12 @@ case ${1:-} in
   start) need; number "${2:?node name required}" >/dev/null || exit 1; switch_up; wire "$2"; machine_up "$2"; engine_up "$2" ;;
   partition) need; shift; command_partition "$@" ;;
   heal) need; heal ;;
+  clients) need; command_clients "${2:?node name required}" ;;
+  write-rows) write_rows "$2" ;;
+  send-requests) send_requests "$2" ;;
+  missing) command_missing "${2:?port required}" "${3:-}" ;;
+  registry) need; case ${2:-} in start) registry_up ;; stop) finish KILL "$STATE/registry.pid" 50 ;; *) usage 2 ;; esac ;;
+  run) shift; exec nsenter --net="/run/netns/$NAME-switch" "$@" ;;
   ssh) need; command_ssh "${2:?node name required}" ;;
   exec)
     need; node=${2:?node name required}; shift 2
