@@ -1,6 +1,6 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
-.PHONY: fuzz-parsers test-build test-system test-sockets test-release test-real test-smoke
+.PHONY: fuzz-parsers test-build test-system test-sockets test-release test-real test-smoke robustness robustness-cluster
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -12,13 +12,19 @@ DATE := $(shell git log -1 --format=%cs 2>/dev/null)
 # share one set of flags, because changing flags triggers a full rebuild.
 RELEASE := SKEP_STATIC=1 SKEP_COMMIT=$(COMMIT) SKEP_DATE=$(DATE) swift build -c release -debug-info-format none \
     --static-swift-stdlib -Xcc -ffile-prefix-map=$(CURDIR)=.
-SKEP := .build/release/skep
+BUILT_SKEP := .build/release/skep
+SKEP := $(BUILT_SKEP)
 # Options for `make simulate`. SEEDS is a count or a range such as 100..199. SEED runs a single seed.
 SEEDS ?= 200
 SEED ?=
 STEPS ?= 40
 # The seeds of the agreement test, which is much slower per seed than the fuzzer.
 AGREEMENT_SEEDS ?= 8
+# Options for `make robustness`. The expected failures describe this commit, so they do not apply to another SKEP.
+ENGINE ?= simulated
+SCENARIO ?=
+EXPECTED := $(if $(filter $(BUILT_SKEP),$(SKEP)),Tools/Agreement/Robustness/expected-failures.txt)
+ROBUSTNESS := exec .build/release/skep-simulate robustness $(SKEP) $(if $(SCENARIO),--scenario '$(SCENARIO)')
 FUZZ_SECONDS ?= 600
 FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
@@ -72,8 +78,9 @@ run: build ## run the console on the simulated demo cluster
 
 demo: run ## alias for run
 
-test: TOOLS := curl
-test-system test-smoke: TOOLS := $(ENGINE_TOOLS)
+test: TOOLS := curl shellcheck
+lint: TOOLS := shellcheck
+test-system test-smoke robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS)
 test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 test-build: deps
@@ -82,12 +89,13 @@ test-build: deps
 test: deps lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
 	Tests/run.sh --filter '$(QUICK)' $(FEW)
 
-test-system: test-build ## test the release build, sockets, terminals, the simulator and agreement (needs the docker CLI)
+test-system: test-build ## test the release build, sockets, terminals, the simulator, agreement and robustness (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
 	$(MAKE) -j2 test-sockets test-release
 	Tests/run.sh --filter '$(LONG)'
 	$(MAKE) simulate
+	$(MAKE) robustness SEEDS=1..4
 
 test-real: contract lab-test ## run the contract and lab tests on real engines (needs root and an idle machine)
 
@@ -115,6 +123,14 @@ agreement: build ## compare dialogs, dry runs and exit codes with the outcomes (
 	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
 	@.build/release/skep-simulate --agreement $(SKEP) \
 	    $(if $(SEED),--seed $(SEED) --trace,--seeds $(AGREEMENT_SEEDS))
+
+robustness: build ## check the guarantees under overlapping operations (SEEDS=200, SEED=17, ENGINE=real, SKEP=path)
+	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+	@$(ROBUSTNESS) --engine $(ENGINE) $(if $(EXPECTED),--expected $(EXPECTED)) $(if $(SEED),--seed $(SEED),--seeds $(SEEDS))
+
+robustness-cluster: build ## start the cluster of a robustness scenario, to reproduce a failure by hand (SCENARIO=text)
+	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+	@$(ROBUSTNESS) --cluster
 
 simulate-flaws: deps ## plant known bugs and print the number of seeds needed to find each
 	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
@@ -154,7 +170,8 @@ contract: test-build ## compare skep with a real dockerd (needs root)
 contract-fuzz: build ## fuzz the API server with requests from docs/dev/openapi.yaml (SEED=1; needs access to PyPI)
 	Tests/contract-fuzz.sh $(SKEP) 25 $(or $(SEED),1)
 
-lint: ## check the formatting of the Swift sources
+lint: deps ## check the formatting of the Swift sources, and the lab's scripts
+	shellcheck --severity=warning --external-sources --check-sourced lab/lab.sh lab/fetch.sh
 	swift format lint --strict --recursive --parallel Sources Tests Tools Package.swift
 
 format: ## format the Swift sources
@@ -179,8 +196,8 @@ screenshot: build ## regenerate the README's picture from the real program
 	swift build --product skep-casts $(BUILD_FLAGS)
 	@.build/debug/skep-casts --binary $(SKEP) --svg --output docs/images docs/images/*.journey
 
-lab: ## start a real five-node Docker Swarm (TCP=1 or TLS=1; needs root and dockerd, installs nothing)
-	@lab/lab.sh up $(if $(TLS),--tls,$(if $(TCP),--tcp))
+lab: ## start a real five-node Docker Swarm (TCP=1 or TLS=1, APPS=1; needs root and dockerd, installs nothing)
+	@lab/lab.sh up $(if $(TLS),--tls,$(if $(TCP),--tcp)) $(if $(APPS),--apps)
 
 lab-down: ## stop the lab and remove all its state
 	@lab/lab.sh down

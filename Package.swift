@@ -239,7 +239,13 @@ let tools: [Target] = [
         ],
         path: "Tools/ClusterFuzzer"
     ),
-    library("Agreement", model + ["JourneyKit"], path: "Tools/Agreement"),
+    .target(
+        name: "Agreement",
+        dependencies: model + ["JourneyKit"],
+        path: "Tools/Agreement",
+        exclude: ["Robustness/expected-failures.txt"],
+        swiftSettings: house
+    ),
     executable(
         "FuzzCommand",
         ["Agreement", "ClusterFuzzer", argumentParser],
@@ -324,11 +330,12 @@ let suites: [Target] = [
     tests("Lessons", ["Lessons", "SwarmWorld"]),
     tests("Recording", ["Recording", "Hosting", "JourneyKit"], exclude: ["Fixtures"]),
 
-    tests("CLI", ["CLI", "skep", "ProgramKit", "FlawedServer"]),
+    tests("CLI", ["CLI", "skep", "Agreement", "ProgramKit", "FlawedServer"]),
     tests("Contract", ["skep", "ProgramKit"], exclude: ["Scripts"]),
     tests("EndToEnd", ["skep", "JourneyKit"], exclude: ["Released"]),
     tests("Lab", ["skep", "Agreement"]),
 
+    tests("Agreement", ["Agreement", "skep"]),
     tests("ClusterFuzzer", ["ClusterFuzzer"]),
     tests("JourneyKit", ["JourneyKit"]),
     tests("ProgramKit", ["ProgramKit"]),

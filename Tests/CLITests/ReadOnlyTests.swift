@@ -9,7 +9,7 @@ import Testing
 
 struct ReadOnlyTests {
     /// Arguments with which each subcommand would modify the test cluster.
-    private static let writers: [String: [[String]]] = [
+    static let writers: [String: [[String]]] = [
         "deploy": [["-c", "FILE", "other"], ["-c", "FILE", "other", "--pull-first"]],
         "scale": [["shop_web=5"]],
         "rollout undo": [["shop"], ["slow_web"]],

@@ -110,6 +110,12 @@ package struct ChildProcess: Sendable {
         return Self.exitCode(status)
     }
 
+    /// Returns the exit code as ``wait()`` does, or `nil` at once if the process has not exited.
+    package func exitCodeIfEnded() -> Int32? {
+        var status: Int32 = 0
+        return waitpid(id, &status, WNOHANG) == id ? Self.exitCode(status) : nil
+    }
+
     /// Sends SIGKILL and blocks until the process exits.
     package func end() {
         kill(id, SIGKILL)

@@ -65,15 +65,21 @@ struct ObservedCluster {
     /// A summary that changes whenever the cluster makes progress, or `nil` if the cluster is
     /// visibly in transition.
     var restingState: [String]? {
+        let isUpdating = services.contains {
+            $0.isUpdating && !tasks(of: $0).contains(where: \.isPending)
+        }
+        return isUpdating ? nil : steadyState
+    }
+
+    /// The same summary, except that an update may be waiting for its delay.
+    var steadyState: [String]? {
         guard nodes.allSatisfy({ $0.isManager == ($0.role == "manager") }) else { return nil }
         var state = nodes.map { "\($0.id) \($0.role) \($0.availability)" }.sorted()
         for service in services {
             let steady = steadyTasks(of: service).filter { task in
-                task.node == nil || nodes.contains { $0.id == task.node }
+                task.node == nil || nodes.contains { $0.id == task.node && $0.isReady }
             }
-            let isUpdating = ["updating", "rollback_started"].contains(service.update)
-            let isBlocked = tasks(of: service).contains(where: \.isPending)
-            if isUpdating && !isBlocked || steady.contains(where: \.isInTransition) { return nil }
+            if steady.contains(where: \.isInTransition) { return nil }
             state.append("\(service.id) \(service.version)")
             state += steady.map { "\($0.id) \($0.state) \($0.desired)" }
         }
@@ -89,6 +95,9 @@ extension ObservedCluster {
         let role: String
         let availability: String
         let isManager: Bool
+        let isLeader: Bool
+        let isReady: Bool
+        let labels: JSONValue
         let cpus: Double
 
         init(_ json: JSONValue) {
@@ -98,6 +107,9 @@ extension ObservedCluster {
             role = json[path: "Spec.Role"].text ?? ""
             availability = json[path: "Spec.Availability"].text ?? ""
             isManager = json[path: "ManagerStatus"] != .null
+            isLeader = json[path: "ManagerStatus.Leader"].flag == true
+            isReady = json[path: "Status.State"].text == "ready"
+            labels = json[path: "Spec.Labels"]
             cpus = Double(json[path: "Description.Resources.NanoCPUs"].int ?? 0) / 1e9
         }
     }
@@ -126,6 +138,7 @@ extension ObservedCluster {
         var reservesCPUs: Bool {
             spec[path: "TaskTemplate.Resources.Reservations.NanoCPUs"] != .null
         }
+        var isUpdating: Bool { ["updating", "rollback_started"].contains(update) }
         var replicas: Int? { spec[path: "Mode.Replicated.Replicas"].int }
         var isJob: Bool { replicas == nil && spec[path: "Mode.Global"] == .null }
 

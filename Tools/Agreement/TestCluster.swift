@@ -4,7 +4,7 @@ import ProgramKit
 import SwarmModel
 import TerminalKit
 
-/// A cluster of three managers and two workers, and the skep binary that is tested on it.
+/// A cluster of one node, or of three managers and two workers, and the skep binary that is tested on it.
 package final class TestCluster {
     /// How skep reaches the cluster.
     package enum Kind: String, CaseIterable, Sendable {
@@ -21,31 +21,34 @@ package final class TestCluster {
     let nodes: [String]
     let engine: EngineSocket
     let directory: ScratchDirectory
+    /// The cluster's seconds per second of real time.
+    let speed: Int
     private let binary: String
     private let seed: UInt64
     private var server: ChildProcess?
 
-    private static let speed = "40"
     private static let timeout = Duration.seconds(120)
 
     /// Creates a simulated cluster.
-    init(_ kind: Kind, seed: UInt64, binary: String) throws {
-        (self.kind, self.seed, self.binary) = (kind, seed, binary)
+    init(_ kind: Kind, seed: UInt64, binary: String, nodeCount: Int = 5, speed: Int = 40) throws {
+        (self.kind, self.seed, self.binary, self.speed) = (kind, seed, binary, speed)
         directory = try ScratchDirectory("agreement")
-        nodes = (1...5).map { "node\($0)" }
+        nodes = (1...nodeCount).map { "node\($0)" }
         engine = EngineSocket(path: directory.path + "/engine.sock")
         if kind == .served { try startServer() }
     }
 
     /// Uses a real swarm through the socket of the third manager.
     package init(realNodes: [String], socket: String, binary: String) throws {
-        (kind, seed, self.binary, nodes) = (.real, 0, binary, realNodes)
+        (kind, seed, self.binary, nodes, speed) = (.real, 0, binary, realNodes, 1)
         directory = try ScratchDirectory("agreement")
         engine = EngineSocket(path: socket)
     }
 
     deinit { stopServer() }
 
+    /// The manager that the tests connect to.
+    var entry: String { nodes.count == 1 ? nodes[0] : nodes[2] }
     var crashingImage: String { kind == .real ? "lab/web:broken" : "lab/web:crash" }
 
     // MARK: - Running skep
@@ -57,8 +60,8 @@ package final class TestCluster {
         ]
     }
 
-    private var state: [String] { ["--state", directory.path + "/state", "--speed", Self.speed] }
-    private var listener: [String] { ["--listen", "unix://" + engine.path, "--node", nodes[2]] }
+    private var state: [String] { ["--state", directory.path + "/state", "--speed", "\(speed)"] }
+    private var listener: [String] { ["--listen", "unix://" + engine.path, "--node", entry] }
 
     func skep(_ arguments: [String]) throws -> Command.Output {
         let target = kind == .inProcess ? state : ["--host", "unix://" + engine.path]
@@ -88,7 +91,8 @@ package final class TestCluster {
         defer { close(null) }
         server = try ChildProcess.start(
             // The timeout ends a server that an interrupted test leaves behind.
-            ["timeout", "-k", "30", "20m", binary, "serve", "--nodes", "5", "--seed", "\(seed)"]
+            ["timeout", "-k", "30", "20m", binary, "serve", "--seed", "\(seed)"]
+                + ["--nodes", "\(nodes.count)", "--listen-all", directory.path]
                 + state + listener,
             environment: environment,
             streams: .init(input: null, output: null, errors: null)
@@ -147,7 +151,7 @@ package final class TestCluster {
         }
     }
 
-    private var now: WallTime {
+    var now: WallTime {
         get throws { try engine.get("/info")[path: "SystemTime"].time }
     }
 

@@ -1,6 +1,5 @@
 import Agreement
 import Foundation
-import Synchronization
 
 /// Runs the agreement test on simulated clusters, in process and through the Engine API.
 struct AgreementRun {
@@ -13,21 +12,12 @@ struct AgreementRun {
         let binary = URL(filePath: binary).path
         var hasPassed = true
         for kind in [TestCluster.Kind.inProcess, .served] {
-            let reports = Mutex([UInt64: AgreementReport]())
-            let remaining = Mutex(Array(seeds.reversed()))
-            let group = DispatchGroup()
             // A scenario waits about half of its time.
-            for _ in 0..<2 * ProcessInfo.processInfo.activeProcessorCount {
-                DispatchQueue(label: "agreement").async(group: group) {
-                    while let seed = remaining.withLock({ $0.popLast() }) {
-                        let report = AgreementReport(seed: seed, simulated: kind, binary: binary)
-                        reports.withLock { $0[seed] = report }
-                    }
-                }
+            let reports = seeds.map(threads: 2 * ProcessInfo.processInfo.activeProcessorCount) {
+                AgreementReport(seed: $0, simulated: kind, binary: binary)
             }
-            group.wait()
             var total = AgreementReport()
-            for (seed, report) in reports.withLock({ $0.sorted { $0.key < $1.key } }) {
+            for (seed, report) in zip(seeds, reports) {
                 total.merge(report)
                 if isTracing { print(report.transcript) }
                 guard !report.failures.isEmpty else { continue }

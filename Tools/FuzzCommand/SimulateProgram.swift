@@ -8,13 +8,11 @@ import SwarmStore
 struct SimulateProgram: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "skep-simulate",
-        abstract: "Test simulated clusters with random requests and faults."
+        abstract: "Test simulated clusters with random requests and faults.",
+        subcommands: [RobustnessCommand.self]
     )
 
-    @Option(help: "Number of seeds, or a range such as 100..199.")
-    var seeds = "200"
-    @Option(help: "Run a single seed. The same seed always generates the same scenario.")
-    var seed: UInt64?
+    @OptionGroup var selection: SeedOptions
     @Option(help: "Number of steps in each scenario.")
     var steps = 40
     @Option(help: "Run only scenarios that start with this number of nodes.")
@@ -26,8 +24,6 @@ struct SimulateProgram: ParsableCommand {
     var script: String?
     @Flag(help: "Print every event.")
     var trace = false
-    @Flag(help: "Do not minimize failing scenarios.")
-    var noShrink = false
     @Flag(help: "Generate storm scenarios, in which machines and links fail constantly.")
     var storms = false
     @Option(help: "Plant the named bug to check that the fuzzer finds it.")
@@ -53,7 +49,9 @@ struct SimulateProgram: ParsableCommand {
     func run() throws {
         if let agreement {
             let run = AgreementRun(binary: agreement, isTracing: trace)
-            if !run.run(try seed.map { $0...$0 } ?? range()) { throw ExitCode(1) }
+            if !run.run(try selection.seed.map { $0...$0 } ?? selection.range()) {
+                throw ExitCode(1)
+            }
             return
         }
         TrapReport.install()
@@ -69,13 +67,13 @@ struct SimulateProgram: ParsableCommand {
             return flaw
         }
         if flaws {
-            return try FlawTable(steps: steps, seeds: try range(), only: planted).print()
+            return try FlawTable(steps: steps, seeds: try selection.range(), only: planted).print()
         }
         let hunt = FuzzRun(
             steps: steps,
             flaw: planted,
             isStormy: storms,
-            isShrinking: !noShrink,
+            isShrinking: !selection.noShrink,
             only: only
         )
         let isClean: Bool
@@ -84,13 +82,13 @@ struct SimulateProgram: ParsableCommand {
             machines: nodes,
             flaw: flaw,
             isStormy: storms,
-            isShrinking: !noShrink,
+            isShrinking: !selection.noShrink,
             only: only
         )
         if let script {
             let scenario = try ScriptFile.read(script)
             isClean = try hunt.run(scenario, isTracing: trace)
-        } else if let seed {
+        } else if let seed = selection.seed {
             isClean = try (only.map { [$0] } ?? ScenarioFamily.allCases).allSatisfy {
                 try hunt.run(
                     $0.scenario(seed: seed, steps: steps, isStormy: storms),
@@ -98,20 +96,10 @@ struct SimulateProgram: ParsableCommand {
                 )
             }
         } else if worker {
-            isClean = try hunt.run(try range(), machines: nodes)
+            isClean = try hunt.run(try selection.range(), machines: nodes)
         } else {
-            isClean = try trap.run(try range())
+            isClean = try trap.run(try selection.range())
         }
         if !isClean { throw ExitCode(1) }
-    }
-
-    private func range() throws -> ClosedRange<UInt64> {
-        let ends = seeds.split(separator: ".", omittingEmptySubsequences: true)
-            .compactMap { UInt64($0) }
-        if ends.count == 1, ends[0] > 0 { return 1...ends[0] }
-        guard ends.count == 2, ends[0] <= ends[1] else {
-            throw ValidationError("--seeds takes a count or a range such as 100..199")
-        }
-        return ends[0]...ends[1]
     }
 }

@@ -1,0 +1,41 @@
+@testable import Agreement
+import Foundation
+import ProgramKit
+import Testing
+
+/// Checks the judge against stand-ins for skep whose behavior is known.
+@Suite(.serialized) struct JudgeTests {
+    /// Plays one round with a script that gets skep's arguments, and can call the real `$skep`.
+    private func signatures(of script: String) async throws -> [String] {
+        let directory = try ScratchDirectory("judge")
+        let path = directory.path + "/skep"
+        try Data("#!/bin/sh\nskep=\(Installed.skep)\n\(script)\n".utf8).write(
+            to: URL(filePath: path)
+        )
+        chmod(path, 0o755)
+        let scenario = try RobustnessScenario(
+            "simulated 1 1; web undo.service after none none cancel"
+        )
+        let result = try await OwnThread.run { ScenarioResult(of: scenario, binary: path) }
+        withExtendedLifetime(directory) {}
+        #expect(result.errors == [])
+        return result.findings.map(\.signature)
+    }
+
+    @Test func `refusing everything fails`() async throws {
+        #expect(
+            try await signatures(of: #"[ "$1" = plan ]"#) == ["G4 no-progress by deploy"]
+        )
+    }
+
+    @Test func `exiting with 0 without a change fails`() async throws {
+        #expect(try await signatures(of: "exit 0") == ["G4 false-success by deploy"])
+    }
+
+    @Test func `a refusal that the dry run did not predict fails`() async throws {
+        #expect(
+            try await signatures(of: #"[ "$1" = plan ] && exit 2; exit 1"#)
+                == ["G4 unpredicted-refusal by deploy"]
+        )
+    }
+}

@@ -1,0 +1,53 @@
+/// A broken guarantee, as the test observed it from outside.
+struct GuaranteeViolation: Error, Sendable {
+    enum Check: String, CaseIterable, Sendable {
+        case missingData = "missing-data"
+        case secondWriter = "second-writer"
+        case rollbackToBadRelease = "rollback-to-bad-release"
+        case rollbackTooFar = "rollback-too-far"
+        case rollbackChangesDigest = "rollback-changes-digest"
+        case canaryTooLarge = "canary-too-large"
+        case canaryAdvanced = "canary-advanced"
+        case falseSuccess = "false-success"
+        case unpredictedRefusal = "unpredicted-refusal"
+        case noProgress = "no-progress"
+        case disturbedJob = "disturbed-job"
+        case undoneChange = "undone-change"
+        case brokenOperation = "broken-operation"
+        case serviceLeftDown = "service-left-down"
+        case leftoverChange = "leftover-change"
+        case restoreFails = "restore-fails"
+        case restoreDiffers = "restore-differs"
+
+        var guarantee: String {
+            switch self {
+            case .missingData, .secondWriter: "G1"
+            case .rollbackToBadRelease, .rollbackTooFar, .rollbackChangesDigest: "G2"
+            case .canaryTooLarge, .canaryAdvanced: "G3"
+            case .falseSuccess, .unpredictedRefusal, .noProgress: "G4"
+            case .disturbedJob: "G5"
+            case .undoneChange, .brokenOperation, .serviceLeftDown, .leftoverChange: "G6"
+            case .restoreFails, .restoreDiffers: "G7"
+            }
+        }
+    }
+
+    let check: Check
+    /// The skep subcommand that caused it.
+    let culprit: String
+    let detail: String
+
+    init(_ check: Check, by step: ShellStep, _ detail: String) {
+        (self.check, self.detail) = (check, detail)
+        culprit = step.subcommand ?? "docker"
+    }
+
+    /// Blames the steps that were running, which the test cannot tell apart if there are two.
+    init(_ check: Check, during steps: [RunningStep], _ detail: String) {
+        (self.check, self.detail) = (check, detail)
+        culprit = steps.count > 1 ? "two commands" : steps.first?.step.subcommand ?? "docker"
+    }
+
+    /// Identifies the kind of violation in the list of expected failures.
+    var signature: String { "\(check.guarantee) \(check.rawValue) by \(culprit)" }
+}

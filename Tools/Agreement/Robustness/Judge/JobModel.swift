@@ -1,0 +1,59 @@
+/// Knows which runs of a job have started, and checks that skep adds and stops none (G5).
+struct JobModel {
+    let job: ShopService
+    private var known: Set<String> = []
+    private var running: Set<String> = []
+    /// The runs that the user has asked for and that have not started.
+    private var requestedRuns = 0
+    /// Whether the user has asked for a run in this round, which replaces the one in progress.
+    private var isReplaced = false
+
+    init(_ job: ShopService) { self.job = job }
+
+    mutating func endRound() { (requestedRuns, isReplaced) = (0, false) }
+
+    /// A deployment asks for a run if it changes the job, or if the last run did not succeed.
+    mutating func begin(_ step: ShellStep, in cluster: ObservedCluster) {
+        guard job != .cron, let file = step.file else { return }
+        let script =
+            job == .migrate
+            ? "exit \(file.edits["MIGRATE_EXIT"] ?? "0")"
+            : "sleep \(file.edits["SETUP_TIME"] ?? "0"); exit \(file.edits["SETUP_EXIT"] ?? "0")"
+        let current = cluster[job]
+        let isUnchanged =
+            current?.container.runKey == [file["MIGRATION"], script]
+            && current?.image.contains("@") == true
+        let last = cluster.tasks(of: job).last
+        guard !isUnchanged || last?.state != "complete" && last?.isDesired != true else { return }
+        requestedRuns += 1
+        isReplaced = true
+    }
+
+    mutating func observe(
+        _ cluster: ObservedCluster,
+        during steps: [RunningStep],
+        hasLostNode: Bool
+    ) throws(GuaranteeViolation) {
+        let tasks = cluster.tasks(of: job)
+        let started = tasks.count { known.insert($0.id).inserted }
+        let unasked = max(0, started - requestedRuns)
+        requestedRuns -= started - unasked
+        let wasStopped = running.contains { id in
+            tasks.first { $0.id == id }.map { !$0.isDesired && !$0.hasExited } ?? true
+        }
+        running = Set(tasks.filter(\.isServing).map(\.id))
+
+        let isExcused = steps.contains { $0.step.subcommand == nil || $0.hasWarned(about: job) }
+        guard !steps.isEmpty, !isExcused, !hasLostNode else { return }
+        if wasStopped, !isReplaced {
+            throw GuaranteeViolation(
+                .disturbedJob,
+                during: steps,
+                "a run of \(job.name) was stopped"
+            )
+        }
+        if unasked > 0 {
+            throw GuaranteeViolation(.disturbedJob, during: steps, "\(job.name) was started again")
+        }
+    }
+}

@@ -1,0 +1,288 @@
+import Foundation
+import ProgramKit
+
+/// Deploys the shop stack on a new cluster, and plays rounds on it.
+final class RoundPlayer {
+    let runner: StepRunner
+    /// The pairs of operations that have met.
+    private(set) var pairs: Set<OperationPair> = []
+    private var setting: RoundSetting
+    private var judge: GuaranteeJudge { runner.judge }
+    private var testbed: any Testbed { runner.shell.testbed }
+
+    init(_ shell: TestShell) throws {
+        runner = try StepRunner(shell)
+        setting = RoundSetting(
+            file: ShopFile(defaults: shell.environment),
+            speed: shell.testbed.cluster.speed
+        )
+    }
+
+    /// Returns `false` if skep has already violated a guarantee.
+    func deployStack() throws -> Bool {
+        try runner.run(setting.deploy("--wait", .waits, .mustSucceed))
+        guard runner.violations.isEmpty else { return false }
+        guard judge.isHealthy else { throw ProgramError("the first deployment is not healthy") }
+        if let served = try testbed.servedReleases(), served != ["1"] {
+            throw ProgramError("the proxy serves the releases \(served) instead of the first one")
+        }
+        return true
+    }
+
+    func play(_ round: ScenarioRound) throws {
+        try begin(round)
+        for step in round.first.prepare(&setting) { try runner.run(pinning(step)) }
+        aim(keepingNode: true)
+        let overlap = round.overlap
+        let step = pinning(round.first.step(&setting))
+        let canPause = overlap.pauses && step.subcommand != nil
+        let first = try runner.start(
+            step,
+            as: canPause || overlap == .race ? "first" : nil,
+            pausingAt: canPause ? round.write : nil
+        )
+        var isRunning = try overlap == .race || canPause && runner.waitForSuspension(of: first)
+        if isRunning, overlap == .term || overlap == .kill {
+            try runner.release(first, with: overlap == .term ? SIGTERM : SIGKILL)
+            isRunning = false
+        }
+        if !isRunning {
+            // Only an update of the web service may still be in progress when the second action
+            // starts. Otherwise the test could not tell which of the two has moved a task.
+            let isWebUpdate = round.subject == .web && !step.command.contains("stack deploy")
+            let rollsBack = step.has(.rollsBack) || step.has(.rollsBackOnFailure)
+            try runner.finish(first, settles: overlap == .after || !isWebUpdate || rollsBack)
+        } else if first.wasSuspended, round.subject != .web {
+            try runner.settle()
+        }
+
+        judge.conditions.isUndisturbed = false
+        let repair = try disturb(round.disturbance, spareIsInUse: round.first.operation == "move")
+        let second = try playSecond(of: round, whileRunning: isRunning ? first : nil)
+        if round.disturbance == .lostQuorum { return try judge.check(loseQuorum) }
+        for command in repair { try runner.perform(command) }
+        try close(first, second, round.recovery)
+        if round.disturbance == .cronRun {
+            try runner.run(setting.docker("service scale -d \(ShopService.cron.name)=0"))
+        }
+        let culprit = step.subcommand == nil ? second?.step ?? step : step
+        try judge.check { try judge.endRound(blaming: culprit) }
+    }
+
+    private func playSecond(of round: ScenarioRound, whileRunning first: RunningStep?) throws
+        -> RunningStep?
+    {
+        guard let action = round.second else {
+            if let first {
+                if first.wasSuspended { try runner.release(first) }
+                try runner.finish(first)
+            }
+            return nil
+        }
+        aim(keepingNode: round.first.operation != "move")
+        let step = pinning(action.step(&setting))
+        if let pair = round.pair { pairs.insert(pair) }
+        guard let first else { return try runner.run(step) }
+        let second = try runner.start(step, alongside: first.wasSuspended ? nil : first)
+        if first.wasSuspended {
+            let patience = Duration.seconds(setting.speed > 1 ? 12 : 60)
+            let hasEnded = try runner.watch(for: patience) { second.exitCode != nil }
+            if hasEnded { try runner.finish(second) }
+            // The second command may be waiting for the first.
+            try runner.release(first, alongside: hasEnded ? nil : second)
+        } else {
+            runner.record("wait $first")
+        }
+        if second.hasRaced { try runner.finish(second, settles: false) }
+        try runner.finish(first)
+        try judge.check { try judge.checkSurvival(of: first, despite: second) }
+        return second
+    }
+
+    /// Resumes or cancels whatever is unfinished, as the manual says.
+    private func close(
+        _ first: RunningStep,
+        _ second: RunningStep?,
+        _ recovery: ScenarioRound.Recovery
+    )
+        throws
+    {
+        var steps = [first]
+        if recovery == .resume, first.exitCode != 0, first.step.subcommand != nil {
+            let again = first.step.with {
+                $0.command = $0.resume ?? $0.command
+                ($0.edit, $0.dryRun) = (nil, nil)
+                if $0.command.hasPrefix("skep wait") { $0.traits = [] }
+            }
+            steps = [try runner.run(again)]
+        }
+        // Docker's rollback can bring back the temporary spec of an operation that has ended.
+        let isRevived = second?.step.command.contains("service rollback") == true
+        for running in (second.map { [$0] } ?? []) + steps {
+            let isOpen = running.step.has(.staysOpen) || running.step.has(.startsCanary)
+            guard running.exitCode != 0 || isOpen || isRevived else { continue }
+            for step in running.step.cancel { try runner.run(step) }
+        }
+        // A preparation can leave the node paused.
+        if judge.cluster.node(named: setting.node)?.availability != "active" {
+            try runner.run(setting.activate)
+        }
+        try runner.run(ShellStep("skep cleanup"))
+    }
+
+    // MARK: - The setting
+
+    private func begin(_ round: ScenarioRound) throws {
+        try judge.beginRound(on: round.subject)
+        setting.subject = round.subject
+        setting.isKilled = round.overlap == .kill
+        updateFile()
+        if round.second?.operation == "restore" {
+            try runner.perform(Disturbance.backupStep.command)
+        }
+        if round.disturbance == .cronRun, let step = round.disturbance.command(in: setting) {
+            try runner.run(step)
+        }
+        aim(keepingNode: false)
+    }
+
+    /// Brings the stack file up to date with the last round, as its user would.
+    private func updateFile() {
+        let cluster = judge.cluster
+        setting.file.edits = [:]
+        for service in ShopService.subjects + [.agent] {
+            setting.file[service.variable] = cluster[service]?.release ?? "1"
+        }
+        setting.file["REPLICAS"] = cluster.value(of: .replicas(.web)) ?? "1"
+        setting.file["MIGRATION"] = cluster.value(of: .migration) ?? "1"
+        setting.file["DB_NODE"] = cluster.location(of: .db) ?? ""
+        let isMoved = cluster[.cache]?.constraints.contains { $0.contains("==") } == true
+        if isMoved, let node = cluster.location(of: .cache) {
+            setting.file["CACHE_NODES"] = "== \(node)"
+        }
+        judge.setPinned(false, ShopService.databases)
+    }
+
+    /// Chooses the nodes for the next action.
+    private func aim(keepingNode: Bool) {
+        let (cluster, subject, entry) = (judge.cluster, setting.subject, testbed.cluster.entry)
+        func residents(of node: String) -> [ShopService] {
+            [.db, .cache, .cron, .proxy].filter { cluster.location(of: $0) == node }
+        }
+        let data = judge.databases.first { $0.database == subject }
+        if !keepingNode {
+            let hosts = cluster.liveTasks(of: subject).compactMap { cluster.node(of: $0)?.name }
+            let preferred =
+                subject == .web
+                ? cluster.location(of: .cron) ?? hosts.sorted().first { residents(of: $0).isEmpty }
+                : data?.home
+            setting.node = preferred ?? hosts.first ?? entry
+        }
+        setting.role = testbed.cluster.nodes.prefix(3).contains(setting.node) ? "manager" : "worker"
+        setting.residents = residents(of: setting.node)
+        setting.home = data?.home ?? setting.node
+        setting.spare = testbed.cluster.nodes.last {
+            $0 != entry && $0 != setting.node && data?.usedNodes.contains($0) != true
+        }
+    }
+
+    private func pinning(_ step: ShellStep) -> ShellStep {
+        if step.has(.pinsData) {
+            let isMove = step.goals[.location(setting.subject)] != nil
+            judge.setPinned(true, isMove ? [setting.subject] : setting.residents)
+        }
+        return step
+    }
+
+    // MARK: - Disturbances
+
+    /// Starts a disturbance, and returns the commands that end it.
+    private func disturb(_ disturbance: Disturbance, spareIsInUse: Bool) throws -> [String] {
+        judge.conditions.hasFault = disturbance.isFault
+        switch disturbance {
+        case .none, .cronRun, .lostQuorum: return []
+        case .backup: try judge.check(restoreBackup)
+        case .pull, .prune, .exec:
+            if let step = disturbance.command(in: setting) { try runner.perform(step.command) }
+        case .slowLink:
+            try runner.perform("touch slow-link")
+            return ["rm slow-link"]
+        case .registryOutage:
+            try runner.perform(testbed.registryOutage.start)
+            return [testbed.registryOutage.end]
+        case .election:
+            // Docker has no command for an election, but a leader that is demoted steps down.
+            guard let leader = judge.cluster.nodes.first(where: \.isLeader)?.name,
+                leader != testbed.cluster.entry
+            else { return [] }
+            let wait =
+                "timeout 60 sh -c 'until docker node ls | grep -v \(leader) | grep -q Leader; do sleep 0.2; done'"
+            try runner.perform("docker node demote \(leader) && \(wait)")
+            return ["docker node promote \(leader)"]
+        case .lostNode:
+            let node = spareIsInUse ? setting.spare ?? setting.node : setting.node
+            judge.conditions.lostNode = node
+            try runner.perform(testbed.commandToLose(node))
+            return testbed.commandToReturn(node).map { [$0] } ?? []
+        }
+        return []
+    }
+
+    /// Takes a backup and restores it onto an empty simulated swarm.
+    private func restoreBackup() throws {
+        let step = Disturbance.backupStep
+        try judge.observe()
+        let backup = try runner.perform(step.command)
+        guard backup.exitCode == 0 else { return }
+        let spare = "unix://$PWD/spare.sock"
+        let serve = "skep serve --nodes 5 --state $(mktemp -d -p .) --listen \(spare)"
+        runner.record(serve + " & spare=$!")
+        let server = try runner.launch(serve, isRecorded: false)
+        defer { server.send(SIGKILL) }
+        let secret = "docker -H \(spare) secret create shop_password password.txt"
+        try runner.perform("timeout 60 sh -c 'until \(secret) 2>/dev/null; do sleep 0.2; done'")
+        let restore = try runner.perform("skep restore -H \(spare) backup.tar")
+        guard restore.exitCode == 0 else {
+            throw GuaranteeViolation(.restoreFails, by: step, restore.lastError)
+        }
+        let engine = EngineSocket(path: runner.shell.directory + "/spare.sock")
+        try RestoredBackup(
+            step: step,
+            output: backup.output + restore.output,
+            restored: ObservedCluster(stack: "shop", at: engine)
+        ).check(against: judge)
+        runner.record("kill $spare")
+    }
+
+    /// Ends the cluster's life with a recovery from the loss of the other managers.
+    private func loseQuorum() throws {
+        guard let step = Disturbance.lostQuorum.command(in: setting) else { return }
+        let entry = testbed.cluster.entry
+        let services = judge.cluster.services.map(\.name)
+        let others = judge.cluster.nodes.filter { $0.isManager && $0.name != entry }
+        guard !others.isEmpty else { return }
+        runner.isWatching = false
+        for node in others { try runner.perform(testbed.commandToLose(node.name)) }
+        try runner.perform(
+            "timeout 60 sh -c 'while timeout 2 docker node ls -q; do sleep 0.2; done'"
+        )
+        let recovery = try runner.perform(step.command)
+        guard recovery.exitCode == 0 else {
+            throw GuaranteeViolation(.noProgress, by: step, recovery.lastError)
+        }
+        let recovered = try? ObservedCluster(stack: "shop", at: testbed.cluster.engine)
+        guard recovered?.services.map(\.name) == services else {
+            throw GuaranteeViolation(
+                .falseSuccess,
+                by: step,
+                "the services are not listed afterward"
+            )
+        }
+    }
+
+    /// Whether the next round can use this cluster.
+    var isReusable: Bool {
+        runner.violations.isEmpty && runner.isWatching && judge.conditions.lostNode == nil
+            && judge.isHealthy
+    }
+}

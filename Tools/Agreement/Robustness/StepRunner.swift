@@ -1,0 +1,206 @@
+import Basics
+import Foundation
+import ProgramKit
+
+/// Runs shell steps on one cluster while the judge watches, and records them as a script.
+final class StepRunner {
+    let shell: TestShell
+    let judge: GuaranteeJudge
+    /// The commands so far, for a user to paste.
+    private(set) var script: [String] = []
+    /// The same with each command's output.
+    private(set) var trace: [String] = []
+    /// Each violation, with the commands that led to it.
+    private(set) var violations: [(violation: GuaranteeViolation, script: [String])] = []
+    /// Whether the judge observes the cluster, which blocks while there is no quorum.
+    var isWatching = true
+    private var processes: [RunningStep] = []
+    private var suspended: RunningStep?
+    private let started = ContinuousClock.now
+
+    init(_ shell: TestShell) throws {
+        self.shell = shell
+        judge = try GuaranteeJudge(shell.testbed)
+        judge.report = { [unowned self] violation in
+            trace.append("VIOLATION \(violation.signature): \(violation.detail)")
+            violations.append((violation, script))
+        }
+    }
+
+    private var isReal: Bool { shell.testbed.cluster.kind == .real }
+
+    /// How long a command may run before the test interrupts it, as a user would.
+    ///
+    /// After an overlap, a command can wait forever for a good reason.
+    private var timeLimit: Duration {
+        .seconds(judge.conditions.isUndisturbed ? 240 : isReal ? 90 : 20)
+    }
+
+    func killProcesses() {
+        for running in processes { running.send(SIGKILL) }
+    }
+
+    func record(_ line: String) {
+        script.append(line)
+        trace.append("[\((ContinuousClock.now - started).components.seconds)s] $ \(line)")
+    }
+
+    // MARK: - Steps that the judge reviews
+
+    @discardableResult
+    func run(_ step: ShellStep) throws -> RunningStep {
+        let running = try start(step)
+        try finish(running)
+        return running
+    }
+
+    /// Starts a step.
+    ///
+    /// A step with a `name` is written as a background job. It is suspended after `write` writes.
+    func start(
+        _ step: ShellStep,
+        as name: String? = nil,
+        pausingAt write: Int? = nil,
+        alongside other: RunningStep? = nil
+    ) throws -> RunningStep {
+        if let edit = step.edit { try perform(edit) }
+        let running = makeProcess(step)
+        if let dryRun = step.dryRun, other == nil {
+            running.dryRunCode = try perform(dryRun, isRecorded: false).exitCode
+        }
+        if let write { try perform("echo \(write) >pause-at") }
+        try judge.observe()
+        other?.hasRaced = true
+        running.hasRaced = other != nil
+        running.writeCount = -shell.relay.writeCount
+        judge.begin(running, alongside: other.map { [$0] } ?? [])
+        record(step.command + (name.map { " & \($0)=$!" } ?? ""))
+        try running.start(in: shell)
+        return running
+    }
+
+    /// Waits until the relay has suspended the step, and returns `false` if it ends first.
+    func waitForSuspension(of running: RunningStep) throws -> Bool {
+        _ = try watch(for: timeLimit) { shell.relay.hasPausedClient || running.exitCode != nil }
+        guard shell.relay.hasPausedClient else {
+            try perform("wait $first; rm pause-at")
+            return false
+        }
+        try perform("until rm paused 2>/dev/null; do sleep 0.1; done")
+        running.wasSuspended = true
+        suspended = running
+        return true
+    }
+
+    /// Lets the suspended step continue, after sending it a signal if one is given.
+    func release(
+        _ running: RunningStep,
+        with signal: Int32? = nil,
+        alongside other: RunningStep? = nil
+    )
+        throws
+    {
+        try judge.observe()
+        other?.hasRaced = true
+        running.hasRaced = other != nil
+        judge.begin(running, alongside: other.map { [$0] } ?? [])
+        let first = signal.map { "kill -\($0 == SIGKILL ? "KILL" : "TERM") $first; " } ?? ""
+        record(first + "kill -CONT $first; wait $first")
+        if let signal { running.send(signal) }
+        running.send(SIGCONT)
+        suspended = nil
+    }
+
+    /// Waits for the step to end, and lets the judge review it.
+    ///
+    /// Unless `settles` is false, it also waits until the cluster is idle.
+    func finish(_ running: RunningStep, settles: Bool = true) throws {
+        for signal in [SIGTERM, SIGKILL] {
+            let limit = signal == SIGTERM ? timeLimit : .seconds(45)
+            if try watch(for: limit, until: { running.exitCode != nil }) { break }
+            record("# The command did not end, so the test sent signal \(signal).")
+            running.send(signal)
+        }
+        let code = try shell.testbed.cluster.poll("a killed command to end") { running.exitCode }
+        running.writeCount += shell.relay.writeCount
+        note(running, code)
+        try judge.check { try judge.checkExit(of: running, code: code) }
+        guard settles, !running.step.has(.leavesUpdateRunning) else { return }
+        try settle()
+        try judge.checkIdle(after: running, code: code, isFinal: suspended == nil)
+    }
+
+    // MARK: - Other commands
+
+    /// Runs a command that does not change the cluster's objects.
+    @discardableResult
+    func perform(_ command: String, isRecorded: Bool = true) throws -> RunningStep {
+        let running = try launch(command, isRecorded: isRecorded)
+        guard try watch(for: .seconds(240), until: { running.exitCode != nil }) else {
+            throw ProgramError("the command did not end: \(command)")
+        }
+        note(running, running.exitCode ?? 0)
+        return running
+    }
+
+    func launch(_ command: String, isRecorded: Bool = true) throws -> RunningStep {
+        if isRecorded { record(command) } else { trace.append("(\(command))") }
+        let running = makeProcess(ShellStep(command))
+        try running.start(in: shell)
+        return running
+    }
+
+    private func makeProcess(_ step: ShellStep) -> RunningStep {
+        let running = RunningStep(step, path: "\(shell.directory)/step-\(processes.count)")
+        processes.append(running)
+        return running
+    }
+
+    private func note(_ running: RunningStep, _ code: Int32) {
+        trace += running.output.split(separator: "\n").map { "    \($0)" }
+        if code != 0 { trace.append("    exit code \(code)") }
+    }
+
+    // MARK: - Waiting
+
+    /// Lets the judge observe the cluster until the condition holds.
+    ///
+    /// Returns `false` after the time limit.
+    func watch(for limit: Duration, until condition: () throws -> Bool) throws -> Bool {
+        let deadline = ContinuousClock.now + limit
+        // A process is cheap to check, and the cluster is not.
+        let checksPerObservation = isReal ? 20 : 8
+        var checks = 0
+        while try !condition() {
+            if RunInterruption.isRequested { throw CancellationError() }
+            guard .now < deadline else { return false }
+            Thread.sleep(forTimeInterval: 0.025)
+            checks += 1
+            if isWatching, checks.isMultiple(of: checksPerObservation) { try judge.observe() }
+        }
+        return true
+    }
+
+    /// Waits until no task has changed for longer than the stack's monitor period.
+    ///
+    /// The period is measured on the cluster's clock, so a slow machine cannot shorten it. A crash
+    /// loop may never end, so a timeout is not an error.
+    func settle() throws {
+        let quietPeriod = Duration.seconds(isReal ? 3 : 4)
+        var last: (state: [String], since: WallTime)?
+        let deadline = ContinuousClock.now + .seconds(isReal ? 90 : 20)
+        while .now < deadline {
+            if RunInterruption.isRequested { throw CancellationError() }
+            let now = try? shell.testbed.cluster.now
+            if try judge.observe(), let now, let state = judge.cluster.steadyState {
+                if let last, last.state == state, now - last.since >= quietPeriod { return }
+                if last?.state != state {
+                    last = (try? shell.testbed.cluster.now).map { (state, $0) }
+                }
+            } else {
+                last = nil
+            }
+            Thread.sleep(forTimeInterval: isReal ? 0.5 : 0.21)
+        }
+    }
+}
