@@ -16,8 +16,8 @@ struct ScenarioGenerationTests {
         #expect(OperationPair.all.count == 25 * 25 - 5 * 5)
     }
 
-    @Test func `the first 200 seeds use every action, overlap and disturbance`() {
-        let scenarios = Self.scenarios(1...200)
+    @Test func `the first 1,000 seeds use every action, overlap and disturbance`() {
+        let scenarios = Self.scenarios(1...1_000)
         let rounds = scenarios.flatMap(\.rounds)
         let names = rounds.flatMap { [$0.first.name, $0.second?.name] }
         #expect(Set(names) == Set(RobustnessAction.all.map(\.name)))

@@ -23,6 +23,7 @@ final class GuaranteeJudge {
         /// Whether only the first action and its preparation have run.
         var isUndisturbed = true
         var hasFault = false
+        var hasOtherClient = false
         var hasCrashingRelease = false
         var lostNode: String?
     }
@@ -67,6 +68,7 @@ final class GuaranteeJudge {
         if step.subcommand == nil || step.mayChange.contains(release) && !isSameRelease {
             results[.pause(conditions.subject)] = nil
         }
+        if step.subcommand == nil { conditions.hasOtherClient = true }
         if step.goals.values.contains("crash") { conditions.hasCrashingRelease = true }
         for index in jobs.indices { jobs[index].begin(step, in: cluster) }
         for index in releases.indices {
@@ -252,7 +254,10 @@ final class GuaranteeJudge {
             if let change, !current.isUpdating || current.isHeld {
                 throw GuaranteeViolation(.leftoverChange, by: step, "\(service.name) has \(change)")
             }
-            let isExcused = conditions.hasCrashingRelease || conditions.hasFault
+            // Swarm stops scheduling a pending task when any client updates its service.
+            let isStuck =
+                conditions.hasOtherClient && cluster.tasks(of: service).contains(where: \.isPending)
+            let isExcused = conditions.hasCrashingRelease || conditions.hasFault || isStuck
             if cluster.liveTasks(of: service).isEmpty, !isExcused {
                 throw GuaranteeViolation(.serviceLeftDown, by: step, "\(service.name) has no task")
             }

@@ -9,7 +9,7 @@ enum Disturbance: String, CaseIterable, Sendable {
     case registryOutage = "registry-outage"
     case election
     case lostNode = "lost-node"
-    /// Two managers are lost for good after the second action.
+    /// Two managers are permanently lost after the second action.
     case lostQuorum = "lost-quorum"
 
     static let backupStep = ShellStep("skep backup -o backup.tar")
