@@ -73,6 +73,7 @@ deps: ## install missing system packages with apt
 build: deps ## build skep in release mode
 	$(RELEASE) --product skep $(BUILD_FLAGS)
 
+# This does not share the debug build of `make test`, because that build misses the budget for key latency.
 run: build ## run the console on the simulated demo cluster
 	@$(SKEP) demo
 
