@@ -3,7 +3,7 @@ import Foundation
 import ProgramKit
 import Testing
 
-/// Checks the judge against stand-ins for skep whose behavior is known.
+/// Checks the judge against fake skep programs whose behavior is known.
 @Suite(.serialized) struct JudgeTests {
     /// Plays one round with a script that gets skep's arguments, and can call the real `$skep`.
     private func signatures(of script: String) async throws -> [String] {

@@ -3,7 +3,7 @@ import ProgramKit
 import SwarmModel
 import Synchronization
 
-/// An accelerated `skep serve`, with stand-ins for the proxy and the databases' clients.
+/// An accelerated `skep serve`, with a simulated proxy and simulated database clients.
 ///
 /// Simulated tasks run no Redis. The test writes files to their volumes instead, through containers
 /// that it never starts.
