@@ -6,8 +6,6 @@ import SwarmModel
 /// code.
 struct EngineSocket {
     let path: String
-    /// The seconds to wait for a response.
-    var timeout = 60
 
     func get(_ route: String) throws -> JSONValue {
         try JSONValue(bytes: Array(try send("GET", route)))
@@ -16,7 +14,7 @@ struct EngineSocket {
     /// Sends a request and returns the body of a successful response.
     @discardableResult
     func send(_ method: String, _ route: String, json: String = "") throws -> Data {
-        let connection = try BlockingSocket(connectingTo: path, timeout: timeout)
+        let connection = try BlockingSocket(connectingTo: path, timeout: 60)
         // With HTTP/1.0, the response is not chunked and ends when the connection closes.
         let request =
             "\(method) /v1.41\(route) HTTP/1.0\r\nHost: docker\r\n"

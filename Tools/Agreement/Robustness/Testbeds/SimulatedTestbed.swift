@@ -72,11 +72,13 @@ final class SimulatedTestbed: Testbed {
         let engine = EngineSocket(path: socket(of: node))
         let spec = #"{"Image": "alpine", "HostConfig": {"Binds": ["\#(database.name):/data"]}}"#
         func create() throws -> Data { try engine.send("POST", "/containers/create", json: spec) }
-        var created = try? create()
-        // A prune removes the image.
-        if created == nil { try engine.send("POST", "/images/create?fromImage=alpine&tag=latest") }
-        created = try created ?? create()
-        let id = try JSONValue(bytes: Array(created ?? Data()))[path: "Id"].text ?? ""
+        let created: Data
+        do { created = try create() } catch {
+            // A prune removes the image.
+            try engine.send("POST", "/images/create?fromImage=alpine&tag=latest")
+            created = try create()
+        }
+        let id = try JSONValue(bytes: Array(created))[path: "Id"].text ?? ""
         defer { _ = try? engine.send("DELETE", "/containers/\(id)") }
         return try engine.send(method, "/containers/\(id)/archive?path=/data", json: body)
     }
