@@ -15,7 +15,8 @@ extension EndToEndTests {
         @Test(arguments: archives)
         func `the Engine API returns every object as that release did`(archive: String) throws {
             let release = try ReleasedHome(archive)
-            let pipeline = try release.serve()
+            // At this speed, the first response is older than the recorded ones on any machine.
+            let pipeline = try release.serveAsRecorded(speed: 1)
             for record in try release.records("responses.jsonl") {
                 let path = try #require(record["path"] as? String)
                 let response = try pipeline.get("/v1.41" + path)
@@ -30,7 +31,7 @@ extension EndToEndTests {
         @Test(arguments: archives)
         func `commands keep their exit codes and JSON`(archive: String) throws {
             let release = try ReleasedHome(archive)
-            let pipeline = try release.serve()
+            let pipeline = try release.serveAsRecorded()
             try release.compareCommands(in: pipeline)
             try pipeline.end()
         }
@@ -38,7 +39,7 @@ extension EndToEndTests {
         @Test(arguments: archives)
         func `interrupted work continues`(archive: String) throws {
             let release = try ReleasedHome(archive)
-            let pipeline = try release.serve()
+            let pipeline = try release.serveAsRecorded()
             try pipeline.output(of: "skep exec script touch /go")
             let logs = try pipeline.output(
                 of: "until skep logs script | grep input; do sleep 0.1; done"
@@ -62,7 +63,7 @@ extension EndToEndTests {
         @Test(arguments: archives)
         func `a watch reports only problems that it has not reported yet`(archive: String) throws {
             let release = try ReleasedHome(archive)
-            let pipeline = try release.serve()
+            let pipeline = try release.serveAsRecorded()
             let change = try pipeline.run("skep drain node1")
             #expect(change.code == 0, "\(change.errors)")
             try pipeline.end()

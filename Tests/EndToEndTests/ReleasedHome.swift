@@ -26,6 +26,25 @@ struct ReleasedHome {
         try Pipeline(in: home, options: ["--state", "cluster", "--speed", "\(speed)"])
     }
 
+    /// Serves the cluster, and waits until its tasks are as far as in the recorded responses.
+    ///
+    /// A killed server resumes at its last command, and simulates the time after it again.
+    func serveAsRecorded(speed: Int = 10) throws -> Pipeline {
+        func latestVersion(of tasks: Any?) -> Int {
+            let versions = (tasks as? [[String: Any]] ?? []).map { $0["Version"] as? [String: Int] }
+            return versions.compactMap { $0?["Index"] }.max() ?? 0
+        }
+        let record = try records("responses.jsonl").first { $0["path"] as? String == "/tasks" }
+        let recorded = latestVersion(of: record?["response"])
+        try #require(recorded > 0)
+        let pipeline = try serve(speed: speed)
+        try pipeline.wait(for: "the recorded state") {
+            let response = Data(try pipeline.get("/tasks").utf8)
+            return latestVersion(of: try JSONSerialization.jsonObject(with: response)) >= recorded
+        }
+        return pipeline
+    }
+
     /// Runs the recorded commands, and compares their exit codes and JSON.
     func compareCommands(in pipeline: Pipeline) throws {
         for record in try records("commands.jsonl") {

@@ -39,7 +39,10 @@ struct ReleasedOperationTests {
 
     @Test func `commands keep their exit codes and JSON during a canary`() throws {
         let release = try ReleasedHome(Self.archive, directory: "canary")
-        let pipeline = try release.serve()
+        let pipeline = try release.serve(speed: 30)
+        try pipeline.wait(for: "the canary's first step") {
+            try pipeline.run("skep rollout status shop").output.contains("waiting for promotion")
+        }
         try release.compareCommands(in: pipeline)
         try pipeline.end()
     }
