@@ -129,25 +129,15 @@ package final class TestCluster {
     }
 
     /// Waits until the stack stops changing, and returns its state.
-    ///
-    /// The quiet period is measured on the cluster's clock, so a slow machine cannot shorten it.
     func settledState(of stack: String) throws -> ObservedCluster {
-        let quietPeriod = Duration.seconds(kind == .real ? 1.5 : 6)
-        var last: (state: [String], since: WallTime)?
+        var quietPeriod = QuietPeriod(.seconds(kind == .real ? 1.5 : 6), on: self)
         return try poll("the cluster to converge") {
-            // Requests fail during a leader election.
-            guard let start = try? now,
-                let cluster = try? ObservedCluster(stack: stack, at: engine),
-                let state = cluster.restingState
-            else {
-                last = nil
-                return nil
+            var cluster: ObservedCluster?
+            let isSettled = quietPeriod.hasElapsed {
+                cluster = try? ObservedCluster(stack: stack, at: engine)
+                return cluster?.restingState
             }
-            if let last, last.state == state {
-                return start - last.since >= quietPeriod ? cluster : nil
-            }
-            last = (try? now).map { (state, $0) }
-            return nil
+            return isSettled ? cluster : nil
         }
     }
 

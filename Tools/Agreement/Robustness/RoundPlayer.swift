@@ -49,7 +49,7 @@ final class RoundPlayer {
         if !isRunning {
             // Only an update of the web service may still be in progress when the second action
             // starts. Otherwise the test could not tell which of the two has moved a task.
-            let isWebUpdate = round.subject == .web && !step.command.contains("stack deploy")
+            let isWebUpdate = round.subject == .web && step.updatedByDocker.isSubset(of: [.web])
             let rollsBack = step.has(.rollsBack) || step.has(.rollsBackOnFailure)
             try runner.finish(first, settles: overlap == .after || !isWebUpdate || rollsBack)
         } else if first.wasSuspended, round.subject != .web {
@@ -112,12 +112,11 @@ final class RoundPlayer {
             let again = first.step.with {
                 $0.command = $0.resume ?? $0.command
                 ($0.edit, $0.dryRun) = (nil, nil)
-                if $0.command.hasPrefix("skep wait") { $0.traits = [] }
+                if $0.has(.resumesByWaiting) { $0.traits = [] }
             }
             steps = [try runner.run(again)]
         }
-        // Docker's rollback can bring back the temporary spec of an operation that has ended.
-        let isRevived = second?.step.command.contains("service rollback") == true
+        let isRevived = second?.step.has(.restoresPreviousSpec) == true
         for running in (second.map { [$0] } ?? []) + steps {
             let isOpen = running.step.has(.staysOpen) || running.step.has(.startsCanary)
             guard running.exitCode != 0 || isOpen || isRevived else { continue }

@@ -1,4 +1,3 @@
-import Basics
 import Foundation
 import ProgramKit
 
@@ -183,23 +182,16 @@ final class StepRunner {
 
     /// Waits until no task has changed for longer than the stack's monitor period.
     ///
-    /// The period is measured on the cluster's clock, so a slow machine cannot shorten it. A crash
-    /// loop may never end, so a timeout is not an error.
+    /// A crash loop may never end, so a timeout is not an error.
     func settle() throws {
-        let quietPeriod = Duration.seconds(isReal ? 3 : 4)
-        var last: (state: [String], since: WallTime)?
+        var quietPeriod = QuietPeriod(.seconds(isReal ? 3 : 4), on: shell.testbed.cluster)
         let deadline = ContinuousClock.now + .seconds(isReal ? 90 : 20)
         while .now < deadline {
             if RunInterruption.isRequested { throw CancellationError() }
-            let now = try? shell.testbed.cluster.now
-            if try judge.observe(), let now, let state = judge.cluster.steadyState {
-                if let last, last.state == state, now - last.since >= quietPeriod { return }
-                if last?.state != state {
-                    last = (try? shell.testbed.cluster.now).map { (state, $0) }
-                }
-            } else {
-                last = nil
+            let isSettled = try quietPeriod.hasElapsed {
+                try judge.observe() ? judge.cluster.steadyState : nil
             }
+            if isSettled { return }
             Thread.sleep(forTimeInterval: isReal ? 0.5 : 0.21)
         }
     }

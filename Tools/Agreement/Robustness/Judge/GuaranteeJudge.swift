@@ -23,7 +23,7 @@ final class GuaranteeJudge {
         /// Whether only the first action and its preparation have run.
         var isUndisturbed = true
         var hasFault = false
-        var hasOtherClient = false
+        var updatedByDocker: Set<ShopService> = []
         var hasCrashingRelease = false
         var lostNode: String?
     }
@@ -68,7 +68,7 @@ final class GuaranteeJudge {
         if step.subcommand == nil || step.mayChange.contains(release) && !isSameRelease {
             results[.pause(conditions.subject)] = nil
         }
-        if step.subcommand == nil { conditions.hasOtherClient = true }
+        conditions.updatedByDocker.formUnion(step.updatedByDocker)
         if step.goals.values.contains("crash") { conditions.hasCrashingRelease = true }
         for index in jobs.indices { jobs[index].begin(step, in: cluster) }
         for index in releases.indices {
@@ -256,7 +256,8 @@ final class GuaranteeJudge {
             }
             // Swarm stops scheduling a pending task when any client updates its service.
             let isStuck =
-                conditions.hasOtherClient && cluster.tasks(of: service).contains(where: \.isPending)
+                conditions.updatedByDocker.contains(service)
+                && cluster.tasks(of: service).contains(where: \.isPending)
             let isExcused = conditions.hasCrashingRelease || conditions.hasFault || isStuck
             if cluster.liveTasks(of: service).isEmpty, !isExcused {
                 throw GuaranteeViolation(.serviceLeftDown, by: step, "\(service.name) has no task")
@@ -270,7 +271,7 @@ final class GuaranteeJudge {
         let hasGoodReleases = releases.allSatisfy { model in
             guard let current = cluster[model.service] else { return false }
             return model.history.last == current.image && current.image.contains("@")
-                && [nil, "completed", "rollback_completed"].contains(current.update)
+                && current.hasFinishedUpdating
                 && cluster.isConverged(model.service)
         }
         return hasAllNodes && hasGoodReleases && cluster.isConverged(.proxy)

@@ -71,6 +71,8 @@ extension ObservedCluster.Service {
 
     /// Whether the update delay is longer than an hour, which no action asks for.
     var isHeld: Bool { spec[path: "UpdateConfig.Delay"].int ?? 0 > 3_600_000_000_000 }
+    /// Whether no update is in progress or paused.
+    var hasFinishedUpdating: Bool { [nil, "completed", "rollback_completed"].contains(update) }
 
     /// Describes a setting that neither the stack file nor any action asks for.
     func temporaryChange(comparedTo original: Self) -> String? {

@@ -75,7 +75,7 @@ struct ReleaseModel {
     /// Records the current release as good if it runs everywhere.
     mutating func recordIdle(_ cluster: ObservedCluster) {
         guard let observed = cluster[service], cluster.isConverged(service),
-            [nil, "completed", "rollback_completed"].contains(observed.update), !isBad(current),
+            observed.hasFinishedUpdating, !isBad(current),
             current != "errors", good.last != observed.image
         else { return }
         // Returning to an earlier release leaves the later ones in doubt.

@@ -147,7 +147,7 @@ package struct RobustnessAction: Sendable {
                 return [$0.canary("--canary 1 --bake 5s").adding(.leavesUpdateRunning)]
             },
             step: { setting in
-                setting.rollout("wait shop --gate false", .isGated)
+                setting.rollout("wait shop --gate false", .isGated, .resumesByWaiting)
                     .with { $0.cancel = [setting.abort] }
             }
         ),
@@ -276,13 +276,14 @@ package struct RobustnessAction: Sendable {
         Self("docker-update", "force") { $0.dockerUpdate("--force") },
         Self("docker-scale", "up") {
             let count = $0.subject == .web ? $0.file.replicas + 2 : 1
-            return $0.docker(
-                "service scale -d \($0.service)=\(count)",
+            return $0.dockerService(
+                "scale -d \($0.service)=\(count)",
                 [.replicas($0.subject): "\(count)"]
             )
         },
         Self("docker-rollback", "service", after: { [$0.deployNewRelease()] }) { setting in
-            setting.docker("service rollback -d -q \(setting.service)").adding(.approves)
+            setting.dockerService("rollback -d -q \(setting.service)")
+                .adding(.approves, .restoresPreviousSpec)
                 .with { $0.mayChange = ClusterFact.specs(of: [setting.subject]) }
         },
         Self("docker-label", "nodes") {

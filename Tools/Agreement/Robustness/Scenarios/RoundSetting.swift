@@ -110,7 +110,7 @@ struct RoundSetting {
 
     func undo(_ target: String) -> ShellStep {
         // The same command would go further back.
-        rollout("rollout undo \(target) --wait", .rollsBack).with {
+        rollout("rollout undo \(target) --wait", .rollsBack, .resumesByWaiting).with {
             $0.resume = wait.command
             $0.cancel = [wait]
         }
@@ -174,8 +174,13 @@ struct RoundSetting {
         ShellStep("docker " + arguments).with { $0.goals = goals }
     }
 
+    /// A `docker service` command that updates the subject.
+    func dockerService(_ arguments: String, _ goals: [ClusterFact: String] = [:]) -> ShellStep {
+        docker("service " + arguments, goals).with { $0.updatedByDocker = [subject] }
+    }
+
     func dockerUpdate(_ options: String, _ goals: [ClusterFact: String] = [:]) -> ShellStep {
-        docker("service update -d -q \(options) \(service)", goals)
+        dockerService("update -d -q \(options) \(service)", goals)
     }
 
     func dockerRelease(_ release: String) -> ShellStep {
@@ -184,6 +189,6 @@ struct RoundSetting {
 
     var dockerDeploy: ShellStep {
         deploying(with: file.assignments + "docker stack deploy -d -c stack.yml shop")
-            .adding(.approves)
+            .adding(.approves).with { $0.updatedByDocker = Set(ShopService.allCases) }
     }
 }

@@ -61,6 +61,10 @@ struct ShellStep: Sendable {
         case staysOpen
         /// The next step must start while the update is still in progress.
         case leavesUpdateRunning
+        /// It can bring back the temporary spec of an operation that has ended.
+        case restoresPreviousSpec
+        /// The command that resumes it only waits, and so promises nothing.
+        case resumesByWaiting
     }
 
     var command: String
@@ -68,6 +72,8 @@ struct ShellStep: Sendable {
     var goals: [ClusterFact: String] = [:]
     /// The other facts that the command may change.
     var mayChange: Set<ClusterFact> = []
+    /// The services that the command updates, if it is another client's.
+    var updatedByDocker: Set<ShopService> = []
     /// A command that edits a file first.
     var edit: String?
     var dryRun: String?
