@@ -179,7 +179,8 @@ extension ObservedCluster {
         }
 
         var hasExited: Bool { ["failed", "complete"].contains(state) }
-        var isPending: Bool { state == "pending" && !["shutdown", "remove"].contains(desired) }
+        var isDesired: Bool { !["shutdown", "remove"].contains(desired) }
+        var isPending: Bool { state == "pending" && isDesired }
 
         var isInTransition: Bool {
             if hasExited || ["new", "pending", "rejected", "shutdown", "orphaned"].contains(state) {

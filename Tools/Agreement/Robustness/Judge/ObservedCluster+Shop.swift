@@ -88,7 +88,6 @@ extension ObservedCluster.Service {
 extension ObservedCluster.Task {
     var image: String { spec[path: "Image"].text ?? "" }
     var release: String { image.imageTag }
-    var isDesired: Bool { !["shutdown", "remove"].contains(desired) }
     var isServing: Bool { state == "running" && isDesired }
 }
 
