@@ -83,6 +83,8 @@ struct CommandFormTests {
         #expect(try await swarm.skep("status", "--checks").output.contains("Fix"))
 
         #expect(try await swarm.skep("drain", "node3", "--wait").code == 0)
+        // The drain waits until the node is empty, but not until the replacement runs.
+        #expect(try await swarm.skep("wait", "shop").code == 0)
         #expect(try await swarm.skep("activate", "node3").code == 0)
         let plan = try await swarm.skep("rebalance", "--dry-run", "--format", "json")
         let moves = try JSONValue(bytes: Array(plan.output.utf8))
