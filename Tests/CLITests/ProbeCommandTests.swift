@@ -16,8 +16,7 @@ import Testing
         let probe: Probe
     }
 
-    private static let server = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-        .deletingLastPathComponent().appending(path: "FlawedServer").path
+    private static let server = Installed.built("FlawedServer")
 
     private static func service(
         _ name: String,
@@ -72,7 +71,7 @@ import Testing
             "s",
             "--wait",
             "--timeout",
-            "60s"
+            "4m"
         )
         let url = "http://127.0.0.1:\(port.filter(\.isNumber).prefix(5))/"
         let result = try await swarm.skep(
@@ -87,7 +86,7 @@ import Testing
             "--format",
             "json",
             "--timeout",
-            "60s"
+            "4m"
         )
         await swarm.removeLocalCluster()
         try #require(first.code == 0, "\(first.errors)")

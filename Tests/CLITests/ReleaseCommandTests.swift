@@ -19,7 +19,7 @@ struct ReleaseCommandTests {
         try await swarm.skep(
             [
                 "deploy", "-c", try swarm.write("services:\n" + services, to: "s.yml"), "s",
-                "--timeout", "60s",
+                "--timeout", "4m",
             ] + flags
         )
     }

@@ -11,7 +11,7 @@ extension EndToEndTests {
             try home.write(text, to: "f")
             defer { withExtendedLifetime(home) {} }
             return try await Command(
-                ["sh", "-c", "skep() { \"$0\" \"$@\"; }; " + line, Installed.built("skep")],
+                ["sh", "-c", "skep() { \"$0\" \"$@\"; }; " + line, Skep.binary],
                 environment: home.environment.merging(["DOCKER_HOST": "unix://\(home.state)"]) {
                     $1
                 },

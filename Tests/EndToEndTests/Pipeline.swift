@@ -41,15 +41,6 @@ struct Pipeline {
         try output(of: "curl -fsS --unix-socket engine.sock http://localhost\(path)")
     }
 
-    /// Repeats a check until it passes, and fails the test after a minute.
-    func wait(for subject: String, until isMet: () throws -> Bool) throws {
-        let deadline = ContinuousClock.now + .seconds(60)
-        while try !isMet() {
-            try #require(ContinuousClock.now < deadline, "timed out waiting for \(subject)")
-            Thread.sleep(forTimeInterval: 0.05)
-        }
-    }
-
     func end() throws {
         try server.type("^c")
         _ = try server.waitForEnd()

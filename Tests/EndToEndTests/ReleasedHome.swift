@@ -38,7 +38,7 @@ struct ReleasedHome {
         let recorded = latestVersion(of: record?["response"])
         try #require(recorded > 0)
         let pipeline = try serve(speed: speed)
-        try pipeline.wait(for: "the recorded state") {
+        try Wait.blocking(for: "the recorded state") {
             let response = Data(try pipeline.get("/tasks").utf8)
             return latestVersion(of: try JSONSerialization.jsonObject(with: response)) >= recorded
         }

@@ -40,7 +40,7 @@ struct ReleasedOperationTests {
     @Test func `commands keep their exit codes and JSON during a canary`() throws {
         let release = try ReleasedHome(Self.archive, directory: "canary")
         let pipeline = try release.serve(speed: 30)
-        try pipeline.wait(for: "the canary's first step") {
+        try Wait.blocking(for: "the canary's first step") {
             try pipeline.run("skep rollout status shop").output.contains("waiting for promotion")
         }
         try release.compareCommands(in: pipeline)

@@ -1,4 +1,5 @@
 import ClusterSession
+import ProgramKit
 import SwarmModel
 import SwarmStore
 import Synchronization
@@ -78,16 +79,10 @@ import Testing
 
 extension EngineSession {
     /// Waits for a matching snapshot.
-    ///
-    /// The timeout is long to allow for a busy machine.
     func await(
         _ what: String,
         _ isSeen: (ClusterSnapshot) -> Bool
     ) async throws {
-        let deadline = ContinuousClock.now + .seconds(60)
-        while await !isSeen(snapshot()) {
-            try #require(ContinuousClock.now < deadline, "never: \(what)")
-            try await Task.sleep(for: .milliseconds(5))
-        }
+        try await Wait.polling(for: what) { await isSeen(snapshot()) }
     }
 }

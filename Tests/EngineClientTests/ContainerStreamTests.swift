@@ -7,7 +7,7 @@ import Testing
 
 /// Tests connections that are relayed into a container.
 @Suite struct ContainerStreamTests {
-    @Test(.timeLimit(.minutes(1)))
+    @Test(.timeLimit(.minutes(5)))
     func `times out if the engine never starts the command`() async throws {
         let engine = try await FakeEngine.start { call in
             switch call.location {

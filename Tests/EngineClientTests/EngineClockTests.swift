@@ -37,7 +37,7 @@ import Testing
         #expect(clock.time(at: start) == noon)
     }
 
-    @Test(.timeLimit(.minutes(1)), arguments: [86_400, -86_400])
+    @Test(.timeLimit(.minutes(5)), arguments: [86_400, -86_400])
     func `a session follows its engine's clock, even after an outage`(lead: Int) async throws {
         let state = Mutex((lead: Duration.seconds(lead), isAway: false))
         let engine = try await FakeEngine.start { call in

@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Foundation
 import Hosting
+import ProgramKit
 import SwarmModel
 import SwarmStore
 import Testing
@@ -35,17 +36,11 @@ import Testing
         }
 
         /// Waits for a matching snapshot.
-        ///
-        /// The timeout is long to allow for a busy machine.
         func await(
             _ what: String,
             _ isSeen: @escaping @Sendable (ClusterSnapshot) async -> Bool
         ) async throws {
-            let deadline = ContinuousClock.now + .seconds(60)
-            while await !isSeen(session.snapshot()) {
-                try #require(ContinuousClock.now < deadline, "never: \(what)")
-                try await Task.sleep(for: .milliseconds(5))
-            }
+            try await Wait.polling(for: what) { await isSeen(session.snapshot()) }
         }
 
         /// Waits until the session's state matches the cluster's.

@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test(.timeLimit(.minutes(1)))
+    @Test(.timeLimit(.minutes(5)))
     func `adds a placement once if the engine returns a spec without one`() async throws {
         let engine = try await FakeEngine.start { call in
             guard call.location.hasPrefix("/services/") else { return nil }

@@ -77,16 +77,10 @@ import Testing
         /// Waits until the session has a version of the service newer than `version`, and returns
         /// it.
         func seen(_ id: ServiceID, since version: UInt64 = 0) async throws -> Service {
-            let deadline = ContinuousClock.now + .seconds(60)
-            while true {
-                if let service = await session.snapshot().store.service(id),
-                    service.meta.version > version
-                {
-                    return service
-                }
-                try #require(ContinuousClock.now < deadline, "the service is never seen")
-                try await Task.sleep(for: .milliseconds(5))
+            try await Wait.polling(for: "a newer service") {
+                await session.snapshot().store.service(id)?.meta.version ?? 0 > version
             }
+            return try #require(await session.snapshot().store.service(id))
         }
 
         func change(

@@ -1,6 +1,7 @@
 import ClusterSession
 import Foundation
 import Hosting
+import ProgramKit
 import SwarmModel
 import SwarmStore
 import Testing
@@ -55,10 +56,8 @@ import Testing
         )
         let session = try await EngineSession.attach(to: target)
         let id = try await served.createService("web", replicas: 2)
-        let deadline = ContinuousClock.now + .seconds(60)
-        while await session.snapshot().store.tally(of: id).running < 2 {
-            try #require(ContinuousClock.now < deadline)
-            try await Task.sleep(for: .milliseconds(5))
+        try await Wait.polling(for: "two running tasks") {
+            await session.snapshot().store.tally(of: id).running >= 2
         }
         func lines() throws -> [String] {
             try String(contentsOf: calls, encoding: .utf8).split(separator: "\n").map(String.init)

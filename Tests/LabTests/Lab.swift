@@ -133,11 +133,7 @@ final class Lab: Sendable {
     }
 
     func wait(for event: String, _ condition: () throws -> Bool) throws {
-        let deadline = ContinuousClock.now + .seconds(90)
-        while try !condition() {
-            guard .now < deadline else { throw Problem(description: "timed out: \(event)") }
-            Thread.sleep(forTimeInterval: 0.05)
-        }
+        try Wait.blocking(for: event, until: condition)
     }
 
     /// Whether `sshd` is available for reaching a node.

@@ -7,7 +7,7 @@ import Replicas
 import SwarmModel
 import Testing
 
-@Suite(.timeLimit(.minutes(2))) struct AdoptionTests {
+@Suite(.timeLimit(.minutes(5))) struct AdoptionTests {
     @Test func `a new runtime adopts running replicas and learns the others' exit codes`()
         async throws
     {

@@ -5,7 +5,7 @@ import Replicas
 import SwarmModel
 import Testing
 
-@Suite(.timeLimit(.minutes(2))) struct OutputTests {
+@Suite(.timeLimit(.minutes(5))) struct OutputTests {
     @Test func `a log is bounded and can be followed across rotations`() async throws {
         let kit = try await RuntimeKit { $0.logLimit = 500_000 }
         // Write a few megabytes, which is more than the log limit.

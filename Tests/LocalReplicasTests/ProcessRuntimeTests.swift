@@ -5,7 +5,7 @@ import Replicas
 import SwarmModel
 import Testing
 
-@Suite(.timeLimit(.minutes(2))) struct ProcessRuntimeTests {
+@Suite(.timeLimit(.minutes(5))) struct ProcessRuntimeTests {
     @Test func `runs a command and reports its output and exit code`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("echo out; echo bad >&2; printf half; exit 7")

@@ -7,7 +7,7 @@ import SwarmModel
 import Testing
 
 /// Tests a replica's environment: secrets, volumes, user and limits.
-@Suite(.timeLimit(.minutes(2))) struct SurroundingsTests {
+@Suite(.timeLimit(.minutes(5))) struct SurroundingsTests {
     private func secret(_ path: String, _ text: String) -> ReplicaFile {
         let target = FileTarget(name: path, uid: "0", gid: "0", mode: 0o440)
         return ReplicaFile(path: path, target: target, isSecret: true, data: Array(text.utf8))

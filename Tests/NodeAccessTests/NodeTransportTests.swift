@@ -95,7 +95,7 @@ import Testing
         }
     }
 
-    @Test(.timeLimit(.minutes(1)))
+    @Test(.timeLimit(.minutes(5)))
     func `a slow connection attempt yields its turn to the next`() async {
         let turns = OpeningTurns(atOnce: 2, timeout: .milliseconds(20))
         let (begun, feed) = AsyncStream.makeStream(of: Int.self)

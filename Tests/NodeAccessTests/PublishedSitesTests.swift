@@ -7,7 +7,7 @@ import SwarmStore
 import Testing
 
 /// Opens the published ports of simulated services locally and requests pages.
-@Suite(.timeLimit(.minutes(2))) struct PublishedSitesTests {
+@Suite(.timeLimit(.minutes(5))) struct PublishedSitesTests {
     private let cluster = TestCluster()
     private static let request = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"
 

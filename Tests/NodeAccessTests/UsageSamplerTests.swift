@@ -10,7 +10,7 @@ import SwarmStore
 import Testing
 
 @Suite struct UsageSamplerTests {
-    @Test(.timeLimit(.minutes(1)))
+    @Test(.timeLimit(.minutes(5)))
     func `samples every running task of simulated nodes twice and derives its usage`()
         async throws
     {

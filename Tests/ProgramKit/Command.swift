@@ -15,7 +15,7 @@ package struct Command: Sendable {
         _ arguments: [String],
         environment: [String: String] = ProcessInfo.processInfo.environment,
         directory: String? = nil,
-        timeout: Int = 60
+        timeout: Int = Int(Wait.timeout.components.seconds)
     ) {
         self.argv = arguments
         self.environment = environment

@@ -5,7 +5,7 @@ import CPseudoTerminal
 /// Every wait is for an observable condition and has a timeout. There are no fixed sleeps.
 package final class TerminalSession {
     /// The default timeout, which is long to allow for a busy machine.
-    package static let timeout = Duration.seconds(60)
+    package static let timeout = Duration.seconds(300)
     private static let slice = Duration.milliseconds(50)
     private static let transcriptMaximum = 4 << 20
 

@@ -7,10 +7,6 @@ final class ServedSwarm: Sendable {
     private let server: ChildProcess
     private let environment: [String: String]
 
-    /// The skep binary that was built with these tests.
-    private static let binary = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
-        .deletingLastPathComponent().appending(path: "skep").path
-
     /// Serves a new cluster with the given number of nodes, and returns once it is ready.
     convenience init(nodes: Int, managers: Int, flags: [String] = []) async throws {
         try await self.init(
@@ -28,7 +24,7 @@ final class ServedSwarm: Sendable {
     func removeLocalCluster() async {
         server.end()
         _ = try? await Command(
-            [Self.binary, "local", "down", "--state", directory.path + "/cluster"],
+            [Installed.skep, "local", "down", "--state", directory.path + "/cluster"],
             environment: environment
         ).run()
     }
@@ -45,7 +41,7 @@ final class ServedSwarm: Sendable {
         defer { close(nothing) }
         let socket = directory.path + "/s"
         server = try ChildProcess.start(
-            [Self.binary] + arguments + [
+            [Installed.skep] + arguments + [
                 "--state", directory.path + "/cluster", "--listen", "unix://\(socket)",
             ],
             environment: environment,
@@ -56,15 +52,8 @@ final class ServedSwarm: Sendable {
 
     deinit { server.end() }
 
-    /// Polls a condition.
-    ///
-    /// The deadline only keeps a failing test from hanging.
     func wait(for event: String, _ condition: () async throws -> Bool) async throws {
-        let deadline = ContinuousClock.now + .seconds(180)
-        while try await !condition() {
-            guard .now < deadline else { throw ProgramError("timed out waiting for \(event)") }
-            try await Task.sleep(for: .milliseconds(50))
-        }
+        try await Wait.polling(for: event, every: .milliseconds(50), until: condition)
     }
 
     /// Starts a command that runs until it is terminated, and writes its stdout to an existing file.
@@ -74,7 +63,7 @@ final class ServedSwarm: Sendable {
         )
         defer { for descriptor in [nothing, output] { close(descriptor) } }
         return try ChildProcess.start(
-            [Self.binary] + arguments + ["--host", "unix://\(directory.path)/s"],
+            [Installed.skep] + arguments + ["--host", "unix://\(directory.path)/s"],
             environment: environment,
             streams: .init(input: nothing, output: output, errors: nothing)
         )
@@ -106,7 +95,7 @@ final class ServedSwarm: Sendable {
         let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
         let target = ["--host", "unix://\(directory.path)/s"]
         return try await Command(
-            starter + [Self.binary] + arguments[..<end] + target + arguments[end...],
+            starter + [Installed.skep] + arguments[..<end] + target + arguments[end...],
             environment: environment
         ).run()
     }
