@@ -1,6 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
-.PHONY: fuzz-parsers test-build test-system test-sockets test-release test-real test-smoke robustness robustness-cluster
+.PHONY: fuzz-parsers test-build test-system test-long test-release test-sockets test-simulator test-real test-smoke
+.PHONY: robustness robustness-cluster
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -93,9 +94,8 @@ test: deps lint unit ## run lint, the in-process suites, the compatibility tests
 test-system: test-build ## test the release build, sockets, terminals, the simulator, agreement and robustness (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
-	$(MAKE) -j2 test-sockets test-release
-	Tests/run.sh --filter '$(LONG)'
-	$(MAKE) simulate
+	$(MAKE) -j2 test-long test-release
+	$(MAKE) -j2 test-sockets test-simulator
 	$(MAKE) robustness SEEDS=1..4
 
 test-real: contract lab-test ## run the contract and lab tests on real engines (needs root and an idle machine)
@@ -103,14 +103,20 @@ test-real: contract lab-test ## run the contract and lab tests on real engines (
 test-smoke: test-build ## run a short test on one real engine (needs root)
 	Tests/run.sh --filter ^ContractTests.SmokeTests
 
-# These tests mostly wait, so the release is built at the same time.
-test-sockets:
-	Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)' $(FEW)
+# The parts of test-system run in pairs. The second of each pair has a low priority, so that no test times out.
+test-long:
+	Tests/run.sh --filter '$(LONG)'
 
-# Code that compiles in debug mode can fail to optimize. The low priority keeps the tests from timing out.
 test-release:
 	nice -n 19 env $(RELEASE) --product skep $(BUILD_FLAGS)
 	nice -n 19 env $(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+
+# These tests run the binary that users get, which also needs much less CPU time than the debug build.
+test-sockets:
+	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)' $(FEW)
+
+test-simulator:
+	nice -n 19 $(MAKE) simulate
 
 fuzz: simulate ## alias for simulate
 
