@@ -31,13 +31,15 @@ FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
 
 # These patterns divide the tests among the three test commands. `make test` runs every test that matches
-# none of REAL, SYSTEM and LONG, and also QUICK.
+# none of REAL, SYSTEM, LONG and CLASSROOM, and also QUICK.
 REAL := ^LabTests|^ContractTests.(?!Normalizer|ContractScript|KnownDifferences)
 # Suites that use sockets, terminals, processes or the docker CLI.
 SYSTEM := ^(ConsoleLoop|Curses|EndToEnd|EngineClient|EngineServer|Hosting|Journey|LocalReplicas|NodeAccess|PortBalancing|Program|TLS|Terminal)
 SYSTEM := $(SYSTEM)|^CLITests.([A-Za-z]*Command|ReadOnly|Webhook)|^ComposeTests.DockerComparison
 # Tests that each need about a minute of CPU time or more.
-LONG := ^ClassroomTests|incrementally updated list|detects an injected bug|random keys, snapshots|idle rollout predicts|extreme value
+LONG := incrementally updated list|detects an injected bug|random keys, snapshots|idle rollout predicts|extreme value
+# This suite runs serially, because deriving a class code in one test delays the heartbeats of the others.
+CLASSROOM := ^ClassroomTests
 # The part of SYSTEM that `make test` runs instead: compatibility with the releases, and a few journeys.
 QUICK := ^EndToEndTests.*(Released|quick journey)|^HostingTests.(StoredState|Recovery)
 # The scripts limit the number of their engines themselves. All other tests on real engines run serially.
@@ -103,9 +105,10 @@ test-real: contract lab-test ## run the contract and lab tests on real engines (
 test-smoke: test-build ## run a short test on one real engine (needs root)
 	Tests/run.sh --filter ^ContractTests.SmokeTests
 
-# The parts of test-system run in pairs. The second of each pair has a low priority, so that no test times out.
+# The parts of test-system run in pairs. The second of each pair gets a low priority, so that the first meets its timeouts.
 test-long:
 	Tests/run.sh --filter '$(LONG)'
+	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
 
 test-release:
 	nice -n 19 env $(RELEASE) --product skep $(BUILD_FLAGS)
@@ -164,7 +167,7 @@ ifdef SUITE
 	SKEP_TESTS=$(SUITE) swift test $(if $(FILTER),--filter '$(FILTER)') $(FEW) $(BUILD_FLAGS)
 else
 	swift build --build-tests $(BUILD_FLAGS)
-	Tests/run.sh --skip '$(REAL)' --skip '$(SYSTEM)' --skip '$(LONG)'
+	Tests/run.sh --skip '$(REAL)' --skip '$(SYSTEM)' --skip '$(LONG)' --skip '$(CLASSROOM)'
 endif
 
 lab-test: test-build ## test the console and the operations on real five-node swarms (needs root)
