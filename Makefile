@@ -110,6 +110,7 @@ test-long:
 	Tests/run.sh --filter '$(LONG)'
 	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
 
+# Code that compiles in debug mode can fail to optimize.
 test-release:
 	nice -n 19 env $(RELEASE) --product skep $(BUILD_FLAGS)
 	nice -n 19 env $(RELEASE) --product skep-simulate $(BUILD_FLAGS)

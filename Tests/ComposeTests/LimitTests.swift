@@ -1,7 +1,7 @@
 import Compose
 import Testing
 
-@Suite(.timeLimit(.minutes(5))) struct LimitTests {
+@Suite(.timeLimit(.minutes(1))) struct LimitTests {
     private func services(_ count: Int, _ field: String) -> String {
         "services:\n" + (1...count).map { "  s\($0): {image: a, \(field)}\n" }.joined()
     }

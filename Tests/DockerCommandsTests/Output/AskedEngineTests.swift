@@ -109,7 +109,7 @@ import Testing
         )
     }
 
-    @Test(.timeLimit(.minutes(5)))
+    @Test(.timeLimit(.minutes(1)))
     mutating func `an asterisk matches any part of an image name except a slash`() throws {
         let name = String(repeating: "a", count: 60)
         engine.machine?.images = [ImageInfo(reference: "shop/\(name):1")]
