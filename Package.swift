@@ -142,8 +142,11 @@ let runtime = layer(
 let operations = layer(
     "Operations",
     [
-        library("Operations", session + ["EmbeddedFiles", "Scheduling", "YAMLText", hashTrees]),
-        library("StackDeployment", session + ["Compose", "Operations"]),
+        library(
+            "Operations",
+            session + ["EmbeddedFiles", "Localization", "Scheduling", "YAMLText", hashTrees]
+        ),
+        library("StackDeployment", session + ["Compose", "Localization", "Operations"]),
         library("NodeCalls", store + ["Localization", "Operations"]),
         library(
             "NodeAccess",

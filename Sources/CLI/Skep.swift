@@ -55,6 +55,7 @@ struct Skep: AsyncParsableCommand {
                     DrainCommand.self, ActivateCommand.self, RebalanceCommand.self,
                     PromoteCommand.self, DemoteCommand.self, MaintenanceCommand.self,
                     UpgradeCommand.self, VolumeCommand.self, PruneCommand.self, CleanupCommand.self,
+                    OperationsCommand.self,
                     BackupCommand.self, RestoreCommand.self, RecoverCommand.self,
                 ]
             ),

@@ -118,12 +118,14 @@ struct DrainRiskTests {
             ]
         )
         // The drain waits for an update that is in progress.
-        var drain = SafeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
+        var drain = OperationRunner(
+            SafeDrain(try swarm.node("node2"), .init(), in: swarm.world.store)
+        )
         let resume = ServiceChange(.resume, of: service.id, in: swarm.snapshot)
         try swarm.perform(try #require(resume.command))
         swarm.run(.seconds(1))
         try step(&drain, &swarm)
-        #expect(drain.step(swarm.world.store, now: swarm.world.now) == [])
+        #expect(drain.step(swarm.snapshot) == [])
         #expect(drain.summary == "waiting for the update of web")
     }
 
@@ -132,12 +134,14 @@ struct DrainRiskTests {
         try swarm.create("web", replicas: 4)
         let specs = swarm.world.store.services.map(\.spec)
         let node = try swarm.node("node2")
-        var drain = SafeDrain(node, parallelism: 1, in: swarm.world.store)
+        var drain = OperationRunner(SafeDrain(node, .init(), in: swarm.world.store))
         // Interrupt the drain in the middle of a service.
         while drain.moved == 0 { try step(&drain, &swarm) }
         #expect(!MarkerCleanup(of: try swarm.node("node2"), in: swarm.world.store).isEmpty)
-        var other = SafeDrain(try swarm.node("node2"), parallelism: 1, in: swarm.world.store)
-        other.cancel()
+        var other = OperationRunner(
+            SafeDrain(try swarm.node("node2"), .init(), in: swarm.world.store)
+        )
+        other.stop(.canceled)
         for _ in 0..<120 where !other.isOver { try step(&other, &swarm) }
         #expect(other.phase == .canceled)
         #expect(swarm.world.store.services.map(\.spec) == specs)
@@ -145,8 +149,8 @@ struct DrainRiskTests {
         #expect(MarkerCleanup(of: try swarm.node("node2"), in: swarm.world.store).isEmpty)
     }
 
-    private func step(_ drain: inout SafeDrain, _ swarm: inout TestSwarm) throws {
-        for command in drain.step(swarm.world.store, now: swarm.world.now) {
+    private func step(_ drain: inout OperationRunner<SafeDrain>, _ swarm: inout TestSwarm) throws {
+        for command in drain.step(swarm.snapshot) {
             try swarm.perform(command)
             drain.receive(.success(CommandOutcome()), now: swarm.world.now)
         }

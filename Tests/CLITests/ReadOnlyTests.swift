@@ -27,6 +27,8 @@ struct ReadOnlyTests {
         "rollout promote": [["canary"]],
         "rollout abort": [["canary"]],
         "restore": [["BACKUP"]],
+        "operations resume": [["pause/paused_web"]],
+        "operations cancel": [["pause/paused_web"]],
         "volume move": [["data", "--to", "node2", "--force"], ["data", "--abort"]],
     ]
 
@@ -36,7 +38,8 @@ struct ReadOnlyTests {
         "plan": ["-c", "FILE", "shop"], "wait": ["shop"], "rollout status": ["shop"],
         "rollout history": ["shop"], "logs": ["shop"], "backup": ["-o", "COPY"],
         "stack export": ["shop", "-o", "EXPORT"], "network check": [], "recover": [],
-        "upgrade plan": ["--to", "29.3.0"],
+        "upgrade plan": ["--to", "29.3.0"], "operations list": [],
+        "operations wait": ["maintenance"],
     ]
 
     /// Subcommands that open no cluster, run until interrupted, or have a test of their own.

@@ -11,7 +11,9 @@ struct RobustnessCoverageTests {
         Array(ReadOnlyTests.writers.keys) + ["maintenance", "wait", "recover"]
 
     /// Options that share one implementation, so that one command covers them.
-    private static let shared = ["--timeout", "--probe", "--probe-rate", "--max-errors"]
+    private static let shared = [
+        "--accept", "--timeout", "--probe", "--probe-rate", "--max-errors",
+    ]
 
     private static let exempt = [
         // These change nothing in the cluster.
@@ -21,6 +23,8 @@ struct RobustnessCoverageTests {
         "--workdir", "--privileged",
         // Simulated engines have no Docker version, and the stack has no ineligible service.
         "--expect-version", "--allow-no-eligible-node",
+        // A simulated node has only one address.
+        "--listen-addr", "--data-path-addr",
     ]
 
     @Test(arguments: writers.sorted())

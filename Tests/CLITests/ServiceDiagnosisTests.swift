@@ -117,11 +117,8 @@ struct ServiceDiagnosisTests {
         var watch = RolloutWatch([ServiceWatch(try web(), after: .change, now: before.now)])
         watch.noteRollback(of: failed, in: before)
         for _ in 0..<120 where watch.outcome == nil {
-            for command in watch.supervise(swarm.snapshot) {
-                try swarm.perform(command)
-                watch.receive(.success(CommandOutcome()), now: swarm.snapshot.now)
-            }
-            _ = watch.look(at: swarm.snapshot)
+            for command in watch.step(swarm.snapshot) { try swarm.perform(command) }
+            watch.observe(swarm.snapshot)
             swarm.run(.seconds(1))
         }
         #expect(watch.outcome == .failed)

@@ -45,7 +45,7 @@ struct EditedRecordTests {
         var progress = DeploymentRecord.Progress(author: "a", startedAt: WallTime(nanoseconds: 0))
         progress.baselines = [.init(name: "web", spec: nil, images: ["plain:1.0"])]
         try cluster.docker(
-            DeploymentRecord.write(progress.text, owner: "", of: "s", in: cluster.store)
+            DeploymentRecord.write(progress.text, plan: nil, owner: "", of: "s", in: cluster.store)
         )
         #expect(DeploymentRecord(of: "s", in: cluster.store)?.progress.baselines.count == 0)
     }

@@ -12,7 +12,7 @@ struct MaintenanceTests {
     init() throws { cluster = try TestCluster(managers: 3, workers: 1) }
 
     private func maintenance(of node: Node, stopping: [String] = []) -> Maintenance {
-        let plan = MaintenancePlan(
+        var plan = MaintenancePlan(
             nodes: [node],
             command: ["ssh", "{}", "secret-token"],
             manner: .init(parallelism: 1, accepted: [], stoppedInPlace: stopping),
@@ -20,7 +20,8 @@ struct MaintenanceTests {
             cluster: "c",
             at: WallTime(nanoseconds: 0)
         )
-        return Maintenance(plan, owner: "first", steadiness: .seconds(5))
+        plan.manner.steadiness = .seconds(5)
+        return Maintenance(plan, owner: .named("first"))
     }
 
     /// Approves all risks and runs until the maintenance ends or requests that its command be run.
@@ -28,13 +29,14 @@ struct MaintenanceTests {
         _ maintenance: inout Maintenance,
         until isReached: (Maintenance) -> Bool = { _ in false }
     ) throws {
-        for _ in 0..<400 where !maintenance.isOver && !isReached(maintenance) {
-            for command in maintenance.step(cluster.snapshot) {
-                try cluster.skep(command)
-                maintenance.receive(.success(CommandOutcome()), now: cluster.now)
+        var runner = OperationRunner(maintenance)
+        defer { maintenance = runner.operation }
+        for _ in 0..<400 where !runner.isOver && !isReached(runner.operation) {
+            cluster.step(&runner)
+            for effect in runner.effects {
+                if case .runCommand = effect { return }
+                runner.operation.finish(effect, .succeeded, now: cluster.now)
             }
-            if case .runCommand = maintenance.request { return }
-            if maintenance.request != nil { maintenance.approve() }
             cluster.run(.milliseconds(500))
         }
     }
@@ -54,8 +56,7 @@ struct MaintenanceTests {
         try follow(&maintenance)
         cluster.run(.seconds(30))
         #expect(cluster.running().count == replicas - 1)
-        maintenance.commandStarted()
-        maintenance.commandEnded(status: 0, now: cluster.now)
+        maintenance.finish(.runCommand(home.id), .exited(0), now: cluster.now)
         try follow(&maintenance)
         #expect(maintenance.isOver && maintenance.failure == nil)
         #expect(
@@ -73,7 +74,7 @@ struct MaintenanceTests {
         try follow(&maintenance) { $0.drain?.moved == 1 }
         try cluster.docker(.fault(.powerOff(followers[1].id)))
         try follow(&maintenance)
-        #expect(maintenance.failure == .quorum && maintenance.request == nil)
+        #expect(maintenance.failure == .quorum && maintenance.effects == [])
     }
 
     @Test mutating func `another skep resumes from the record, which has no command`() throws {
@@ -88,7 +89,7 @@ struct MaintenanceTests {
 
         var plan = try #require(MaintenancePlan.interrupted(recorded: record.plan, local: nil))
         plan.resume(isCommandDone: true)
-        var second = Maintenance(plan, owner: "second", steadiness: .seconds(5))
+        var second = Maintenance(plan, owner: .named("second"))
         try follow(&second)
         #expect(second.isOver && second.failure == nil)
         #expect(try cluster.node("node4").spec.availability == .active)

@@ -44,7 +44,7 @@ struct MoveTests {
         throws
     {
         try cluster.create(replicas: 12) { $0.task.container.mounts = [Self.bind] }
-        var drain = SafeDrain(try cluster.node("node2"), parallelism: 1, in: cluster.store)
+        var drain = SafeDrain(try cluster.node("node2"), .interactive, in: cluster.store)
         try cluster.follow(&drain) { $0.moves.first?.state == .moving }
         cluster.run(.seconds(120))
         #expect(cluster.running().count { $0.nodeID == drain.node } == 2)
@@ -67,7 +67,7 @@ struct MoveTests {
         let constraint = "node.id != \(node.id)"
         try cluster.create("api") { $0.task.placement.constraints = [constraint] }
         try cluster.create()
-        var drain = SafeDrain(node, parallelism: 1, in: cluster.store)
+        var drain = SafeDrain(node, .interactive, in: cluster.store)
         try cluster.follow(&drain) { $0.moves.first?.state == .moving }
         try cluster.docker(
             try cluster.update {
@@ -155,7 +155,7 @@ struct MoveTests {
     @Test mutating func `another skep can cancel a drain that is still running`() throws {
         try cluster.create(replicas: 8)
         let (spec, node) = (try cluster.service().spec, try cluster.node("node2"))
-        var drain = SafeDrain(node, parallelism: 1, in: cluster.store)
+        var drain = SafeDrain(node, .interactive, in: cluster.store)
         try cluster.follow(&drain) { $0.moves.first?.state == .moving }
         var cleanup = MarkerCleanup(of: try cluster.node("node2"), in: cluster.store)
         try cluster.follow(&cleanup)

@@ -74,9 +74,9 @@ struct RestoreTests {
         commands: Int
     ) throws {
         try target.docker(.createSecret(SecretSpec(name: "key", data: .sealed([1], size: 1))))
-        var (first, sent) = (SwarmRestore(backup, .init()), 0)
+        var (first, sent) = (OperationRunner(SwarmRestore(backup, .init())), 0)
         while sent < commands {
-            for command in first.step(target.store, now: target.now).prefix(commands - sent) {
+            for command in first.step(target.snapshot).prefix(commands - sent) {
                 first.receive(target.recorded(command), now: target.now)
                 sent += 1
             }

@@ -15,8 +15,8 @@ struct StagedDeploymentTests {
     }
 
     private var record: DeploymentRecord? { DeploymentRecord(of: "s", in: cluster.store) }
-    private func runner(_ name: String) -> StagedDeployment.Runner {
-        .init(owner: name, author: name, describedBy: nil)
+    private func undo(by name: String) -> StagedDeployment {
+        StagedDeployment(undoing: "s", owner: .named(name), describedBy: nil)
     }
 
     /// Plans one wave for each of db, migrate, extra and web.
@@ -41,21 +41,15 @@ struct StagedDeploymentTests {
                 )
             }
             return [
-                StagedDeployment.Item(
+                DeploymentPlan.Item(
                     name: name,
                     spec: stored?.task.container.image == image ? nil : spec
                 )
             ]
         }
-        var options = RolloutOptions()
-        options.isAtomic = isAtomic
-        return StagedDeployment(
-            of: "s",
-            waves: waves,
-            options: options,
-            runner: runner(name),
-            in: cluster.snapshot
-        )
+        var plan = DeploymentPlan(waves: waves)
+        plan.isAtomic = isAtomic
+        return StagedDeployment(of: "s", plan, owner: .named(name), describedBy: nil)
     }
 
     /// Runs a deployment until it ends, or until skep crashes after a number of commands.
@@ -71,10 +65,10 @@ struct StagedDeploymentTests {
         crashAfter limit: Int = .max,
         losesResponses: Bool = false
     ) -> StagedDeployment {
-        var (deployment, sent) = (deployment, 0)
+        var (deployment, sent) = (OperationRunner(deployment), 0)
         for _ in 0..<1_000 where deployment.outcome == nil {
-            for command in deployment.supervise(cluster.snapshot) {
-                guard sent < limit else { return deployment }
+            for command in deployment.step(cluster.snapshot) {
+                guard sent < limit else { return deployment.operation }
                 sent += 1
                 let result = cluster.recorded(command)
                 deployment.receive(
@@ -82,14 +76,33 @@ struct StagedDeploymentTests {
                     now: cluster.now
                 )
             }
-            _ = deployment.look(at: cluster.snapshot)
             cluster.run(.milliseconds(500))
         }
-        return deployment
+        return deployment.operation
     }
 
     private var migrations: Int { cluster.store.allTasks.count { $0.serviceName == "migrate" } }
     private var images: Set<String> { Set(["db", "extra", "web"].flatMap { cluster.images($0) }) }
+
+    @Test(arguments: 1...10)
+    mutating func `the recorded plan resumes a deployment, and runs its job once`(commands: Int)
+        throws
+    {
+        run(deployment(), crashAfter: commands)
+        cluster.run(.seconds(61))
+        let plan = try #require(record?.plan(in: cluster.store))
+        let resumed = run(StagedDeployment(of: "s", plan, owner: .named("b"), describedBy: nil))
+        #expect(plan.isAtomic && resumed.outcome == .done)
+        #expect(images == ["plain:2.0"] && migrations == 1 && record == nil)
+    }
+
+    @Test mutating func `a recorded plan that changes another stack is ignored`() throws {
+        try cluster.create("foreign")
+        let item = DeploymentPlan.Item(name: "foreign", spec: try cluster.service("foreign").spec)
+        let plan = DeploymentPlan(waves: [[item]])
+        run(StagedDeployment(of: "s", plan, owner: .named("a"), describedBy: nil), crashAfter: 1)
+        #expect(try #require(record).plan(in: cluster.store) == nil)
+    }
 
     @Test(arguments: [false, true])
     mutating func `each wave starts after the one before, and a job runs once`(losesResponses: Bool)
@@ -147,7 +160,7 @@ struct StagedDeploymentTests {
         cluster.run(.seconds(60))
         let result = run(
             undoes
-                ? StagedDeployment(undoing: "s", runner: runner("c"), in: cluster.snapshot)
+                ? undo(by: "c")
                 : deployment(by: "c")
         )
         #expect(result.outcome == .done && record == nil && migrations <= 1)
@@ -173,14 +186,14 @@ struct StagedDeploymentTests {
         try cluster.docker(.stopContainer(restored.id, grace: .zero))
         cluster.run(.seconds(60))
         try #require(try cluster.service("db").updateStatus?.state == .rollbackPaused)
-        let result = run(StagedDeployment(undoing: "s", runner: runner("b"), in: cluster.snapshot))
+        let result = run(undo(by: "b"))
         #expect(result.outcome == .done && record == nil && images == ["plain:1.0"])
     }
 
     @Test mutating func `an undo keeps a service that another client has deployed since`() throws {
         run(deployment(), crashAfter: 3)
         try cluster.docker(try cluster.update("db") { $0.task.container.image = "plain:9.0" })
-        run(StagedDeployment(undoing: "s", runner: runner("b"), in: cluster.snapshot))
+        run(undo(by: "b"))
         cluster.run(.seconds(30))
         #expect(cluster.images("db") == ["plain:9.0", "plain:9.0"])
     }

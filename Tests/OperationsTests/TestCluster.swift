@@ -145,15 +145,19 @@ struct TestCluster {
         _ operation: inout Work,
         until isReached: (Work) -> Bool = { $0.isOver }
     ) throws {
+        var runner = OperationRunner(operation)
+        defer { operation = runner.operation }
         fewestRunning = [:]
         for _ in 0..<600 {
-            for command in operation.step(store, now: now) {
-                operation.receive(recorded(command), now: now)
-            }
-            if isReached(operation) { return }
+            step(&runner)
+            if isReached(runner.operation) { return }
             run(.milliseconds(500))
         }
         Issue.record("the operation did not end")
+    }
+
+    mutating func step<Work>(_ runner: inout OperationRunner<Work>) {
+        for command in runner.step(snapshot) { runner.receive(recorded(command), now: now) }
     }
 
     /// Does what a console does for the rollout of `web`.
@@ -171,8 +175,24 @@ struct TestCluster {
 
     @discardableResult
     mutating func drain(_ node: Node) throws -> SafeDrain {
-        var drain = SafeDrain(node, parallelism: 1, in: store)
+        var drain = SafeDrain(node, .interactive, in: store)
         try follow(&drain) { $0.isOver || $0.phase == .held }
         return drain
+    }
+}
+
+extension SafeDrain.Options {
+    /// The options of a console whose user has accepted that volumes stay behind.
+    static var interactive: Self {
+        var options = Self()
+        options.accepted = [RiskAcceptance(.data)]
+        options.asksUser = true
+        return options
+    }
+}
+
+extension OperationOwner {
+    static func named(_ author: String) -> OperationOwner {
+        OperationOwner(author: author, startedAt: WallTime(nanoseconds: 0))
     }
 }

@@ -1,4 +1,5 @@
 import Basics
+import Localization
 import Operations
 import SwarmModel
 import SwarmStore
@@ -19,7 +20,10 @@ struct VolumeMoveTests {
     }
 
     private func newMove(owner: String = "a") throws -> VolumeMove {
-        VolumeMove(try VolumeMovePlan(volume: "data", to: target, in: cluster.store), owner: owner)
+        VolumeMove(
+            try VolumeMovePlan(volume: "data", to: target, in: cluster.store),
+            owner: .named(owner)
+        )
     }
 
     private mutating func stopped() throws -> VolumeMove {
@@ -29,14 +33,23 @@ struct VolumeMoveTests {
         return move
     }
 
+    /// Runs a move to its end, and lets each effect succeed.
+    private mutating func complete(_ move: inout VolumeMove) throws {
+        while !move.isOver {
+            for effect in move.effects { move.finish(effect, .succeeded, now: cluster.now) }
+            try cluster.follow(&move) { $0.isOver || !$0.effects.isEmpty }
+        }
+    }
+
+    private var record: VolumeRecord? { VolumeRecord(of: "data", in: cluster.store) }
+
     @Test mutating func `only the placement changes, and a Docker rollback stays on the target`()
         throws
     {
         var expected = try cluster.service("db").spec
         expected.task.placement.constraints = ["node.hostname == \(target.displayName)"]
         var move = try stopped()
-        move.finishCopy()
-        try cluster.follow(&move)
+        try complete(&move)
         let service = try cluster.service("db")
         #expect(move.failure == nil && move.home == target.id)
         #expect(service.spec.task.placement == expected.task.placement)
@@ -50,9 +63,9 @@ struct VolumeMoveTests {
         let spec = try cluster.service("db").spec
         _ = try stopped()
         #expect(MarkerCleanup(cluster.store).isEmpty)
-        var abort = VolumeMove(aborting: try cluster.service("db"), owner: "b")
-        try cluster.follow(&abort)
-        #expect(try cluster.service("db").spec == spec)
+        var abort = VolumeMove(aborting: try cluster.service("db"), owner: .named("b"))
+        try complete(&abort)
+        #expect(try cluster.service("db").spec == spec && record == nil)
         #expect(try cluster.home(of: "db").id == source.id)
     }
 
@@ -64,9 +77,10 @@ struct VolumeMoveTests {
             )
             cluster.run(.seconds(20))
         }
-        move.finishCopy()
-        try cluster.follow(&move)
-        #expect(move.failure == "another client changed the service" && !move.mayUseCopy)
+        try complete(&move)
+        #expect(
+            move.failure == "another client changed the service" && move.partialCopy == .removed
+        )
         #expect(try cluster.home(of: "db").id == source.id)
     }
 
@@ -74,12 +88,131 @@ struct VolumeMoveTests {
         var first = try stopped()
         var second = try newMove(owner: "b")
         try cluster.follow(&second) { $0.phase == .copying }
-        first.finishCopy()
-        try cluster.follow(&first)
+        try complete(&first)
         #expect(first.home == nil && cluster.running("db").isEmpty)
-        second.finishCopy()
-        try cluster.follow(&second)
+        try complete(&second)
         #expect(try cluster.home(of: "db").id == target.id)
+    }
+
+    @Test
+    mutating func `a target that is lost during the copy restarts the service within a minute`()
+        throws
+    {
+        var move = try stopped()
+        let start = cluster.now
+        try cluster.docker(.fault(.powerOff(target.id)))
+        try cluster.follow(&move) { $0.effects == [.removePartialCopy] }
+        move.finish(.removePartialCopy, .failed("the node is down"), now: cluster.now)
+        try cluster.follow(&move)
+        #expect(move.home == source.id && cluster.now - start < .seconds(60))
+        #expect(record?.partial.map(\.id) == [target.id])
+    }
+
+    @Test mutating func `a copy that stalls is aborted, but one that advances is not`() throws {
+        var runner = OperationRunner(try stopped())
+        for second in 1...100 {
+            runner.operation.transferredBytes = Int64(min(second, 60))
+            cluster.step(&runner)
+            #expect((runner.failure == nil) == (second <= 90), "after \(second) s")
+            cluster.run(.seconds(1))
+        }
+        #expect(runner.failure == "no progress for 30s")
+        #expect(try cluster.home(of: "db").id == source.id)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `a service that cannot be scheduled on the target returns to the source`(
+        isKilled: Bool
+    )
+        throws
+    {
+        try cluster.docker(
+            try cluster.update("db") { $0.task.resources.reservations.memoryBytes = 5 << 30 }
+        )
+        cluster.run(.seconds(30))
+        let (spec, home) = (try cluster.service("db").spec, try cluster.home(of: "db"))
+        let other = try #require(cluster.store.nodes.first { $0.id != home.id })
+        var move = VolumeMove(
+            try VolumeMovePlan(volume: "data", to: other, in: cluster.store),
+            owner: .named("a")
+        )
+        try cluster.follow(&move) { $0.phase == .copying }
+        try cluster.create("hog", replicas: 1) {
+            $0.task.resources.reservations.memoryBytes = 5 << 30
+            $0.task.placement.constraints = ["node.id == \(other.id)"]
+        }
+        if isKilled {
+            move.finish(.copyVolumes, .succeeded, now: cluster.now)
+            try cluster.follow(&move) { $0.phase == .starting }
+            move = VolumeMove(aborting: try cluster.service("db"), owner: .named("b"))
+        }
+        try complete(&move)
+        #expect(move.failure?.contains("insufficient resources") == true)
+        #expect(try cluster.service("db").spec == spec && cluster.home(of: "db").id == home.id)
+        #expect(record?.home?.id == home.id && record?.stale.map(\.id) == [other.id])
+    }
+
+    @Test mutating func `an abort does not return a service that has run on the target`() throws {
+        var move = try stopped()
+        move.finish(.copyVolumes, .succeeded, now: cluster.now)
+        try cluster.follow(&move) { $0.phase == .starting }
+        cluster.run(.seconds(30))
+        try cluster.docker(.fault(.powerOff(target.id)))
+        cluster.run(.seconds(60))
+        var abort = VolumeMove(aborting: try cluster.service("db"), owner: .named("b"))
+        try complete(&abort)
+        #expect(abort.failure?.contains("--accept data") == true && cluster.running("db").isEmpty)
+        var forced = VolumeMove(
+            aborting: try cluster.service("db"),
+            acceptsDataLoss: true,
+            owner: .named("c")
+        )
+        try complete(&forced)
+        #expect(try cluster.home(of: "db").id == source.id)
+    }
+
+    @Test mutating func `a pin does not hide a port conflict on the target`() throws {
+        let port = PortConfig(targetPort: 5432, publishedPort: 5432, publishMode: .host)
+        for (name, node) in [("other", target), ("db", source)] {
+            if name == "other" { try cluster.create(name, replicas: 1) }
+            try cluster.docker(
+                try cluster.update(name) {
+                    $0.endpoint = EndpointSpec(ports: [port])
+                    $0.task.placement.constraints = ["node.id == \(node.id)"]
+                }
+            )
+            cluster.run(.seconds(30))
+        }
+        let (store, target) = (cluster.store, target)
+        let error = #expect(throws: VolumeMovePlan.Rejection.self) {
+            try VolumeMovePlan(volume: "data", to: target, in: store)
+        }
+        #expect(error?.description.contains("port 5432") == true)
+    }
+
+    @Test mutating func `an undo after a move restores the earlier image on the new node`() throws {
+        try cluster.skep(
+            try cluster.update("db") { $0.task.placement.constraints = ["node.id == \(source.id)"] }
+        )
+        cluster.run(.seconds(30))
+        try cluster.skep(try cluster.update("db") { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(30))
+        var move = try stopped()
+        try complete(&move)
+        try cluster.skep(
+            try Rollback(of: try cluster.service("db"), in: cluster.store, now: cluster.now).command
+        )
+        cluster.run(.seconds(30))
+        #expect(try cluster.images("db") == ["plain:1.0"] && cluster.home(of: "db").id == target.id)
+    }
+
+    @Test mutating func `moving back replaces only the copy that the first move left`() throws {
+        var move = try stopped()
+        #expect(move.plan?.replaced == [])
+        try complete(&move)
+        #expect(
+            try VolumeMovePlan(volume: "data", to: source, in: cluster.store).replaced == ["data"]
+        )
     }
 
     @Test mutating func `a volume that two services mount is rejected`() throws {

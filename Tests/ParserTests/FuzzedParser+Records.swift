@@ -15,7 +15,7 @@ extension FuzzedParser {
     static func readRecord(_ text: String) -> Bool {
         let labels = [
             "safe-drain", "rebalance", "maintenance", "rollout", "canary", "volume-move", "overlap",
-            "canary.steps", "canary.bake",
+            "canary.steps", "canary.bake", "restore", "operation",
         ]
         var store = cluster(
             labels: Dictionary(uniqueKeysWithValues: labels.map { ("skep." + $0, text) })
@@ -25,11 +25,12 @@ extension FuzzedParser {
         for (name, label, value, data) in [
             ("skep-maintenance", "skep.maintenance", text, ""),
             ("skep-deploying.shop", "skep.deploying", text, ""),
+            ("skep-volume.data", "skep.volume", text, ""),
             ("skep-releases.1", "skep.releases", "\(service.id)", text),
             ("shop_deploy.1", "skep.deploy", "1", text),
             ("shop_deploy.2", "skep.deploy", text, #"{"Time":"2026-01-01T00:00:00Z"}"#),
         ] {
-            let labels = [label: value, StackLabel.namespace: "shop"]
+            let labels = [label: value, "skep.deploying.plan": text, StackLabel.namespace: "shop"]
             store.put(
                 Config(
                     id: ConfigID(using: &random),
@@ -44,6 +45,8 @@ extension FuzzedParser {
             source: .live(context: "a"),
             managers: ManagersSummary(nodes: store.nodes)
         )
+        _ = (Claim.all(in: store, now: now), VolumeRecord.all(in: store))
+        _ = DeploymentRecord.all(in: store).map { $0.plan(in: store) }
         _ = SwarmChecks(snapshot, at: epoch).page(width: 80)
         _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)
         _ = try? SwarmBackup(store, now: now, time: epoch)
@@ -63,12 +66,14 @@ extension FuzzedParser {
         supervisor.add(service)
         let plan = MaintenanceRecord(in: store)?.plan
         precondition(plan?.command.isEmpty != false, "a command was read from the cluster")
+        let owner = OperationOwner(author: "a", startedAt: epoch)
+        let options = SafeDrain.Options(for: store.nodes[0], parallelism: plan?.manner.parallelism)
         let operations: [any ClusterOperation] = [
-            supervisor, MarkerCleanup(store), VolumeMove(aborting: service, owner: "a"),
-            SafeDrain(store.nodes[0], parallelism: plan?.manner.parallelism ?? 1, in: store),
+            supervisor, MarkerCleanup(store), VolumeMove(aborting: service, owner: owner),
+            SafeDrain(store.nodes[0], options, owner: owner, in: store),
         ]
         var commands = [UpdatePause.resume(service, in: store, now: now)]
-        for var operation in operations { commands += operation.step(store, now: now) }
+        for var operation in operations { commands += operation.step(snapshot) }
         commands += Canary(of: service, in: store, now: now)?.promotion() ?? []
         commands += DeploymentRecord.all(in: store).flatMap(\.progress.baselines).compactMap {
             $0.undo(in: store)

@@ -18,12 +18,16 @@ struct BackupCommand: AsyncParsableCommand {
 
             Examples:
               skep backup -o swarm.tar
+              skep backup -o - | gzip > swarm.tar.gz
             """
     )
 
     @Option(
         name: .shortAndLong,
-        help: ArgumentHelp("File to write. An existing file is replaced.", valueName: "file"),
+        help: ArgumentHelp(
+            "File to write, or `-` for stdout. An existing file is replaced.",
+            valueName: "file"
+        ),
         completion: .file()
     )
     var output: String
@@ -44,7 +48,7 @@ struct BackupCommand: AsyncParsableCommand {
                 (backup.configs.count, "config"), (backup.nodes.count, "node"),
             ]
             progress.note(
-                "wrote \(output): "
+                "wrote \(output == BackupFile.standardStream ? "the backup" : output): "
                     + counts.map { "\($0) \($1)\($0 == 1 ? "" : "s")" }.joined(separator: ", ")
             )
             for (noun, names) in [("secrets", backup.secrets), ("volumes", backup.volumes)]
@@ -53,11 +57,10 @@ struct BackupCommand: AsyncParsableCommand {
                     "these \(noun) are not in the backup: \(names.joined(separator: ", "))"
                 )
             }
-            for service in snapshot.store.services
-            where service.spec.canary != nil || UpdatePause.isPaused(service) {
-                progress.warn(
-                    "\(service.name) has an unfinished update. A restore starts all its tasks with the new release."
-                )
+            for service in snapshot.store.services {
+                if let warning = service.unfinishedUpdateWarning(in: snapshot) {
+                    progress.warn(warning)
+                }
             }
             return .done
         }
@@ -86,5 +89,18 @@ struct BackupCommand: AsyncParsableCommand {
         }
         let store = try await session.addingPredefinedNetworks(to: snapshot.store)
         return try SwarmBackup(store, specs: specs, now: snapshot.now, time: .now)
+    }
+}
+
+extension Service {
+    /// Says which release a backup or an export has, if the service runs more than one.
+    func unfinishedUpdateWarning(in snapshot: ClusterSnapshot) -> String? {
+        if let approved = approvedRelease(in: snapshot.store, now: snapshot.now) {
+            let image = approved.spec.task.container.image
+            return "\(name) is in a canary, so its last approved release is saved (\(image))."
+        }
+        guard spec.canary != nil || UpdatePause.isPaused(self) else { return nil }
+        return
+            "\(name) has an unfinished update. A restore starts all its tasks with the new release."
     }
 }

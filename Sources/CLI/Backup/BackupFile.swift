@@ -1,15 +1,34 @@
 import Basics
 import ContainerShell
+import Machines
 import Operations
 import POSIX
+import SwarmModel
 import SwarmStore
 
 /// Reads and writes the archive of a ``SwarmBackup``.
 enum BackupFile {
     private static let sizeLimit = 256 << 20
 
+    /// The path that stands for stdin or stdout.
+    static let standardStream = "-"
+
     static func read(_ path: String) throws -> SwarmBackup {
-        let bytes = try InputFile.read(path, limit: sizeLimit)
+        guard path == standardStream else {
+            return try backup(in: try InputFile.read(path, limit: sizeLimit), from: path)
+        }
+        guard !OutputTerminal.standardInput.isTerminal else {
+            throw Failure("cannot read a backup from a terminal: redirect the input")
+        }
+        return try backup(in: try InputFile.standardInput(limit: sizeLimit), from: "stdin")
+    }
+
+    private static func backup(in file: [UInt8], from path: String) throws -> SwarmBackup {
+        guard let bytes = try? Gunzip.unpacked(file) else {
+            throw Failure(
+                "\(path): the gzip data is damaged, or larger than \(sizeLimit >> 20) MiB"
+            )
+        }
         // An extracted file works too, so that it can be edited.
         let json =
             SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
@@ -17,10 +36,14 @@ enum BackupFile {
         do { return try SwarmBackup(json: json) } catch { throw Failure("\(path): \(error)") }
     }
 
-    /// Replaces the file only if a restore can read all services of `store` from the new one.
+    /// Writes the archive only if a restore can read all services of `store` from it.
     static func write(_ backup: SwarmBackup, of store: Store, to path: String) throws {
         let json = Array((try OrderedJSON.indented(backup) + "\n").utf8)
         let archive = SingleFileArchive.bytes(of: json, named: SwarmBackup.fileName, at: .now)
+        guard path != standardStream else {
+            try self.backup(in: archive, from: "the new backup").verify(against: store)
+            return try StandardOutput.write(archive: archive)
+        }
         try PrivateFile.write(archive, to: path) { draft in
             do { try read(draft).verify(against: store) } catch {
                 throw Failure(

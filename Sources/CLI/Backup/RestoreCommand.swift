@@ -12,7 +12,8 @@ struct RestoreCommand: AsyncParsableCommand {
         abstract: "Create the objects of a backup that the swarm lacks.",
         discussion: """
             Works on any swarm, and can be repeated. It never replaces or removes a service, \
-            network or config. If a secret is missing, it names the secret and changes nothing.
+            network or config. If a secret is missing, it names the secret and changes nothing. \
+            A service with local volumes starts on the nodes that had them.
 
             Examples:
               skep restore swarm.tar --dry-run
@@ -22,7 +23,10 @@ struct RestoreCommand: AsyncParsableCommand {
     )
 
     @Argument(
-        help: ArgumentHelp("File that `skep backup` wrote.", valueName: "file"),
+        help: ArgumentHelp(
+            "File that `skep backup` wrote, which may be gzipped, or `-` for stdin.",
+            valueName: "file"
+        ),
         completion: .file()
     )
     var file: String
@@ -44,6 +48,7 @@ struct RestoreCommand: AsyncParsableCommand {
     @Flag(help: "Also create the jobs, which runs them.")
     var runJobs = false
 
+    @OptionGroup var risks: AcceptOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -62,6 +67,7 @@ struct RestoreCommand: AsyncParsableCommand {
         for damage in backup.damage { progress.warn("skep: the backup is damaged: \(damage)") }
         var options = RestorePlan.Options()
         options.runsJobs = runJobs
+        options.accepted = risks.accept
         if rehearse {
             let rehearsal = try await RestoreRehearsal(of: backup, options, nodes: nodes)
             try output.print(rehearsal.report, after: progress)
@@ -83,12 +89,18 @@ struct RestoreCommand: AsyncParsableCommand {
                     "nothing was changed. First create: \(plan.missing.joined(separator: ", "))"
                 )
             }
+            for refusal in plan.refusals { progress.warn("skep: \(refusal.message)") }
+            guard plan.refusals.isEmpty else { throw Failure("nothing was changed") }
             if isDryRun, backup.hasLostServices { return .failed }
             if isDryRun { return plan.hasChanges ? .changes : .done }
             try await session.writeGate.check()
-            var restore = SwarmRestore(backup, options)
-            try await NodeWork(session: session, progress: progress, throwsRejections: false)
-                .follow(&restore, named: "restore") { "objects left: \($0.remaining)" }
+            var restore = OperationRunner(SwarmRestore(backup, options), accepted: options.accepted)
+            try await OperationLoop(session: session, progress: progress).run(&restore)
+            for name in restore.pinned {
+                progress.warn(
+                    "\(name) is not running yet, so it stays pinned to the nodes with its volumes. Run skep cleanup once it runs."
+                )
+            }
             if let failure = restore.failure {
                 throw Failure("\(failure). Fix the cause, and run the restore again.")
             }

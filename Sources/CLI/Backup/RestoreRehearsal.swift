@@ -1,7 +1,7 @@
 import Agents
 import Basics
 import ClusterSession
-import Console
+import Forecasting
 import Hosting
 import Operations
 import SwarmModel
@@ -21,7 +21,6 @@ struct RestoreRehearsal {
     ///     and then new nodes with the size of its last node.
     /// - Throws: An error if the simulated cluster cannot be built.
     init(of backup: SwarmBackup, _ options: RestorePlan.Options, nodes count: Int?) async throws {
-        // Without a catalog, every image starts, so only placement can fail.
         let host = try await ClusterHost.open(
             HostConfiguration(storage: .memory, name: "rehearsal", seed: 1, catalog: ImageCatalog())
         )
@@ -31,62 +30,55 @@ struct RestoreRehearsal {
             ($0.isManager ? 0 : 1, $0.hostname) < ($1.isManager ? 0 : 1, $1.hostname)
         }
         var hostnames: [String] = []
+        var models: [String: SwarmBackup.SavedNode] = [:]
         for index in 0..<max(1, count ?? saved.count) {
             let like = saved.dropFirst(index).first
             let name =
                 like.flatMap { hostnames.contains($0.hostname) ? nil : $0.hostname }
                 ?? "new-node\(index + 1)"
-            var node = NewNode(
-                hostname: name,
-                role: index == 0 || like?.isManager == true ? .manager : .worker
-            )
-            if let size = like ?? saved.last {
-                (node.nanoCPUs, node.memoryBytes) = (size.nanoCPUs, size.memoryBytes)
-            }
-            node.zone = like?.engineLabels[NewNode.zoneLabel] ?? node.zone
-            _ = try await session.perform(.addNode(node))
+            let role: NodeRole = index == 0 || like?.isManager == true ? .manager : .worker
+            _ = try await session.perform(.addNode(NewNode(hostname: name, role: role)))
             hostnames.append(name)
+            models[name] = like ?? saved.last
         }
         self.hostnames = hostnames
         await host.skip(.seconds(30))
         for name in backup.secrets {
             _ = try await session.perform(.createSecret(SecretSpec(name: name, data: .plain([0]))))
         }
-        var restore = SwarmRestore(backup, options)
-        while !restore.isOver {
-            let snapshot = await session.snapshot()
-            for command in restore.step(snapshot.store, now: snapshot.now) {
-                let (result, now) = try await NodeWork(
-                    session: session,
-                    progress: ProgressLine(),
-                    throwsRejections: false
-                ).send(command)
-                restore.receive(result, now: now)
-            }
-            await host.skip(.seconds(1))
-        }
-        await host.skip(.seconds(30))
-        let snapshot = await session.snapshot()
+        var snapshot = await session.snapshot()
         await session.close()
-        problems = backup.damage.filter(\.isLoss).map { ("backup", $0.description) }
-        if let failure = restore.failure { problems.append(("restore", failure)) }
-        for service in snapshot.store.services {
-            let diagnosis = ServiceDiagnosis(of: service, in: snapshot)
-            let pending = snapshot.store.tasks(of: service.id).filter {
-                $0.state <= .pending && $0.isDesired
-            }
-            if let task = pending.first {
-                let reason = task.status.error.isEmpty ? task.status.message : task.status.error
-                problems.append(
-                    (
-                        service.name,
-                        "\(pending.count) of \(diagnosis.counts.desired) tasks stay pending: \(reason)"
-                    )
-                )
-            } else if diagnosis.tasks == .noEligibleNode {
-                problems.append((service.name, "no node is eligible"))
-            }
+        // A simulated machine has fixed hardware, but a forecast accepts any description of a node.
+        let nodes = snapshot.store.nodes.map { node in
+            var node = node
+            models[node.description.hostname]?.describe(&node.description)
+            return node
         }
+        snapshot.store.mirror(nodes: nodes)
+        var options = options
+        options.accepted = [RiskAcceptance(.data)]
+        options.ignoresHardware = saved.contains { $0.platform == nil }
+        let dryRun = OperationDryRun(accepted: options.accepted) { [options] _ in
+            SwarmRestore(backup, options)
+        }
+        let forecast = MirroredWorld.play(dryRun, of: snapshot) { Task.isCancelled }
+        problems = backup.damage.filter(\.isLoss).map { ("backup", $0.description) }
+        problems += forecast.obstacles.map { ("restore", $0) }
+        problems += forecast.services.compactMap { outlook in
+            Self.problem(of: outlook, in: forecast).map { (outlook.name, $0) }
+        }
+    }
+
+    private static func problem(of outlook: Forecast.Outlook, in forecast: Forecast) -> String? {
+        let replicas = forecast.replicas.filter { $0.service == outlook.service }
+        let reasons = replicas.compactMap { replica -> String? in
+            if case .waiting(let reason) = replica.outcome { reason } else { nil }
+        }
+        if let reason = reasons.first {
+            return "\(reasons.count) of \(replicas.count) tasks stay pending: \(reason)"
+        }
+        let isGlobal = outlook.spec?.mode == .global || outlook.spec?.mode == .globalJob
+        return isGlobal && replicas.isEmpty ? "no node is eligible" : nil
     }
 
     var report: CommandReport {
@@ -108,5 +100,17 @@ struct RestoreRehearsal {
             .init("\(verdict) on these simulated nodes: \(hostnames.joined(separator: ", "))")
         ]
         return report
+    }
+}
+
+extension SwarmBackup.SavedNode {
+    fileprivate func describe(_ description: inout NodeDescription) {
+        description.resources.nanoCPUs = nanoCPUs
+        description.resources.memoryBytes = memoryBytes
+        description.resources.generic = genericResources ?? []
+        description.engineLabels = engineLabels
+        description.platform = platform ?? description.platform
+        // The scheduler does not check the plugins of a node that lists none.
+        description.plugins = plugins ?? []
     }
 }

@@ -35,15 +35,22 @@ struct StackExportCommand: AsyncParsableCommand {
     func run() async throws {
         let progress = ProgressLine()
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
-            let store = try await session.addingPredefinedNetworks(to: session.snapshot().store)
+            let snapshot = await session.snapshot()
+            let store = try await session.addingPredefinedNetworks(to: snapshot.store)
             let services = store.services.filter { $0.stack == name }
             guard !services.isEmpty else { throw Failure("no such stack: \(name)") }
-            var stack = store.stackSpecs(of: services, named: name)
-            stack.services = services.sorted { $0.name < $1.name }.map(\.userSpec)
+            let approved = services.map { service in
+                var copy = service
+                copy.spec =
+                    service.approvedRelease(in: store, now: snapshot.now)?.spec ?? service.userSpec
+                return copy
+            }
+            let stack = store.stackSpecs(of: approved, named: name)
             let file =
                 (output ?? name.replacing("/", with: "_") + "-stack") + "/" + StackExport.fileName
             let export = try MovedStack.export(stack, to: file, for: store)
-            for warning in export.warnings { progress.warn(warning) }
+            let unfinished = services.compactMap { $0.unfinishedUpdateWarning(in: snapshot) }
+            for warning in unfinished + export.warnings { progress.warn(warning) }
             progress.note("wrote \(file)")
             return .done
         }

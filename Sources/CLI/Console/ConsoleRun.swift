@@ -15,6 +15,7 @@ import Hosting
 import Localization
 import NodeAccess
 import NodeCalls
+import Operations
 import Recording
 import SwarmModel
 import Theming
@@ -175,6 +176,7 @@ struct ConsoleRun {
             startScreen: options.view.address.map { "at \($0)" } ?? own.start ?? "deck",
             version: Skep.version
         )
+        settings.author = OperationOwner.currentAuthor
         settings.aliases = own.aliases
         settings.keymap = own.keymap
         settings.columns = own.columns

@@ -2,7 +2,6 @@ import ArgumentParser
 import EngineClient
 import Operations
 import SwarmModel
-import Synchronization
 
 /// The `--gate` option.
 struct GateOptions: ParsableArguments {
@@ -30,63 +29,18 @@ struct GateOptions: ParsableArguments {
     }
 }
 
-/// Runs the gates of canary steps in the background, so that a failing task is still noticed.
-struct GateRunner {
+/// Runs the gates of a canary step.
+enum GateRunner {
     private static let timeout = Duration.seconds(600)
     private static let quotedLines = 10
-
-    private final class Outcome: Sendable {
-        /// The reason for the failure, an empty string for success, or `nil` while the gates run.
-        let text = Mutex<String?>(nil)
-    }
-
-    private let gates: [String]
-    private let progress: ProgressLine
-    private var runs: [Canary.StepID: (task: Task<Void, Never>, outcome: Outcome)] = [:]
-
-    init(_ gates: [String], _ progress: ProgressLine) {
-        self.gates = gates.filter { $0 != RolloutOptions.manualGate }
-        self.progress = progress
-    }
 
     static func isURL(_ gate: String) -> Bool {
         gate.hasPrefix("http://") || gate.hasPrefix("https://")
     }
 
-    /// Starts the gates that are due, and reports the results of those that have ended.
-    mutating func update(_ supervisor: inout CanarySupervisor) {
-        let due = gates.isEmpty ? [] : supervisor.dueGates
-        for (step, run) in runs where !due.contains(where: { $0.id == step }) {
-            run.task.cancel()
-            runs[step] = nil
-        }
-        for canary in due {
-            guard let run = runs[canary.id] else {
-                let outcome = Outcome()
-                let task = Task { [gates, progress] in
-                    let text = await Self.failure(of: gates, canary, progress) ?? ""
-                    outcome.text.withLock { $0 = text }
-                }
-                runs[canary.id] = (task, outcome)
-                continue
-            }
-            guard let text = run.outcome.text.withLock({ $0 }) else { continue }
-            if text.isEmpty {
-                supervisor.passGates(of: canary.id)
-            } else {
-                supervisor.abort(canary, because: text)
-            }
-        }
-    }
-
-    /// Stops the gates that are running.
-    func stop() async {
-        for run in runs.values { run.task.cancel() }
-        for run in runs.values { await run.task.value }
-    }
-
-    private static func failure(of gates: [String], _ canary: Canary, _ progress: ProgressLine)
-        async -> String?
+    /// Returns why a gate has failed, or `nil` if all have passed.
+    static func failure(of gates: [String], _ canary: Canary.StepID, _ progress: ProgressLine) async
+        -> String?
     {
         for gate in gates {
             let endpoint = isURL(gate) ? try? HTTPEndpoint(gate, for: "gate") : nil
@@ -109,11 +63,12 @@ struct GateRunner {
         }
     }
 
-    private static func run(_ command: String, _ canary: Canary, _ progress: ProgressLine) async
+    private static func run(_ command: String, _ canary: Canary.StepID, _ progress: ProgressLine)
+        async
         -> String?
     {
         let variables = [
-            "SKEP_SERVICES": canary.members.map(\.service.name).joined(separator: " "),
+            "SKEP_SERVICES": canary.members.joined(separator: " "),
             "SKEP_STEP": "\(canary.step + 1)",
         ]
         do {

@@ -88,7 +88,7 @@ struct PlanResponse {
             ),
         ]
         let warnings = plan.notes.map(\.line.text) + (expected?.warnings.map(\.message) ?? [])
-        response.remarks = warnings.map { .init($0, .warning) } + [.init(summary)]
+        response.remarks = warnings.uniqued().map { .init($0, .warning) } + [.init(summary)]
         if let verdict {
             let color: Ink.Color? = verdict.severity == nil ? nil : .warning
             response.remarks.append(.init("Expected result: \(verdict.message).", color))

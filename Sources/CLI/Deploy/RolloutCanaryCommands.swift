@@ -64,6 +64,7 @@ struct RolloutAbortCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
     var name: String
 
+    @OptionGroup var risks: AcceptOption
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
@@ -75,11 +76,12 @@ struct RolloutAbortCommand: AsyncParsableCommand {
             if let record = DeploymentRecord(of: name, in: await session.snapshot().store) {
                 let result = try await StackWork(session: session, progress: progress).undo(
                     record,
+                    accepting: risks.accept,
                     wait
                 )
                 return try output.finish(result, after: progress)
             }
-            let work = ServiceWork(session: session, progress: progress)
+            let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
             return try await output.finish(
                 try await work.watch(try await work.changeCanaries(of: name, .abort)),
                 waits: true,
@@ -118,7 +120,9 @@ extension ServiceWork {
                 }
             }
             if attempt == 1 { for line in change.lines { progress.note(line) } }
-            pending = try await conflicts(sending: change.commands).compactMap {
+            let admission = Admission(snapshot, accepting: accepted)
+            let commands = try change.commands.map { try admission.admit($0).command }
+            pending = try await conflicts(sending: commands).compactMap {
                 snapshot.store.service($0)
             }
             // The wait completes a promotion that any of the services has accepted.

@@ -208,6 +208,7 @@ struct RolloutUndoCommand: AsyncParsableCommand {
     @Flag(help: "Do not exit until the rollback finishes.")
     var wait = false
 
+    @OptionGroup var risks: AcceptOption
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
@@ -221,20 +222,21 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             let wait = waiting.wait(in: session, progress)
             // An unfinished deployment is not in the history yet, so an undo would go back too far.
             if to == nil, let record = DeploymentRecord(of: name, in: store) {
-                if record.isActive(at: snapshot.now) {
-                    throw Failure(
-                        "\(record.progress.author) is deploying stack \(name). Run skep rollout abort \(name) to stop and undo that deployment."
-                    )
-                }
+                let admission = Admission(snapshot, accepting: risks.accept)
+                if let refusal = admission.refusal(ofDeploying: name) { throw refusal }
                 return try output.finish(
-                    try await StackWork(session: session, progress: progress).undo(record, wait),
+                    try await StackWork(session: session, progress: progress).undo(
+                        record,
+                        accepting: risks.accept,
+                        wait
+                    ),
                     after: progress
                 )
             }
             if to == nil || history.records.isEmpty,
                 let service = try? ServiceSelection.one(name, in: store)
             {
-                let work = ServiceWork(session: session, progress: progress)
+                let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
                 let change = to.map { ServiceChange.Kind.rollbackTo(release: $0) } ?? .rollback
                 try await work.change(service, change, announces: true)
                 let watch = try await work.watch([service])
@@ -242,10 +244,11 @@ struct RolloutUndoCommand: AsyncParsableCommand {
                 return try await output.finish(watch, waits: self.wait || mustWait, wait)
             }
             let record = try record(in: history, snapshot)
-            let request: StackRequest
+            var request: StackRequest
             do { request = try StackRequest(restoring: record, as: name) } catch {
                 throw Failure(error)
             }
+            request.rollout.accepted = risks.accept
             let time = record.moment.toTheSecond.rfc3339
             progress.note("rolling back stack \(name) to deployment \(record.number) from \(time)")
             let outcome = try await StackWork(session: session, progress: progress).deploy(

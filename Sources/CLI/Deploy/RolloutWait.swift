@@ -1,7 +1,6 @@
 import Basics
 import ClusterSession
 import Operations
-import StackDeployment
 import SwarmModel
 import SwarmStore
 
@@ -33,90 +32,59 @@ struct RolloutWait: Sendable {
     func wait(for watch: RolloutWatch) async throws -> RolloutResult {
         var watch = watch
         if allowsNoEligibleNode { watch.allowNoEligibleNode() }
-        return try await wait(for: &watch)
+        var runner = OperationRunner(watch, timeout: timeout?.duration)
+        // In read-only mode, a wait only observes.
+        runner.isReadOnly = await session.writeGate.rejection != nil
+        let result = try await follow(&runner)
+        if let rejection = runner.rejection { throw Failure(rejection) }
+        return result
     }
 
     /// Follows a rollout until it has an outcome, and runs the gates of its canaries.
-    func wait(for rollout: inout some RolloutFollowing) async throws -> RolloutResult {
-        var gates = GateRunner(gates, progress)
-        do {
-            var result = try await follow(&rollout, &gates)
-            await gates.stop()
-            await probe?.finish()
-            result.probe = probe?.json(in: result.snapshot)
-            return result
-        } catch {
-            await gates.stop()
-            throw error
-        }
-    }
-
-    private func follow(_ rollout: inout some RolloutFollowing, _ gates: inout GateRunner)
-        async throws -> RolloutResult
+    func follow<Rollout: RolloutFollowing>(_ runner: inout OperationRunner<Rollout>) async throws
+        -> RolloutResult
     {
         let start = ContinuousClock.now
-        var (isLost, isOverLimit, isLate) = (false, false, false)
+        var latest = await session.snapshot()
+        var isLost = false
+        var isOverLimit = false
         // A rollback can remove the failed services, so their details are loaded first.
         var details: [ServiceID: [FailureDetails]]?
-        while true {
-            let snapshot = await session.snapshot()
+        var loop = OperationLoop<Rollout>(session: session, progress: progress)
+        loop.interval = Self.interval
+        loop.requestOptions = { $0.sendsStackSpecs ? stackOptions : RequestOptions() }
+        loop.perform = { effect, _ in await runGates(effect) }
+        loop.report = { runner, snapshot in
             if let lost = snapshot.lostContact {
                 if !isLost { progress.note("the cluster is unreachable: \(lost.reason)") }
             } else {
-                gates.update(&rollout.watch.canaries)
-                if let excess = probe?.excess, !isOverLimit, rollout.failure == nil {
-                    rollout.fail(excess)
-                    isOverLimit = rollout.failure != nil || !rollout.watch.canaries.canaries.isEmpty
+                if let excess = probe?.excess, !isOverLimit, runner.failure == nil {
+                    runner.operation.fail(excess)
+                    isOverLimit = runner.failure != nil || !runner.watch.canaries.canaries.isEmpty
                 }
-                try await supervise(&rollout, snapshot)
-                let event = rollout.look(at: snapshot).filter { !$0.isReason }.map(\.line)
-                progress.show("\(rollout.line)  \(Self.clock(.now - start))", changes: event)
+                let events = runner.events.filter { !$0.isReason }.map(\.line)
+                progress.show("\(runner.status)  \(Self.clock(.now - start))", changes: events)
             }
             isLost = snapshot.lostContact != nil
-            if details == nil, rollout.failure != nil {
-                details = await self.details(of: rollout.services)
+            latest = snapshot
+            if details == nil, runner.failure != nil, !Task.isCancelled {
+                details = await self.details(of: runner.services)
             }
-            if let outcome = rollout.outcome {
-                return await result(
-                    of: rollout.services,
-                    isLate ? .timeout : .init(outcome),
-                    details,
-                    in: snapshot
-                )
-            }
-            // A staged deployment gets the same time again to undo itself and unlock the stack.
-            if let timeout, .now - start >= timeout.duration * (isLate ? 2 : 1) {
-                guard rollout is StagedDeployment, !isLate else {
-                    return await result(of: rollout.services, .timeout, details, in: snapshot)
-                }
-                isLate = true
-                if rollout.failure == nil { rollout.fail("timed out after \(timeout)") }
-            }
-            try await Task.sleep(for: Self.interval)
         }
+        try await loop.run(&runner)
+        var outcome = runner.outcome.map { RolloutResult.Outcome($0) } ?? .timeout
+        if case .timedOut = runner.stopReason, runner.failure != nil { outcome = .timeout }
+        var result = await result(of: runner.services, outcome, details, in: latest)
+        await probe?.finish()
+        result.probe = probe?.json(in: result.snapshot)
+        return result
     }
 
-    private func supervise(_ rollout: inout some RolloutFollowing, _ snapshot: ClusterSnapshot)
-        async throws
-    {
-        let isStaged = rollout is StagedDeployment
-        // In read-only mode, a wait only observes.
-        if isStaged {
-            try await session.writeGate.check()
-        } else if await session.writeGate.rejection != nil {
-            return
-        }
-        let work = NodeWork(session: session, progress: progress, throwsRejections: !isStaged)
-        for command in rollout.supervise(snapshot) {
-            let (result, now) = try await work.send(
-                command,
-                options: rollout.sendsStackSpecs ? stackOptions : RequestOptions()
-            )
-            rollout.receive(result, now: now)
-            if case .failure(let error) = result, rollout.failure == nil {
-                progress.note("retrying after an error: \(error.message)")
-            }
-        }
+    private func runGates(_ effect: OperationEffect) async -> OperationEffect.Result? {
+        let automatic = gates.filter { $0 != RolloutOptions.manualGate }
+        guard case .runGates(let step) = effect, !automatic.isEmpty else { return nil }
+        return await GateRunner.failure(of: automatic, step, progress).map { .failed($0) }
+            ?? .succeeded
     }
 
     /// Whether a service has a temporary update config, which skep must stay running to restore.

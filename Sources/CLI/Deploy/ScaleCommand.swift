@@ -30,6 +30,7 @@ struct ScaleCommand: AsyncParsableCommand {
     @Flag(help: "Wait until all replicas are running.")
     var wait = false
 
+    @OptionGroup var risks: AcceptOption
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
@@ -53,10 +54,16 @@ struct ScaleCommand: AsyncParsableCommand {
         let progress = output.progress
         let requests = scales.compactMap(Self.parts)
         try await waiting.run(on: target, progress) { session in
-            let work = ServiceWork(session: session, progress: progress)
-            let store = await session.snapshot().store
+            let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
+            let snapshot = await session.snapshot()
+            let store = snapshot.store
             // Resolve all names before changing any service.
             let services = try requests.map { try ServiceSelection.one($0.name, in: store) }
+            // A move has set the count to 0, so that count would pass as "already scaled".
+            let admission = Admission(snapshot, accepting: risks.accept)
+            for (service, request) in zip(services, requests) where request.replicas == 0 {
+                if let refusal = admission.refusal(ofChangingMoved: service) { throw refusal }
+            }
             var replicas: [ServiceID: UInt64] = [:]
             for (service, request) in zip(services, requests) {
                 replicas[service.id] = request.replicas

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Console
+import Localization
 import Operations
 import StackDeployment
 import SwarmModel
@@ -12,10 +13,12 @@ struct ServiceWork: Sendable {
 
     let session: any ClusterSession
     let progress: ProgressLine
+    let accepted: [RiskAcceptance]
     /// Forecasts delay the changes of one command by at most a second in total.
     private let forecastDeadline = ContinuousClock.now + .seconds(1)
 
-    init(session: any ClusterSession, progress: ProgressLine) {
+    init(session: any ClusterSession, progress: ProgressLine, accepted: [RiskAcceptance] = []) {
+        self.accepted = accepted
         self.session = session
         self.progress = progress
     }
@@ -36,10 +39,17 @@ struct ServiceWork: Sendable {
             let snapshot =
                 attempt == 1
                 ? await session.snapshot() : try await session.snapshot(showing: [service.id])
-            let change = ServiceChange(kind, of: service.id, in: snapshot)
+            let change = ServiceChange(
+                kind,
+                of: service.id,
+                by: OperationOwner.currentAuthor,
+                in: snapshot
+            )
             if let rejection = change.rejection { throw Failure("\(service.name): \(rejection)") }
-            guard let command = change.command else { return false }
+            guard let requested = change.command else { return false }
+            let (command, note) = try Admission(snapshot, accepting: accepted).admit(requested)
             if attempt == 1 {
+                if let note { progress.warn(note.english) }
                 for warning in change.warnings { progress.warn("\(service.name): \(warning)") }
                 // Every moment before a pause lets the update replace more tasks.
                 if kind != .hold { await warn(about: command, of: service, in: snapshot.store) }

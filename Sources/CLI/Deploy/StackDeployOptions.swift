@@ -70,14 +70,18 @@ struct StackDeployOptions: ParsableArguments {
     @Flag(help: "Deploy in waves by depends_on, and wait for each wave and its jobs.")
     var ordered = false
 
+    @OptionGroup var risks: AcceptOption
+
     @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
     var name: String
 
     private var rollout: RolloutOptions {
         var options = RolloutOptions()
-        (options.steps, options.bake, options.isOrdered) = (
-            steps ?? canary, bake?.duration, ordered
-        )
+        options.steps = steps ?? canary
+        options.bake = bake?.duration
+        options.isOrdered = ordered
+        options.accepted = risks.accept
+        options.owner = .current()
         return options
     }
 

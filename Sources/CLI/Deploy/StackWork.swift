@@ -3,7 +3,6 @@ import ClusterSession
 import Compose
 import Console
 import ConsoleLoop
-import FoundationEssentials
 import Operations
 import POSIX
 import StackDeployment
@@ -131,19 +130,11 @@ struct StackWork: Sendable {
 }
 
 extension StackRecord {
-    static var currentAuthor: String {
-        let environment = ProcessInfo.processInfo.environment
-        // In CI, the runner's account does not identify the user who started the pipeline.
-        let names = ["GITHUB_ACTOR", "GITLAB_USER_LOGIN"]
-        let user = names.lazy.compactMap { environment[$0] }.first { !$0.isEmpty }
-        return "\(user ?? ProcessInfo.processInfo.userName)@\(ProcessInfo.processInfo.hostName)"
-    }
-
     /// Creates the record of a deployment by the current user, before it is applied.
     init(of request: StackRequest, _ message: String = "", in store: Store) {
         self.init(
             moment: .now,
-            author: Self.currentAuthor,
+            author: OperationOwner.currentAuthor,
             files: request.files,
             message: message,
             changes: StackPlan(request, in: store).items.filter(\.isSent).map(\.markedText)

@@ -2,7 +2,6 @@ import Basics
 import ClusterSession
 import Compose
 import Console
-import FoundationEssentials
 import Localization
 import Operations
 import POSIX
@@ -22,63 +21,96 @@ extension StackWork {
         let waves = try await explainingFailure { () async throws(StackError) in
             try await StackDeployer(session: session).prepareWaves(request, report: report)
         }
-        var deployment = StagedDeployment(
+        var plan = DeploymentPlan(waves: waves)
+        plan.pruned = request.pruned(in: before)
+        plan.isAtomic = request.rollout.isAtomic
+        plan.sendsRegistryAuth = request.options.sendsRegistryAuth
+        plan.allowsNoEligibleNode = wait.allowsNoEligibleNode
+        plan.hasGates = !wait.gates.isEmpty
+        plan.accepted = request.rollout.accepted.map(\.description)
+        plan.message = note.message
+        plan.files = note.files
+        plan.changes = note.changes
+        let takesOver = request.rollout.accepted.accepts(.operation, service: stack, node: stack)
+        return try await deploy(
+            plan,
             of: stack,
-            waves: waves,
-            pruned: request.pruned(in: before),
-            options: request.rollout,
-            runner: .init(author: note.author, at: .now),
-            in: await session.snapshot()
-        )
-        var wait = wait
-        wait.stackOptions = RequestOptions(
-            sendsRegistryAuth: request.options.sendsRegistryAuth,
-            replacesSpec: true
-        )
-        let result = try await follow(&deployment, wait)
-        let number = deployment.outcome == .done ? await remember(note, of: stack) : nil
-        return (
-            result,
-            Outcome(
-                services: [],
-                index: PlanIndex(of: stack, in: result.snapshot.store),
-                number: number
-            )
+            isForced: request.rollout.isForced || takesOver,
+            wait
         )
     }
 
+    /// Runs a new plan, or the one that an interrupted deployment has recorded.
+    func deploy(_ plan: DeploymentPlan, of stack: String, isForced: Bool, _ wait: RolloutWait)
+        async throws -> (RolloutResult, Outcome)
+    {
+        let owner = OperationOwner.current()
+        let deployment = StagedDeployment(
+            of: stack,
+            plan,
+            isForced: isForced,
+            owner: owner,
+            describedBy: RolloutDescriber()
+        )
+        var wait = wait
+        wait.stackOptions = RequestOptions(
+            sendsRegistryAuth: plan.sendsRegistryAuth,
+            replacesSpec: true
+        )
+        let result = try await follow(
+            deployment,
+            accepting: plan.accepted.compactMap { RiskAcceptance($0) },
+            wait
+        )
+        let note = StackRecord(
+            moment: owner.startedAt,
+            author: owner.author,
+            files: plan.files,
+            message: plan.message,
+            changes: plan.changes
+        )
+        let number = result.outcome == .done ? await remember(note, of: stack) : nil
+        let index = PlanIndex(of: stack, in: result.snapshot.store)
+        return (result, Outcome(services: [], index: index, number: number))
+    }
+
     /// Undoes the unfinished deployment of a stack.
-    func undo(_ record: DeploymentRecord, _ wait: RolloutWait) async throws -> RolloutResult {
+    func undo(_ record: DeploymentRecord, accepting accepted: [RiskAcceptance], _ wait: RolloutWait)
+        async throws -> RolloutResult
+    {
         let started = record.progress.startedAt.toTheSecond.rfc3339
         progress.note(
             "undoing the deployment of stack \(record.stack) that \(record.progress.author) started at \(started)"
         )
-        var deployment = StagedDeployment(
+        let deployment = StagedDeployment(
             undoing: record.stack,
-            runner: .init(author: StackRecord.currentAuthor, at: .now),
-            in: await session.snapshot()
+            allowsNoEligibleNode: wait.allowsNoEligibleNode,
+            owner: .current(),
+            describedBy: RolloutDescriber()
         )
-        return try await follow(&deployment, wait)
+        return try await follow(deployment, accepting: accepted, wait)
     }
 
-    private func follow(_ deployment: inout StagedDeployment, _ wait: RolloutWait) async throws
-        -> RolloutResult
+    private func follow(
+        _ staged: StagedDeployment,
+        accepting accepted: [RiskAcceptance],
+        _ wait: RolloutWait
+    )
+        async throws -> RolloutResult
     {
-        deployment.allowsNoEligibleNode = wait.allowsNoEligibleNode
-        let stack = deployment.stack
+        try await session.writeGate.check()
+        let stack = staged.stack
         let choices =
             "Run the same command again to resume the deployment, or skep rollout abort \(stack) to undo it."
+        var deployment = OperationRunner(
+            staged,
+            accepted: accepted,
+            timeout: wait.timeout?.duration
+        )
         var result: RolloutResult
         do {
-            result = try await wait.wait(for: &deployment)
+            result = try await wait.follow(&deployment)
         } catch {
-            // An unstructured task still runs after this one was canceled.
-            await Task { [deployment] in
-                guard let command = deployment.release(in: await session.snapshot().store) else {
-                    return
-                }
-                _ = try? await session.perform(command)
-            }.value
             progress.warn(choices)
             throw error
         }

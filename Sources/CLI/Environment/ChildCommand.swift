@@ -22,12 +22,9 @@ struct ChildCommand: Sendable {
     ///
     /// If the task is canceled, the program receives SIGTERM.
     ///
-    /// - Parameter whileWaiting: called repeatedly until the program ends.
     /// - Returns: the exit code, or 128 plus the signal number if a signal terminated the program.
     /// - Throws: ``SpawnedProcess/StartError``, or an error if the time limit is exceeded.
-    func run(whileWaiting: () async -> Void = {}) async throws -> Int32 {
-        try await wait(for: try start(), whileWaiting)
-    }
+    func run() async throws -> Int32 { try await wait(for: try start()) }
 
     /// Runs the program, and returns its exit code and the end of its output.
     ///
@@ -35,16 +32,14 @@ struct ChildCommand: Sendable {
     func capture() async throws -> (status: Int32, output: String) {
         let file = try Self.file(holding: [])
         defer { fclose(file) }
-        let status = try await wait(for: try start(output: fileno(file))) {}
+        let status = try await wait(for: try start(output: fileno(file)))
         var tail = [UInt8](repeating: 0, count: 4_096)
         let size = Int(lseek(fileno(file), 0, SEEK_END))
         let count = pread(fileno(file), &tail, tail.count, off_t(max(0, size - tail.count)))
         return (status, String(decoding: tail.prefix(max(0, count)), as: UTF8.self))
     }
 
-    private func wait(for process: SpawnedProcess, _ whileWaiting: () async -> Void) async throws
-        -> Int32
-    {
+    private func wait(for process: SpawnedProcess) async throws -> Int32 {
         let start = ContinuousClock.now
         while true {
             if let exitCode = process.exitCode() { return exitCode }
@@ -52,7 +47,6 @@ struct ChildCommand: Sendable {
                 await process.stop(within: Self.gracePeriod)
                 throw CancellationError()
             }
-            await whileWaiting()
             if let limit, ContinuousClock.now - start > limit {
                 await process.stop(within: Self.gracePeriod)
                 throw Failure("\(arguments[0]) timed out after \(GoDuration.format(limit))")

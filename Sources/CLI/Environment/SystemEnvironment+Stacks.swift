@@ -24,6 +24,7 @@ extension SystemEnvironment {
             let stack = try StackFiles.load(call.files, rules: rules, input: call.input ?? "")
             var request = try StackRequest(stack, as: call.name, options: call.options)
             request.rollout = call.rollout
+            request.rollout.owner = .current()
             request = try await request.lookedUp(in: session)
             let plan = StackPlan(request, in: await session.snapshot().store)
             if let rejection = plan.rejection, !rejection.hasReplacement { throw rejection }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Basics
 import ClusterSession
+import NodeAccess
 import Operations
 import SwarmModel
 import SwarmStore
@@ -13,8 +14,9 @@ struct CleanupCommand: AsyncParsableCommand {
         discussion: """
             An interrupted operation can leave temporary changes on nodes and services, such as \
             a constraint or an update config, and `docker service rollback` can bring them \
-            back. This command restores the original specs, cancels any rebalance, and deletes \
-            the release history of removed services.
+            back. This command restores the original specs, cancels any rebalance, deletes \
+            the release history of removed services, and removes the partial copies of failed \
+            volume moves.
 
             Examples:
               skep cleanup --dry-run
@@ -42,14 +44,13 @@ struct CleanupCommand: AsyncParsableCommand {
         let progress = ProgressLine(isQuiet: quiet)
         try await ScriptRun(target: target, progress: progress, timeout: timeout).run { session in
             let snapshot = await session.snapshot()
-            var cleanup = MarkerCleanup(snapshot.store)
+            let cleanup = MarkerCleanup(snapshot.store)
             let orphans =
                 snapshot.unreadable.isEmpty
                 ? ReleaseRecord.orphans(in: snapshot.store, now: snapshot.now) : []
             if !isDryRun {
                 try await session.writeGate.check()
-                try await NodeWork(session: session, progress: progress)
-                    .follow(&cleanup, named: "cleanup") { _ in "removing temporary changes" }
+                try await OperationLoop(session: session, progress: progress).run(cleanup)
                 for config in orphans { _ = try await session.perform(.removeConfig(config.id)) }
             }
             let (restored, deleted) =
@@ -58,8 +59,47 @@ struct CleanupCommand: AsyncParsableCommand {
                 cleanup.services.map { "\(restored) service \($0.name)" }
                 + cleanup.nodes.map { "\(restored) node \($0.displayName)" }
                 + orphans.map { "\(deleted) config \($0.name)" }
-            for line in lines.isEmpty ? ["No leftovers found"] : lines { progress.note(line) }
-            return .done
+            for line in lines { progress.note(line) }
+            let copies = Self.partialCopies(in: snapshot)
+            if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }
+            var end = CommandEnd.done
+            for (volume, node) in copies {
+                let name = "the partial copy of volume \(volume) on \(node.displayName)"
+                do {
+                    if !isDryRun { try await Self.remove(volume, on: node, in: session) }
+                    progress.note("\(deleted) \(name)")
+                } catch {
+                    progress.warn("skep: cannot delete \(name): \(error)")
+                    end = .failed
+                }
+            }
+            return end
         }
+    }
+
+    /// The copies that no move is still writing or could resume.
+    private static func partialCopies(in snapshot: ClusterSnapshot) -> [(
+        volume: String, node: Node
+    )] {
+        let store = snapshot.store
+        let moves = Claim.all(in: store, now: snapshot.now).filter { $0.kind == .volumeMove }
+        let moving = moves.compactMap(\.service).flatMap {
+            store.service($0)?.spec.namedVolumes ?? []
+        }
+        return VolumeRecord.all(in: store).filter { !moving.contains($0.volume) }.flatMap {
+            record in
+            record.partial.map { (record.volume, $0) }
+        }
+    }
+
+    private static func remove(_ volume: String, on node: Node, in session: any ClusterSession)
+        async throws
+    {
+        try await NodeEngines.using(session) { engines in
+            try await engines.removePartialCopies(of: [volume], on: node.id)
+        }
+        let store = await session.snapshot().store
+        guard let record = VolumeRecord(of: volume, in: store) else { return }
+        _ = try await session.perform(record.removingPartialCopy(on: node.id, in: store))
     }
 }

@@ -1,4 +1,4 @@
-package import ArgumentParser
+import ArgumentParser
 import Basics
 import ClusterSession
 import Console
@@ -52,7 +52,7 @@ struct DrainCommand: AsyncParsableCommand {
     @OptionGroup var target: TargetOptions
 
     func validate() throws {
-        guard safe || isDryRun || manner.accept.isEmpty && manner.parallel == nil else {
+        guard safe || isDryRun || !manner.impliesSafeDrain else {
             throw ValidationError("--accept and --parallel require --safe or --dry-run")
         }
     }
@@ -64,8 +64,14 @@ struct DrainCommand: AsyncParsableCommand {
         ) { session in
             let wait = wait || probe.url != nil
             let nodes = NodeWork(session: session, progress: progress)
-            let work = try await manner.work(nodes)
+            try await manner.checkNames(in: session)
             let node = try await nodes.node(called: name)
+            let options = SafeDrain.Options(
+                for: node,
+                parallelism: manner.parallel,
+                accepted: manner.accept
+            )
+            let work = DrainWork(nodes: nodes, options: options)
             if isDryRun { return try await report(of: node, work, progress) }
             try await session.writeGate.check()
             guard node.spec.availability != .drain || node.marker != nil else {
@@ -124,15 +130,15 @@ struct DrainCommand: AsyncParsableCommand {
         _ progress: ProgressLine
     ) async throws -> CommandEnd {
         // Only a safe drain has these options, so they imply --safe in a dry run.
-        let safe = safe || !manner.accept.isEmpty || manner.parallel != nil
+        let safe = safe || manner.impliesSafeDrain
         let (risks, expected) = try await safe ? work.risks(of: node) : work.plainRisks(of: node)
         var response = CommandReport(
             schema: "skep.drain/1",
             list: "Risks",
             titles: risks.isEmpty ? [] : ["", "RISK", "IMPACT"]
         )
-        // Only a safe drain checks for risks before it starts.
-        let refused = safe ? work.refused(risks, on: node) : []
+        // Only another operation stops Docker's drain.
+        let refused = work.refused(risks, on: node).filter { safe || $0.kind == .operation }
         let question = "\(safe ? "Safe drain of" : "Drain") node \(node.displayName)"
         response.facts = [
             .init(key: "Node", value: .string(node.displayName)),
@@ -187,7 +193,7 @@ struct DrainOptions: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Accept a risk: capacity, constraint, data, quorum or service. Add :NAME to limit it to one service or node. Can be repeated.",
+            "Accept a risk: capacity, constraint, data, operation, quorum or service. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         )
     )
@@ -197,21 +203,15 @@ struct DrainOptions: ParsableArguments {
         guard parallel != 0 else { throw ValidationError("--parallel must be at least 1") }
     }
 
+    /// Whether an option was given that only a safe drain has.
+    var impliesSafeDrain: Bool { parallel != nil || accept.contains { $0.kind != .operation } }
+
     /// - Throws: an error if `--accept` names an unknown service or node, which is probably a typo.
-    func work(_ nodes: NodeWork) async throws -> DrainWork {
-        let store = await nodes.session.snapshot().store
+    func checkNames(in session: any ClusterSession) async throws {
+        let store = await session.snapshot().store
         let names = store.services.map(\.name) + store.nodes.map(\.displayName)
         for acceptance in accept where acceptance.name.map(names.contains) == false {
             throw Failure("--accept \(acceptance): no service or node has that name")
         }
-        return DrainWork(nodes: nodes, parallelism: parallel ?? 1, accepted: accept)
-    }
-}
-
-extension RiskAcceptance: ExpressibleByArgument {
-    package init?(argument: String) { self.init(argument) }
-
-    package static var defaultCompletionKind: CompletionKind {
-        .list(RiskKind.allCases.filter { $0 != .downtime }.map(\.rawValue))
     }
 }

@@ -9,39 +9,47 @@ import SwarmStore
 /// Drains nodes, either with Docker's drain or with a safe drain.
 struct DrainWork: Sendable {
     let nodes: NodeWork
-    /// The number of tasks per service to move at the same time.
-    var parallelism: UInt64 = 1
-    /// The risks that the user has accepted.
-    var accepted: [RiskAcceptance] = []
+    let options: SafeDrain.Options
 
     // MARK: - Risk checks
 
     /// Forecasts a safe drain, assuming that the user accepts all of its risks.
-    func risks(of node: Node) async throws -> (risks: [DrainRisk], expected: ExpectedResult) {
+    func risks(of node: Node, for requester: Claim.Kind = .drain) async throws -> (
+        risks: [DrainRisk], expected: ExpectedResult
+    ) {
         let snapshot = await nodes.session.snapshot()
         nodes.progress.show("computing the forecast for \(node.displayName)")
         var forecast = try await nodes.session.rehearse(
-            DrainRisk.dryRun(of: node, parallelism: parallelism)
+            DrainRisk.dryRun(of: node, parallelism: options.parallelism)
         )
-        let risks = DrainRisk.all(of: node, in: snapshot, forecast: forecast)
+        let risks =
+            DrainRisk.operations(on: node, in: snapshot, for: requester)
+            + DrainRisk.all(of: node, in: snapshot, forecast: forecast)
         forecast.obstacles = []
         return (risks, ExpectedResult(forecast, before: snapshot.store))
     }
 
     /// Forecasts Docker's drain.
     func plainRisks(of node: Node) async throws -> (risks: [DrainRisk], expected: ExpectedResult) {
-        let store = await nodes.session.snapshot().store
-        let node = store.node(node.id) ?? node
-        var spec = node.spec
-        spec.availability = .drain
-        let request = ForecastRequest([.updateNode(node.id, version: node.meta.version, spec: spec)]
-        )
-        let expected = ExpectedResult(try await nodes.session.forecast(request), before: store)
-        return (expected.warnings.map(DrainRisk.init), expected)
+        let snapshot = await nodes.session.snapshot()
+        let forecast = try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
+        let expected = ExpectedResult(forecast, before: snapshot.store)
+        let risks =
+            DrainRisk.operations(on: node, in: snapshot) + expected.warnings.map(DrainRisk.init)
+        return (risks, expected)
+    }
+
+    private static func request(draining node: Node, in snapshot: ClusterSnapshot)
+        -> ForecastRequest
+    {
+        let node = snapshot.store.node(node.id) ?? node
+        return ForecastRequest([node.updating { $0.availability = .drain }])
     }
 
     func refused(_ risks: [DrainRisk], on node: Node) -> [DrainRisk] {
-        risks.filter { !accepted.accepts($0.kind, service: $0.service, node: node.displayName) }
+        risks.filter {
+            !options.accepted.accepts($0.kind, service: $0.service, node: node.displayName)
+        }
     }
 
     // MARK: - Safe drain
@@ -51,12 +59,10 @@ struct DrainWork: Sendable {
     /// It is canceled if a service cannot move.
     func drainSafely(_ node: Node) async throws -> SafeDrain {
         let store = await nodes.session.snapshot().store
-        var drain = SafeDrain(node, parallelism: parallelism, in: store)
-        try await nodes.follow(&drain, named: drain.name) { drain in
-            drain.resolveObstacles(accepting: accepted)
-            return drain.summary
-        }
-        return drain
+        return try await OperationLoop(session: nodes.session, progress: nodes.progress).run(
+            SafeDrain(node, options, owner: .current(), in: store),
+            accepting: options.accepted
+        )
     }
 
     // MARK: - Docker's drain
@@ -65,8 +71,27 @@ struct DrainWork: Sendable {
     ///
     /// Its tasks stop before their replacements run.
     func drainPlainly(_ node: Node, waits: Bool) async throws {
-        try await nodes.update(node.id) { $0.availability = .drain }
+        let snapshot = await nodes.session.snapshot()
+        try nodes.admit(node, accepting: options.accepted, in: snapshot) {
+            $0.availability = .drain
+        }
+        await warnOfHarm(to: node, in: snapshot)
+        try await nodes.update(node.id, accepting: options.accepted) { $0.availability = .drain }
         if waits { try await waitUntilEmpty(node) }
+    }
+
+    private func warnOfHarm(to node: Node, in snapshot: ClusterSnapshot) async {
+        guard snapshot.runningTasks(on: node.id) > 0 else { return }
+        let expected = await ExpectedResult(before: snapshot.store, nodes.progress) {
+            () throws(EngineError) in
+            try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
+        }
+        // The cluster's own response reports a rejection.
+        let warnings = expected?.warnings.filter { $0.kind != .rejected } ?? []
+        let named = warnings.filter { $0.kind == .data }.map(\.service)
+        let others = DrainRisk.abandonedData(on: node, in: snapshot.store)
+            .filter { !named.contains($0.service) }
+        for line in warnings.map(\.message) + others.map(\.text) { nodes.progress.warn(line) }
     }
 
     /// Waits until a draining node has no running tasks.

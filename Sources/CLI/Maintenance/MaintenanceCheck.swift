@@ -45,16 +45,17 @@ struct MaintenanceCheck {
                 errors.append("\(service.name): \(error.message)")
             }
         }
-        let work = DrainWork(
-            nodes: nodes,
-            parallelism: plan.manner.parallelism,
-            accepted: plan.acceptances
-        )
+        var options = SafeDrain.Options(parallelism: plan.manner.parallelism)
+        options.accepted = plan.acceptances
+        let work = DrainWork(nodes: nodes, options: options)
         var risks = DrainRisk.quorum(without: node, snapshot.managers)
         if plan.manner.parallelism > 0, node.spec.availability != .drain {
-            risks = try await work.risks(of: node).risks
-                .filter { risk in !stopped.contains { $0.name == risk.service } }
+            risks = try await work.risks(of: node, for: .maintenance).risks
+        } else {
+            risks += DrainRisk.operations(on: node, in: snapshot, for: .maintenance)
+            risks += DrainRisk.abandonedData(on: node, in: store)
         }
+        risks.removeAll { risk in stopped.contains { $0.name == risk.service } }
         rejected = work.refused(risks, on: node)
         warnings += risks.filter { $0.kind == .downtime }.map(\.text)
     }

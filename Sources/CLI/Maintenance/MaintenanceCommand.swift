@@ -4,6 +4,7 @@ import ClusterSession
 import Console
 import ConsoleLoop
 import FoundationEssentials
+import Localization
 import Operations
 import POSIX
 import SwarmModel
@@ -129,8 +130,6 @@ struct MaintenanceCommand: AsyncParsableCommand {
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var target: TargetOptions
 
-    private static let usualTimeout = Duration.seconds(900)
-
     /// The parallelism as stored in a plan, where 0 means Docker's drain.
     private var parallelism: UInt64? { drainsPlainly ? 0 : manner.parallel }
 
@@ -169,27 +168,22 @@ struct MaintenanceCommand: AsyncParsableCommand {
         let progress = ProgressLine(isQuiet: quiet)
         try await ScriptRun(target: target, progress: progress).run(probing: probe) { session in
             let nodes = NodeWork(session: session, progress: progress)
-            _ = try await manner.work(nodes)
-            if isDryRun { return try await check(try await begin(nodes, besides: nil), nodes) }
+            try await manner.checkNames(in: session)
+            if isDryRun {
+                let snapshot = await session.snapshot()
+                let record = MaintenanceRecord(in: snapshot.store)
+                try Self.requireInterrupted(record, in: snapshot)
+                return try await check(try await begin(nodes, besides: record?.plan), nodes)
+            }
             try await session.writeGate.check()
             let snapshot = await session.snapshot()
-            let file = try StateRecord<MaintenancePlan>(
-                directory: "maintenance",
-                name: snapshot.store.cluster.id.description,
-                for: "a maintenance of this cluster"
-            )
+            let file = try MaintenanceWork.file(of: snapshot.store)
             let local = try file.read(version: MaintenancePlan.currentVersion)
             let record = MaintenanceRecord(in: snapshot.store)
             // This process holds the lock on the local plan file, so a run that began on this
             // machine is no longer active.
-            if let record, record.isActive(at: snapshot.now),
-                record.plan.startedAt != local?.startedAt
-            {
-                let timeout = GoDuration.format(MaintenanceRecord.heartbeatTimeout)
-                throw Failure(
-                    "another skep is running a maintenance: \(record.plan.remainder). "
-                        + "If that skep has crashed, try again after \(timeout)."
-                )
+            if record?.plan.startedAt != local?.startedAt {
+                try Self.requireInterrupted(record, in: snapshot)
             }
             let left = MaintenancePlan.interrupted(recorded: record?.plan, local: local)
             if forget {
@@ -203,6 +197,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
             }
             var plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
             if let expectedVersion { plan.manner.expectedVersion = "\(expectedVersion)" }
+            if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
+            if let steadiness { plan.manner.steadiness = steadiness.duration }
             if skipsDiscovery { plan.manner.skipsDiscovery = true }
             if !plan.hasStarted, try await check(plan, nodes) != .done {
                 // Save the plan, so that `--resume --accept RISK` can start it later.
@@ -210,15 +206,23 @@ struct MaintenanceCommand: AsyncParsableCommand {
                 progress.warn("skep: maintenance did not start, and no node was changed")
                 return .failed
             }
-            var work = MaintenanceWork(
-                plan,
-                nodes: nodes,
-                file: file,
-                timeout: timeLimit?.duration ?? Self.usualTimeout,
-                steadiness: steadiness?.duration ?? NodeReturn.usualSteadiness
-            )
-            return try await work.run()
+            return try await MaintenanceWork(nodes: nodes, file: file).run(plan)
         }
+    }
+
+    private static func requireInterrupted(
+        _ record: MaintenanceRecord?,
+        in snapshot: ClusterSnapshot
+    )
+        throws
+    {
+        guard record?.isActive(at: snapshot.now) == true,
+            let claim = Claim(ofMaintenanceIn: snapshot.store, now: snapshot.now)
+        else { return }
+        throw Failure(
+            "another skep is running a maintenance: \(claim.progress). It is \(claim.description). \(claim.remedy) "
+                + "If that skep has crashed, try again after \(GoDuration.format(Lease.timeout))."
+        )
     }
 
     /// Checks every node before the first one is changed.

@@ -1,115 +1,67 @@
 import Basics
 import ClusterSession
 import Console
-import FoundationEssentials
 import Operations
 import POSIX
 import SwarmModel
 import SwarmStore
-import Synchronization
 
-/// Drives a ``Maintenance`` from the command line: sends its commands and prints its progress.
-struct MaintenanceWork {
+/// Performs the effects of a ``Maintenance``, and prints its progress.
+struct MaintenanceWork: Sendable {
     let nodes: NodeWork
     /// This machine's copy of the plan, which also has the command.
     let file: StateRecord<MaintenancePlan>
-    /// How long one step may go without progress.
-    let timeout: Duration
-    private(set) var maintenance: Maintenance
-    private var savedPlan: MaintenancePlan?
-    private var lastError: String?
-    private var commandStatus: Int32?
-    private var warnings: Set<String> = []
-
-    init(
-        _ plan: MaintenancePlan,
-        nodes: NodeWork,
-        file: StateRecord<MaintenancePlan>,
-        timeout: Duration,
-        steadiness: Duration
-    ) {
-        self.nodes = nodes
-        self.file = file
-        self.timeout = timeout
-        maintenance = Maintenance(plan, owner: UUID().uuidString, steadiness: steadiness)
-    }
 
     private var progress: ProgressLine { nodes.progress }
 
-    mutating func run() async throws -> CommandEnd {
+    /// Locks this machine's copy of the plan.
+    static func file(of store: Store) throws -> StateRecord<MaintenancePlan> {
+        try StateRecord(
+            directory: "maintenance",
+            name: store.cluster.id.description,
+            for: "a maintenance of this cluster"
+        )
+    }
+
+    func run(_ plan: MaintenancePlan) async throws -> CommandEnd {
+        var runner = OperationRunner(
+            Maintenance(plan, owner: .current()),
+            accepted: plan.acceptances
+        )
+        var saved: MaintenancePlan?
+        var warnings: Set<String> = []
+        var loop = OperationLoop<Maintenance>(session: nodes.session, progress: progress)
+        loop.perform = { await perform($0, of: $1.plan) }
+        loop.save = { maintenance in
+            guard maintenance.plan != saved else { return }
+            try file.write(maintenance.plan)
+            reportSteps(from: saved, to: maintenance.plan)
+            saved = maintenance.plan
+        }
+        loop.report = { runner, _ in
+            for warning in runner.drain?.warnings ?? [] where warnings.insert(warning).inserted {
+                progress.warn(warning)
+            }
+            // The user's command has the terminal, and the checks show their own progress.
+            if runner.effects.isEmpty, runner.failure == nil { progress.show(runner.status) }
+        }
         do {
-            try await follow()
+            try await loop.run(&runner)
         } catch {
-            maintenance.stop(because: .interrupted)
-            progress.warn("skep: \(maintenance.plan.remainder); use --resume to continue")
-            // Use a detached task, because a canceled task cannot send requests.
-            await Task.detached { [self] in
-                var work = self
-                await work.release()
-            }.value
+            progress.warn("skep: \(runner.plan.remainder); use --resume to continue")
             throw error
         }
-        guard let failure = maintenance.failure else {
+        guard let failure = runner.failure else {
             file.remove()
             return .done
         }
-        await release()
-        report(failure)
-        return failure == .timedOut ? .timedOut : .failed
+        report(failure, of: runner.operation)
+        if case .stopped(.stalled) = failure { return .timedOut }
+        return .failed
     }
 
-    private mutating func follow() async throws {
-        var standstill = Standstill(timeout)
-        while !maintenance.isOver, maintenance.failure == nil {
-            try await step()
-            switch maintenance.request {
-            case .checkRisks(let id): try await checkRisks(of: id)
-            case .runCommand(let id): try await runCommand(on: id)
-            case .verify(let id): try await verify(id)
-            case nil: break
-            }
-            progress.show(status)
-            if standstill.isTooLong(at: status) {
-                progress.warn("skep: no progress for \(GoDuration.format(timeout)): \(status)")
-                maintenance.stop(because: .timedOut)
-            }
-            try await nodes.pause()
-        }
-    }
-
-    private mutating func step() async throws {
-        let commands = maintenance.step(await nodes.session.snapshot())
-        try save()
-        for command in commands {
-            let (result, now) = try await nodes.send(command)
-            maintenance.receive(result, now: now)
-        }
-        if let error = maintenance.lastError, error != lastError {
-            lastError = error
-            progress.note("retrying after an error: \(error)")
-        }
-        for warning in maintenance.drain?.warnings ?? [] where warnings.insert(warning).inserted {
-            progress.warn(warning)
-        }
-    }
-
-    /// Marks the maintenance record in the cluster as interrupted, so that another run can resume
-    /// it.
-    ///
-    /// If that write fails, the record counts as interrupted once its heartbeat expires.
-    private mutating func release() async {
-        for _ in 0..<6 where !maintenance.isOver {
-            try? await step()
-            try? await Task.sleep(for: .milliseconds(250))
-        }
-    }
-
-    private mutating func save() throws {
-        let plan = maintenance.plan
-        guard plan != savedPlan else { return }
-        try file.write(plan)
-        for (before, after) in zip(savedPlan?.stops ?? [], plan.stops)
-        where before.step != after.step {
+    private func reportSteps(from old: MaintenancePlan?, to plan: MaintenancePlan) {
+        for (before, after) in zip(old?.stops ?? [], plan.stops) where before.step != after.step {
             switch (before.step, after.step) {
             case (.draining, .running): progress.note("\(after.name) is drained")
             case (.returning, .settling) where after.availability ?? .active != .active:
@@ -122,90 +74,53 @@ struct MaintenanceWork {
             default: break
             }
         }
-        savedPlan = plan
     }
 
-    private var status: String {
-        guard let stop = maintenance.plan.current else { return "finishing" }
-        let text =
-            switch stop.step {
-            case .waiting, .draining: maintenance.drain?.summary ?? "preparing the drain"
-            case .running, .broken: "waiting for the node to restart"
-            case .returning where maintenance.nodeReturn?.wasAway == true:
-                "waiting for the node to return"
-            case .returning: "checking that it stays ready"
-            case .settling, .done:
-                "waiting for "
-                    + (maintenance.unhealthy.isEmpty
-                        ? "services to converge" : maintenance.unhealthy.joined(separator: ", "))
+    private func perform(_ effect: OperationEffect, of plan: MaintenancePlan) async
+        -> OperationEffect.Result?
+    {
+        do {
+            switch effect {
+            case .checkRisks(let id):
+                // Maintaining the earlier nodes has changed the cluster since the first check.
+                let check = try await MaintenanceCheck(of: id.description, plan, nodes)
+                check.report(to: progress)
+                return check.passes ? .succeeded : .failed("the drain has risks")
+            case .runCommand(let id): return .exited(try await runCommand(of: plan, on: id))
+            case .verifyNode(let id):
+                let check = NodeVerification(node: id, manner: plan.manner, nodes: nodes)
+                return try await check.problem().map { .failed($0) } ?? .succeeded
+            case .copyVolumes, .removePartialCopy, .runGates: return nil
             }
-        return "\(stop.name): \(text)"
-    }
-
-    /// Checks a node again, because maintaining earlier nodes has changed the cluster.
-    private mutating func checkRisks(of id: NodeID) async throws {
-        let check = try await MaintenanceCheck(of: id.description, maintenance.plan, nodes)
-        check.report(to: progress)
-        if check.passes { maintenance.approve() } else { maintenance.stop(because: .risks) }
-    }
-
-    private mutating func verify(_ id: NodeID) async throws {
-        let check = NodeVerification(node: id, manner: maintenance.plan.manner, nodes: nodes)
-        // The check can take longer than the record's heartbeat may pause.
-        let result = Mutex<Result<String?, any Error>?>(nil)
-        let task = Task {
-            do {
-                let problem = try await check.problem()
-                result.withLock { $0 = .success(problem) }
-            } catch { result.withLock { $0 = .failure(error) } }
-        }
-        defer { task.cancel() }
-        while maintenance.failure == nil {
-            if let outcome = result.withLock({ $0 }) {
-                guard let problem = try outcome.get() else { return maintenance.approve() }
-                return maintenance.stop(because: .verificationFailed(problem))
-            }
-            try await nodes.pause()
-            try await step()
+        } catch {
+            if case .verifyNode = effect { return .failed("\(error)") }
+            if !Task.isCancelled { progress.warn("skep: \(error)") }
+            return .failed("\(error)")
         }
     }
 
-    private mutating func runCommand(on id: NodeID) async throws {
+    private func runCommand(of plan: MaintenancePlan, on id: NodeID) async throws -> Int32 {
         let store = await nodes.session.snapshot().store
-        guard let node = store.node(id) else { return }
+        guard let node = store.node(id) else { throw Failure("the node no longer exists") }
         let line: NodeCommandLine
         do {
-            line = try NodeCommandLine(maintenance.plan.command, for: node, in: store)
+            line = try NodeCommandLine(plan.command, for: node, in: store)
         } catch {
             throw Failure("\(node.displayName): \(error.message)")
         }
         progress.note("\(node.displayName): \(line.text)")
         progress.end()
-        maintenance.commandStarted()
-        var status: Int32?
-        do {
-            let command = ChildCommand(arguments: line.arguments, variables: line.environment)
-            var lastStep = ContinuousClock.now
-            status = try await command.run {
-                guard ContinuousClock.now - lastStep > .milliseconds(500) else { return }
-                // An error here must not abandon a command that is still running.
-                try? await step()
-                lastStep = .now
-            }
-        } catch let failure as SpawnedProcess.StartError {
-            progress.warn("skep: \(failure)")
-        }
+        let status = try await ChildCommand(arguments: line.arguments, variables: line.environment)
+            .run()
         if status == Maintenance.connectionClosedStatus {
             progress.note("the command exited with 255, as ssh does when the node reboots")
-        } else if let status, status != 0 {
+        } else if status != 0 {
             progress.warn("skep: the command for \(node.displayName) exited with code \(status)")
         }
-        commandStatus = status
-        maintenance.commandEnded(status: status, now: await nodes.session.snapshot().now)
-        try save()
+        return status
     }
 
-    private func report(_ failure: Maintenance.Failure) {
+    private func report(_ failure: Maintenance.Failure, of maintenance: Maintenance) {
         let name = maintenance.plan.current?.name ?? ""
         switch failure {
         case .quorum:
@@ -223,9 +138,14 @@ struct MaintenanceWork {
             return progress.warn(
                 "skep: another skep process has resumed or discarded this maintenance"
             )
-        case .commandFailed where commandStatus == Maintenance.connectionClosedStatus:
+        case .notRestarted:
             progress.warn("skep: the command exited with code 255, but \(name) did not restart")
-        case .risks, .commandFailed, .timedOut, .interrupted: break
+        case .stopped(.stalled(let timeout)):
+            progress.warn(
+                "skep: no progress for \(GoDuration.format(timeout)): \(maintenance.status)"
+            )
+        case .stopped(let reason): progress.warn("skep: \(reason)")
+        case .risks, .commandFailed: break
         }
         progress.warn("skep: \(maintenance.plan.remainder)")
         let isBroken = maintenance.plan.current?.step == .broken

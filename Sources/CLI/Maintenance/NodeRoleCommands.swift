@@ -26,6 +26,7 @@ struct ActivateCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("Nodes to activate.", valueName: "node"))
     var names: [String]
 
+    @OptionGroup var risks: AcceptOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -36,14 +37,17 @@ struct ActivateCommand: AsyncParsableCommand {
             // Resolve all names before changing any node.
             var found: [Node] = []
             for name in names { found.append(try await nodes.node(called: name)) }
+            let admission = Admission(await session.snapshot(), accepting: risks.accept)
+            for node in found where node.spec.availability != .active {
+                if let refusal = admission.refusal(ofActivating: node.id) { throw refusal }
+            }
             for node in found {
                 // Remove temporary constraints first. Otherwise Swarm would evict the tasks that
                 // violate them once the node is active.
-                var cleanup = MarkerCleanup(of: node, in: await session.snapshot().store)
-                try await nodes.follow(&cleanup, named: node.displayName) { _ in
-                    "removing temporary changes"
+                try await nodes.cancelMoves(from: node)
+                try await nodes.update(node.id, accepting: risks.accept) {
+                    $0.availability = .active
                 }
-                try await nodes.update(node.id) { $0.availability = .active }
                 progress.note("\(node.displayName) is active")
             }
             return .done
@@ -106,6 +110,7 @@ struct RoleOptions: ParsableArguments {
     )
     var timeout: TimeLimit?
 
+    @OptionGroup var risks: AcceptOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -120,6 +125,10 @@ struct RoleOptions: ParsableArguments {
                 if node.spec.role != role { return true }
                 progress.note("\(node.displayName) is already a \(role.rawValue)")
                 return false
+            }
+            let snapshot = await session.snapshot()
+            for node in found {
+                try nodes.admit(node, accepting: risks.accept, in: snapshot) { $0.role = role }
             }
             if isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
             for node in found {
@@ -153,7 +162,7 @@ struct RoleOptions: ParsableArguments {
 
     private func change(_ node: Node, to role: NodeRole, _ nodes: NodeWork) async throws {
         let name = node.displayName
-        try await nodes.update(node.id) { $0.role = role }
+        try await nodes.update(node.id, accepting: risks.accept) { $0.role = role }
         nodes.progress.show("\(name): becoming a \(role.rawValue)")
         try await nodes.wait { snapshot in
             guard let now = snapshot.store.node(node.id) else {

@@ -3,8 +3,11 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import Localization
+import Operations
 import POSIX
 import SwarmModel
+import SwarmStore
 
 /// `skep rebalance`: moves as few tasks as possible to balance the nodes.
 struct RebalanceCommand: AsyncParsableCommand {
@@ -54,35 +57,38 @@ struct RebalanceCommand: AsyncParsableCommand {
             let end = try await carryOut(work, nodes)
             // If this pass restored services from an interrupted rebalance, plan again, because
             // those services can move now.
-            guard work.takesBack, end == .done, !isDryRun else { return end }
+            guard work.hasLeftovers, end == .done, !isDryRun else { return end }
             return try await carryOut(try await plan(in: session), nodes)
         }
     }
 
-    private func plan(in session: any ClusterSession) async throws -> ClusterRebalance {
-        try ClusterRebalance(of: service, in: await session.snapshot(), at: .now)
+    private func plan(in session: any ClusterSession) async throws -> RebalancePlan {
+        let snapshot = await session.snapshot()
+        let only = try service.map { try snapshot.service(called: $0, at: .now).id }
+        return RebalancePlan(snapshot.store, only: only)
     }
 
-    private func carryOut(_ plan: ClusterRebalance, _ nodes: NodeWork) async throws -> CommandEnd {
+    private func carryOut(_ plan: RebalancePlan, _ nodes: NodeWork) async throws -> CommandEnd {
         let progress = nodes.progress
         progress.show("computing the forecast: \(plan.response)")
-        let forecast = plan.isEmpty ? nil : try await nodes.session.rehearse(plan.script)
+        let dryRun = OperationDryRun { _ in Rebalance(plan) }
+        let forecast = plan.isEmpty ? nil : try await nodes.session.rehearse(dryRun)
         if isDryRun {
             let store = await nodes.session.snapshot().store
             let expected = forecast.map { ExpectedResult($0, before: store) }
-            try output.print(Self.response(plan, expected), after: progress)
+            try output.print(Self.response(plan, expected, in: store), after: progress)
             let isPossible = forecast.map { Self.problems($0, of: plan).isEmpty }
             return isPossible ?? (service == nil || plan.rejections.isEmpty) ? .done : .failed
         }
-        if plan.takesBack {
+        if plan.hasLeftovers {
             progress.note("restoring the services of an unfinished rebalance first")
         } else {
             for stay in plan.rejections {
-                progress.warn("skipping \(stay.service): \(stay.reason)")
+                progress.warn("skipping \(stay.name): \(stay.obstacle.message)")
             }
         }
         guard let forecast else {
-            progress.note(plan.response)
+            progress.note(plan.response.english)
             return service == nil || plan.rejections.isEmpty ? .done : .failed
         }
         let problems = Self.problems(forecast, of: plan)
@@ -91,21 +97,21 @@ struct RebalanceCommand: AsyncParsableCommand {
             for problem in problems { progress.warn("  \(problem)") }
             return .failed
         }
-        if let warning = plan.downtimeWarning { progress.warn(warning) }
-        var work = plan
-        try await nodes.follow(&work, named: "rebalance") { $0.text }
-        for stay in work.undone {
-            progress.warn("skep: reverted the move of \(stay.service): \(stay.reason)")
+        if let warning = plan.downtimeWarning { progress.warn(warning.english) }
+        let rebalance = try await OperationLoop(session: nodes.session, progress: progress)
+            .run(Rebalance(plan, owner: .current()))
+        for obstacle in rebalance.obstacles {
+            progress.warn("skep: reverted the move of \(obstacle)")
         }
-        if !work.moves.isEmpty {
-            progress.note("\(work.moved) of \(work.moves.count) tasks moved")
+        if !plan.moves.isEmpty {
+            progress.note("\(rebalance.moved) of \(plan.moves.count) tasks moved")
         }
-        return work.moved == work.moves.count ? .done : .failed
+        return rebalance.moved == plan.moves.count ? .done : .failed
     }
 
     /// Returns the problems that would block the rebalance or reduce the number of running
     /// replicas.
-    private static func problems(_ forecast: Forecast, of plan: ClusterRebalance) -> [String] {
+    private static func problems(_ forecast: Forecast, of plan: RebalancePlan) -> [String] {
         let short = forecast.services.filter {
             $0.lowest + (plan.downtimeWarning == nil ? 0 : 1) < min($0.before, $0.after)
         }
@@ -118,7 +124,11 @@ struct RebalanceCommand: AsyncParsableCommand {
             }
     }
 
-    private static func response(_ work: ClusterRebalance, _ expected: ExpectedResult?)
+    private static func response(
+        _ work: RebalancePlan,
+        _ expected: ExpectedResult?,
+        in store: Store
+    )
         -> CommandReport
     {
         var response = CommandReport(
@@ -128,33 +138,34 @@ struct RebalanceCommand: AsyncParsableCommand {
         )
         let problems = expected.map { Self.problems($0.forecast, of: work) } ?? []
         response.facts = [
-            .init(key: "Answer", value: .string(work.response)),
+            .init(key: "Answer", value: .string(work.response.english)),
             .init(
                 key: "Staying",
                 value: .array(
                     work.rejections.map {
-                        ["Service": .string($0.service), "Reason": .string($0.reason)]
+                        ["Service": .string($0.name), "Reason": .string($0.obstacle.message)]
                     }
                 )
             ),
             .init(key: "Troubles", value: .strings(problems)),
         ]
+        func name(_ node: NodeID) -> String { store.node(node)?.displayName ?? node.description }
         response.rows = work.moves.map { move in
             CommandReport.Row(
-                name: move.service,
+                name: move.name,
                 json: [
-                    "Service": .string(move.service), "From": .string(move.from),
-                    "To": .string(move.to),
+                    "Service": .string(move.name), "From": .string(name(move.from)),
+                    "To": .string(name(move.to)),
                 ],
-                cells: [.init(move.service), .init(move.from), .init(move.to)]
+                cells: [.init(move.name), .init(name(move.from)), .init(name(move.to))]
             )
         }
         response.remarks = work.rejections.map {
-            .init("skipping \($0.service): \($0.reason)", .warning)
+            .init("skipping \($0.name): \($0.obstacle.message)", .warning)
         }
-        response.remarks += work.downtimeWarning.map { [.init($0, .warning)] } ?? []
+        response.remarks += work.downtimeWarning.map { [.init($0.english, .warning)] } ?? []
         response.remarks += problems.map { .init($0, .bad) }
-        response.remarks.append(.init(work.response, .dim))
+        response.remarks.append(.init(work.response.english, .dim))
         if let verdict = expected?.verdict {
             response.remarks.append(.init("expected result: \(verdict.message)", .dim))
         }

@@ -42,12 +42,30 @@ struct RecoverCommand: AsyncParsableCommand {
     )
     var confirm: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "The manager's listen address, as in `docker swarm init`. (default: all interfaces)",
+            valueName: "address"
+        )
+    )
+    var listenAddr: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "The manager's data path address, as in `docker swarm init`. (default: its advertised address)",
+            valueName: "address"
+        )
+    )
+    var dataPathAddr: String?
+
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
     func validate() throws {
-        if confirm != nil, survivor == nil {
-            throw ValidationError("--confirm requires --force-new-cluster")
+        if confirm ?? listenAddr ?? dataPathAddr != nil, survivor == nil {
+            throw ValidationError(
+                "--confirm, --listen-addr and --data-path-addr require --force-new-cluster"
+            )
         }
     }
 
@@ -70,12 +88,38 @@ struct RecoverCommand: AsyncParsableCommand {
                     return plan.isHealthy ? .done : .failed
                 }
                 let manager = try agreedManager(survivor, plan, text, progress)
+                let listen =
+                    try listenAddr ?? address("listen", "all interfaces", "--listen-addr", progress)
+                let dataPath =
+                    try dataPathAddr
+                    ?? address("data path", "its advertised address", "--data-path-addr", progress)
                 progress.show("forcing a new cluster on \(manager.name)")
-                let engine = try await engines.forceNewCluster(on: manager.id)
+                let engine = try await engines.forceNewCluster(
+                    on: manager.id,
+                    listenAddress: listen,
+                    dataPathAddress: dataPath
+                )
                 try await guide(after: manager, on: engine, session, progress)
                 return .done
             }
         }
+    }
+
+    /// Asks for an address that Docker resets and cannot report. An empty response is the default.
+    private func address(_ kind: String, _ usual: String, _ flag: String, _ progress: ProgressLine)
+        throws -> String
+    {
+        guard confirm == nil else {
+            progress.warn(
+                "Docker resets the \(kind) address to \(usual). Use \(flag) to keep another one."
+            )
+            return ""
+        }
+        let question =
+            "Docker resets the \(kind) address. Enter the manager's, or nothing for \(usual):"
+        return String(
+            try Confirmation.response(to: question, flag: flag).filter { !$0.isWhitespace }
+        )
     }
 
     private func agreedManager(

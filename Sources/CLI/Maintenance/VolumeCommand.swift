@@ -27,7 +27,8 @@ struct VolumeMoveCommand: AsyncParsableCommand {
         discussion: """
             Stops the service, copies all of its local volumes, verifies them by checksum, and \
             starts the service on the other node. The service is down during the copy. skep never \
-            removes the source or overwrites a volume.
+            removes the source, and replaces only a copy that an earlier move left behind. If \
+            the move fails, the service starts on the source again.
 
             After an interruption, run the same command again, or use --abort.
 
@@ -75,6 +76,7 @@ struct VolumeMoveCommand: AsyncParsableCommand {
     @Flag(name: .shortAndLong, help: "Print errors only.")
     var quiet = false
 
+    @OptionGroup var risks: AcceptOption
     @OptionGroup var target: TargetOptions
 
     func validate() throws {
@@ -98,7 +100,8 @@ struct VolumeMoveCommand: AsyncParsableCommand {
                 let work = VolumeWork(
                     nodes: NodeWork(session: session, progress: progress),
                     engines: engines,
-                    volume: volume
+                    volume: volume,
+                    accepted: risks.accept
                 )
                 guard let to else { return try await work.abort() }
                 var source: Node?
@@ -110,6 +113,12 @@ struct VolumeMoveCommand: AsyncParsableCommand {
                     ignoresBinds: ignoresBinds,
                     in: await session.snapshot().store
                 )
+                let admission = Admission(
+                    await session.snapshot(),
+                    for: .volumeMove,
+                    accepting: risks.accept
+                )
+                if !plan.isSwitched, let refusal = admission.refusal(of: plan) { throw refusal }
                 let size = plan.isSwitched ? nil : try await work.describe(plan)
                 if isDryRun { return .done }
                 guard

@@ -1,27 +1,29 @@
 import Basics
 import ClusterSession
 import Console
-import FoundationEssentials
 import NodeAccess
 import NodeCalls
 import Operations
 import SwarmModel
 import SwarmStore
+import Synchronization
 
-/// Drives a ``VolumeMove`` from the command line, and copies the data when the move is ready.
+/// Performs the effects of a ``VolumeMove``, and prints its progress.
 struct VolumeWork: Sendable {
     /// The time that an interrupted move gets to start the service again.
     static let abortTime = Duration.seconds(30)
-    /// The time that a service gets to start before the command returns.
-    private static let startTimeout = Duration.seconds(300)
+    /// The time limit for removing a partial copy, because its node may be unreachable.
+    private static let removalTimeout = Duration.seconds(20)
 
     let nodes: NodeWork
     let engines: NodeEngines
     let volume: String
-    private let owner = UUID().uuidString
+    let accepted: [RiskAcceptance]
+    let owner = OperationOwner.current()
 
-    init(nodes: NodeWork, engines: NodeEngines, volume: String) {
-        (self.nodes, self.engines, self.volume) = (nodes, engines, volume)
+    /// The bytes that the copy has written and read back.
+    private final class Transfer: Sendable {
+        let bytes = Atomic<Int64>(0)
     }
 
     private var progress: ProgressLine { nodes.progress }
@@ -34,18 +36,16 @@ struct VolumeWork: Sendable {
     /// Checks the move, prints its expected downtime, and returns its size if known.
     func describe(_ plan: VolumeMovePlan) async throws -> Int64? {
         let name = plan.service.name
-        let placement = try await nodes.session.placement(of: .next(plan.service.id))
-        if let row = placement.rows.first(where: { $0.node == plan.target.id }),
-            let rejection = row.rejection,
-            rejection != .constraints
-        {
-            throw Failure("\(name) cannot run on \(plan.target.displayName): \(row.reason)")
-        }
-        let estimate = try await VolumeCopy(plan, owner: owner, engines: engines).inspect()
+        let estimate = try await VolumeCopy(plan, owner: owner.id, engines: engines).inspect()
         let size = estimate.bytes.map(Self.text) ?? "size unknown"
         progress.note(
             "\(name): move \(plan.volumes.joined(separator: ", ")) (\(size)) from \(plan.source.displayName) to \(plan.target.displayName)"
         )
+        if !plan.replaced.isEmpty {
+            progress.warn(
+                "The old copy of \(plan.replaced.joined(separator: ", ")) on \(plan.target.displayName) will be replaced."
+            )
+        }
         guard let bytes = estimate.bytes, let rate = estimate.rate else {
             let cause =
                 estimate.bytes == nil
@@ -62,56 +62,24 @@ struct VolumeWork: Sendable {
     }
 
     func move(_ plan: VolumeMovePlan, size: Int64?) async throws -> CommandEnd {
-        let copy = VolumeCopy(plan, owner: owner, engines: engines)
-        if !plan.isSwitched { try await copy.pullImage() }
-        var move = VolumeMove(plan, owner: owner)
+        let copy = VolumeCopy(plan, owner: owner.id, engines: engines)
+        if !plan.isSwitched { try await copy.prepare() }
         let start = ContinuousClock.now
-        do {
-            try await follow(&move, named: plan.service.name) { $0.phase == .copying }
-            if move.phase == .copying {
-                try await run(copy, size: size)
-                move.finishCopy()
-            }
-            try await follow(&move, named: plan.service.name) { $0.phase == .starting }
-        } catch {
-            move.abort(because: Task.isCancelled ? "skep was interrupted" : "\(error)")
-        }
-        // A canceled task cannot send the requests that start the service again.
-        let (pending, isInterrupted) = (move, Task.isCancelled)
-        let finish = Task { try await self.finish(pending, plan, copy, since: start) }
-        return try await withTaskCancellationHandler {
-            try await finish.value
-        } onCancel: {
-            if !isInterrupted { finish.cancel() }
-        }
-    }
-
-    private func finish(
-        _ pending: VolumeMove,
-        _ plan: VolumeMovePlan,
-        _ copy: VolumeCopy,
-        since start: ContinuousClock.Instant
-    ) async throws -> CommandEnd {
-        var move = pending
         let (name, source, target) = (
             plan.service.name, plan.source.displayName, plan.target.displayName
         )
-        if let failure = move.failure { progress.warn("skep: the move was aborted: \(failure)") }
-        if move.failure != nil, !move.mayUseCopy {
-            do {
-                try await copy.discard()
-            } catch {
-                progress.warn(
-                    "skep: cannot remove the incomplete copy on \(target): \(error.message)"
-                )
-            }
+        let move = try await run(
+            VolumeMove(plan, owner: owner),
+            of: plan.service,
+            target: plan.target.id
+        ) {
+            try await self.copy(copy, size: size, $0)
         }
-        try await follow(&move, named: name) { _ in false }
         guard move.home == plan.target.id else {
             progress.warn(
                 move.home == nil
-                    ? "The data on \(source) is unchanged. Run skep status to check \(name)."
-                    : "\(name) is running on \(source) again, with its data unchanged."
+                    ? "The data on \(source) is unchanged. Run skep operations and skep status to check \(name)."
+                    : "\(name) is running on \(await self.name(of: move.home)) again, with its data unchanged."
             )
             return .failed
         }
@@ -134,71 +102,116 @@ struct VolumeWork: Sendable {
             of: volume,
             in: await nodes.session.snapshot().store
         )
-        guard service.spec.marker?.kind == .volume else {
+        guard let marker = service.spec.marker, marker.kind == .volume else {
             throw Failure("volume \(volume) has no interrupted move")
         }
-        var move = VolumeMove(aborting: service, owner: owner)
-        try await follow(&move, named: service.name) { _ in false }
-        let store = await nodes.session.snapshot().store
-        guard move.failure == nil, let home = move.home.flatMap({ store.node($0) }) else {
-            throw Failure(move.failure ?? "another client changed the service")
-        }
-        progress.note("\(service.name) is running on \(home.displayName)")
-        for id in [home.id, service.spec.marker?.destination].compactMap(\.self).uniqued() {
-            try await VolumeCopy.removeLeftovers(of: service, on: id, engines: engines)
-        }
+        let acceptsDataLoss = accepted.accepts(.data, service: service.name, node: volume)
+        let abort = VolumeMove(aborting: service, acceptsDataLoss: acceptsDataLoss, owner: owner)
+        let move = try await run(abort, of: service, target: marker.destination) { _ in }
+        guard let home = move.home else { return .failed }
+        progress.note("\(service.name) is running on \(await name(of: home))")
+        await engines.removeReader(of: service.id, on: home)
         return .done
     }
 
-    private func run(_ copy: VolumeCopy, size: Int64?) async throws {
-        var (stage, began, shown) = (
-            VolumeCopy.Stage.copying, ContinuousClock.now, ContinuousClock.now
-        )
+    private func name(of node: NodeID?) async -> String {
+        let store = await nodes.session.snapshot().store
+        return node.flatMap { store.node($0) }?.displayName ?? "its node"
+    }
+
+    /// Runs a move to its end, and reports why it was aborted and what it left behind.
+    private func run(
+        _ move: VolumeMove,
+        of service: Service,
+        target: NodeID?,
+        copy: @escaping @Sendable (Transfer) async throws -> Void
+    ) async throws -> VolumeMove {
+        let transfer = Transfer()
+        var reportedFailure: String?
+        var loop = OperationLoop<VolumeMove>(session: nodes.session, progress: progress)
+        loop.interval = .milliseconds(100)
+        loop.perform = { effect, move in
+            guard effect == .copyVolumes else {
+                return await removePartialCopy(of: service, on: target, onlyOwn: move.isTakenOver)
+            }
+            do { try await copy(transfer) } catch { return .failed("\(error)") }
+            return .succeeded
+        }
+        loop.report = { [loop] runner, snapshot in
+            runner.operation.transferredBytes = transfer.bytes.load(ordering: .relaxed)
+            if let failure = runner.failure, failure != reportedFailure {
+                reportedFailure = failure
+                progress.warn("skep: the move was aborted: \(failure)")
+            }
+            if [.stopping, .starting].contains(runner.phase) { loop.show(runner, snapshot) }
+        }
+        var runner = OperationRunner(move, accepted: accepted)
+        var interruption: (any Error)?
+        do { try await loop.run(&runner) } catch { interruption = error }
+        if case .left(let reason) = runner.partialCopy {
+            progress.warn(
+                "skep: cannot remove the partial copy on \(await name(of: target)): \(reason). Run skep cleanup later."
+            )
+        }
+        // An interrupted move still reports where the service runs.
+        if let interruption, runner.home == nil { throw interruption }
+        return runner.operation
+    }
+
+    private func removePartialCopy(of service: Service, on target: NodeID?, onlyOwn: Bool) async
+        -> OperationEffect.Result
+    {
+        guard let target else { return .succeeded }
+        let (results, sink) = AsyncStream.makeStream(of: OperationEffect.Result.self)
+        // A task group would wait for a request that cannot be canceled.
+        let tasks = [
+            Task {
+                do throws(EngineError) {
+                    let attempt = onlyOwn ? owner.id : nil
+                    try await engines.removePartialCopies(
+                        of: service.spec.namedVolumes,
+                        on: target,
+                        by: attempt
+                    )
+                    sink.yield(.succeeded)
+                } catch {
+                    sink.yield(.failed(error.message))
+                }
+            },
+            Task {
+                try? await Task.sleep(for: Self.removalTimeout)
+                sink.finish()
+            },
+        ]
+        defer { for task in tasks { task.cancel() } }
+        for await result in results { return result }
+        return .failed("the node does not respond")
+    }
+
+    private func copy(_ copy: VolumeCopy, size: Int64?, _ transfer: Transfer) async throws {
+        var stage = VolumeCopy.Stage.copying
+        var began = ContinuousClock.now
+        var shown = began
         var copyTime = Duration.zero
+        var copied: Int64 = 0
         func rate(_ bytes: Int64, _ time: Duration) -> String {
             Self.text(Int64(Double(bytes) / max(0.001, time / .seconds(1)))) + "/s"
         }
         let totals = try await copy.run { next, bytes in
-            if next != stage { (stage, copyTime, began, shown) = (next, .now - began, .now, .now) }
+            if next == .copying { copied = bytes }
+            transfer.bytes.store(next == .copying ? bytes : copied + bytes, ordering: .relaxed)
+            if next != stage {
+                stage = next
+                copyTime = .now - began
+                began = .now
+            }
             guard .now - shown >= .seconds(1) else { return }
             shown = .now
             let total = size.map { " of \(Self.text(max($0, bytes)))" } ?? ""
             progress.show("\(stage): \(Self.text(bytes))\(total), \(rate(bytes, .now - began))")
         }
         progress.note(
-            "copied \(totals.entries) files and directories (\(Self.text(totals.bytes))) at \(rate(totals.bytes, copyTime)), and the checksums match"
+            "copied \(totals.entries) files and directories (\(Self.text(totals.bytes))) at \(rate(totals.bytes, copyTime)). The copy matches the archive that the source's engine sent."
         )
-    }
-
-    /// Steps the move until it is over, or until the condition holds.
-    private func follow(
-        _ move: inout VolumeMove,
-        named name: String,
-        until isReached: (VolumeMove) -> Bool
-    )
-        async throws
-    {
-        let deadline = ContinuousClock.now + Self.startTimeout
-        while !move.isOver, !isReached(move) {
-            let snapshot = await nodes.session.snapshot()
-            for command in snapshot.lostContact == nil
-                ? move.step(snapshot.store, now: snapshot.now) : []
-            {
-                let (result, now) = try await nodes.send(command)
-                move.receive(result, now: now)
-            }
-            if move.isOver || isReached(move) { return }
-            let problem = snapshot.lostContact?.reason ?? move.lastError
-            progress.show(
-                "\(name): " + (move.phase == .stopping ? "stopping" : "starting")
-                    + (problem.map { " (\($0))" } ?? "")
-            )
-            guard move.phase == .stopping || .now < deadline else {
-                throw Failure(
-                    "\(name) has not started yet. Run skep why \(name) for the reason, and skep cleanup once it runs."
-                )
-            }
-            try await Task.sleep(for: .milliseconds(100))
-        }
     }
 }

@@ -10,7 +10,7 @@ func print(_ items: Any..., separator: String = " ", terminator: String = "\n") 
 
 /// Writes to stdout and stderr.
 ///
-/// Only `TerminalText` can be written.
+/// Only `TerminalText` can be written to a terminal.
 enum StandardOutput {
     /// Flushes buffered output, which matters when stdout is not a terminal.
     static func flush() { fflush(nil) }
@@ -34,11 +34,25 @@ enum StandardOutput {
         return send(text, to: STDOUT_FILENO)
     }
 
+    /// Writes an archive, which cannot be escaped and must therefore never reach a terminal.
+    static func write(archive bytes: [UInt8]) throws(Failure) {
+        guard isatty(STDOUT_FILENO) == 0 else {
+            throw Failure("cannot write an archive to a terminal: redirect the output")
+        }
+        let error = send(bytes, to: STDOUT_FILENO)
+        guard error == 0 else {
+            throw Failure("cannot write the archive: \(String(cString: strerror(error)))")
+        }
+    }
+
     /// Writes all of the text to stderr.
     static func writeError(_ text: TerminalText) { _ = send(text, to: STDERR_FILENO) }
 
     private static func send(_ text: TerminalText, to stream: Int32) -> Int32 {
-        let bytes = Array(text.string.utf8)
+        send(Array(text.string.utf8), to: stream)
+    }
+
+    private static func send(_ bytes: [UInt8], to stream: Int32) -> Int32 {
         var sent = 0
         while sent < bytes.count {
             let count = bytes[sent...].withUnsafeBytes {

@@ -24,8 +24,18 @@ extension NodeEngines {
 
     /// Makes one manager the only member of the Raft cluster, and returns its engine.
     ///
+    /// The engine takes all its addresses from this request, and has no endpoint that returns the old
+    /// listen or data path address (moby: daemon/cluster/swarm.go, `Init` and `Info`).
+    ///
+    /// - Parameters:
+    ///   - id: The manager.
+    ///   - listenAddress: An address or interface, or an empty string for all interfaces.
+    ///   - dataPathAddress: An address or interface, or an empty string for the advertised address.
+    /// - Returns: The manager's engine.
     /// - Throws: An error if forcing is no longer safe, or if the engine fails.
-    package func forceNewCluster(on id: NodeID) async throws -> EngineTarget {
+    package func forceNewCluster(on id: NodeID, listenAddress: String, dataPathAddress: String)
+        async throws -> EngineTarget
+    {
         try await session.writeGate.check()
         // A manager may have returned while the user read the options.
         let surveyed = await survey()
@@ -41,9 +51,13 @@ extension NodeEngines {
         var engine = try await EngineConnection.open(target)
         engine.give(.seconds(120))
         let port = manager.address.split(separator: ":").last ?? "2377"
+        let everywhere = manager.address.hasPrefix("[") ? "[::]" : "0.0.0.0"
+        var listen = listenAddress.isEmpty ? everywhere : listenAddress
+        if listen.count(where: { $0 == ":" }) > 1, !listen.hasPrefix("[") { listen = "[\(listen)]" }
+        if !listen.contains(#/:\d+$/#) { listen += ":\(port)" }
         let body: JSONValue = [
             "ForceNewCluster": true, "AdvertiseAddr": .string(manager.address),
-            "ListenAddr": .string((manager.address.hasPrefix("[") ? "[::]:" : "0.0.0.0:") + port),
+            "ListenAddr": .string(listen), "DataPathAddr": .string(dataPathAddress),
         ]
         do throws(EngineError) {
             _ = try await engine.send(EngineRequest(.post, "/swarm/init", body: body))

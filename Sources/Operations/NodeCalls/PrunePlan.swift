@@ -105,6 +105,10 @@ package struct PrunePlan: Hashable, Sendable {
         _ store: Store
     ) -> Share {
         var share = Share(node: node, items: [], spared: [])
+        if let refusal = Admission(in: store, now: store.now).refusal(ofPruning: node) {
+            share.spared = [Spared(name: "everything", reason: refusal.reason)]
+            return share
+        }
         let failures = lastFailures(on: node, store)
         var staying: [NodeDiskUsage.Container] = []
         for container in held.containers {

@@ -62,9 +62,7 @@ package struct StackDeployer: Sendable {
     ) async throws(StackError) -> [ServiceID] {
         var (run, steps) = try await prepare(request, prunes: true, isStopped, report)
         let services = steps.services(resolver: run.resolver)
-        for case .endsCanary(let service) in steps.rolloutNotes(for: services) {
-            report(.warning(StackNote.endsCanary(service: service).line.text))
-        }
+        warn(of: services, steps, report)
         for (index, step) in services.enumerated() {
             try await run.carryOut(step, before: services[(index + 1)...], isStopped, report)
         }
@@ -75,7 +73,28 @@ package struct StackDeployer: Sendable {
             )
             _ = try? await session.performUnlessCalledOff(record.removal)
         }
+        await forgetAbandonedVolumes(steps)
         return run.services
+    }
+
+    private func warn(
+        of services: [StackSteps.Step],
+        _ steps: StackSteps,
+        _ report: (StackEvent) -> Void
+    ) {
+        for note in steps.rolloutNotes(for: services) {
+            switch note {
+            case .endsCanary, .hazard: report(.warning(note.line.text))
+            default: break
+            }
+        }
+    }
+
+    /// If this fails, `skep status` keeps reporting the service's volumes.
+    private func forgetAbandonedVolumes(_ steps: StackSteps) async {
+        for removal in steps.abandonedVolumes {
+            _ = try? await session.performUnlessCalledOff(removal)
+        }
     }
 
     /// Creates the networks, secrets and configs, and returns the services for a
@@ -85,11 +104,14 @@ package struct StackDeployer: Sendable {
     package func prepareWaves(
         _ request: StackRequest,
         report: @Sendable (StackEvent) -> Void
-    ) async throws(StackError) -> [[StagedDeployment.Item]] {
+    ) async throws(StackError) -> [[DeploymentPlan.Item]] {
         let (run, steps) = try await prepare(request, prunes: false, { Task.isCancelled }, report)
-        let services = Dictionary(grouping: steps.services(resolver: run.resolver), by: \.item.name)
+        let all = steps.services(resolver: run.resolver)
+        warn(of: all, steps, report)
+        await forgetAbandonedVolumes(steps)
+        let services = Dictionary(grouping: all, by: \.item.name)
         return try request.waves().map { wave in
-            wave.map { StagedDeployment.Item(name: $0, spec: services[$0]?.first?.command?.spec) }
+            wave.map { DeploymentPlan.Item(name: $0, spec: services[$0]?.first?.command?.spec) }
         }
     }
 
@@ -102,11 +124,8 @@ package struct StackDeployer: Sendable {
     ) async throws(StackError) -> (StackRun, StackSteps) {
         let snapshot = await session.snapshot()
         let store = snapshot.store
-        if let record = DeploymentRecord(of: request.name.text, in: store),
-            record.isActive(at: snapshot.now), !request.rollout.isForced
-        {
-            throw .invalid(record.conflict)
-        }
+        var request = request
+        request.facts.now = snapshot.now
         let steps = StackSteps(request, in: store)
         if let rejection = steps.rejection { throw rejection }
         for case .unknown(let warning) in steps.notes { report(.warning(warning)) }

@@ -6,7 +6,7 @@ package import SwarmStore
 
 /// Simulates a deployment on a copy of a cluster, with the same steps in the same order.
 package struct StackDryRun: ForecastScript {
-    private let request: StackRequest
+    private var request: StackRequest
     /// The planned steps, which are `nil` before the first call and after the service steps have
     /// been queued.
     private var plan: StackSteps?
@@ -28,6 +28,7 @@ package struct StackDryRun: ForecastScript {
     }
 
     package mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
+        request.facts.now = now
         begin(store)
         guard current == nil else { return [] }
         while let step = nextStep() {

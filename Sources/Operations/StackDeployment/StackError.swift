@@ -1,4 +1,5 @@
 package import Compose
+package import Operations
 package import SwarmModel
 
 /// The reasons why a stack cannot be deployed or removed.
@@ -20,8 +21,10 @@ package enum StackError: Error, Hashable, Sendable {
     case missingObject(StackPlan.Kind, String, deploy: Int)
     /// The record of an earlier deployment does not contain the service specs.
     case notKept(Int)
-    /// The flags or the file cannot be deployed, or another deployment is running.
+    /// The flags or the file cannot be deployed.
     case invalid(String)
+    /// Another operation or a moved volume is in the way.
+    case notAdmitted(Refusal)
     /// The cluster rejected an action.
     ///
     /// Carries the action and the error.
@@ -67,6 +70,7 @@ package enum StackError: Error, Hashable, Sendable {
         case .notKept(let deploy):
             "the service specs of deploy \(deploy) were not saved: deploy its files again"
         case .invalid(let message): message
+        case .notAdmitted(let refusal): refusal.message
         case .halfDone(let error, _): error.message
         case .written(let error, let location):
             "\(location.file):\(location.line): \(error.message)"

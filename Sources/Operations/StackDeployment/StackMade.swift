@@ -1,4 +1,6 @@
 package import ClusterSession
+import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -38,8 +40,8 @@ package struct StackUndoing: Sendable {
                 throw .stopped(left: steps[index...].map(\.event.line), unanswered: nil)
             }
             report(step.event)
-            do {
-                let command = step.undo.withVersion(in: await session.snapshot().store)
+            do throws(EngineError) {
+                let command = try step.admittedUndo(in: await session.snapshot())
                 let options = RequestOptions(replacesSpec: true)
                 _ = try await session.performUnlessCalledOff(command, options: options)
             } catch {
@@ -56,6 +58,20 @@ package struct StackUndoing: Sendable {
 }
 
 extension StackMade {
+    /// Another operation may have started since the deployment failed.
+    fileprivate func admittedUndo(in snapshot: ClusterSnapshot) throws(EngineError)
+        -> ClusterCommand
+    {
+        do {
+            return try Admission(snapshot).admit(undo.withVersion(in: snapshot.store)).command
+        } catch {
+            throw EngineError(
+                status: 409,
+                message: "\(error.reason.english) \(error.remedy.english)"
+            )
+        }
+    }
+
     fileprivate var event: StackEvent {
         switch undo {
         case .updateService, .updateSecret, .updateConfig, .createService: .restoring(kind, name)

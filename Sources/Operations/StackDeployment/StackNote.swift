@@ -17,6 +17,8 @@ package enum StackNote: Hashable, Sendable {
     case canary(service: String, steps: String)
     /// The deployment gives all tasks the release of an unfinished canary.
     case endsCanary(service: String)
+    /// A warning that concerns another operation or the service's data.
+    case hazard(String)
     case downtime(DowntimeRisk, services: [String])
 
     /// Returns a warning if the spec's monitor period is too short for its health check.

@@ -38,7 +38,8 @@ extension StackNote {
                 kind: nil,
                 values: [image]
             )
-        case .unknown(let warning): StackPlanLine(message: "%@", kind: nil, values: [warning])
+        case .unknown(let warning), .hazard(let warning):
+            StackPlanLine(message: "%@", kind: nil, values: [warning])
         case .shortMonitor(let service, let monitor, let needed):
             StackPlanLine(
                 message:

@@ -33,7 +33,9 @@ package struct StackRequest: Hashable, Sendable {
     /// contents and image digests.
     package func lookedUp(in session: any ClusterSession) async throws(StackError) -> StackRequest {
         var request = self
-        let store = await session.snapshot().store
+        let snapshot = await session.snapshot()
+        let store = snapshot.store
+        request.facts.now = snapshot.now
         let objects = stack.objects(of: name)
         for network in objects.externalNetworks {
             request.facts.networks[network] = try await Self.network(network, in: session)
@@ -92,6 +94,13 @@ package struct StackRequest: Hashable, Sendable {
         return written.map { .written(error, at: $0.location) } ?? error
     }
 
+    /// Adds the location of a service's constraints to an error about its placement.
+    func locatedAtConstraints(_ error: StackError, of service: String) -> StackError {
+        let written = stack.services.first { name.scoped($0.name) == service }
+        return written?.constraintsLocation.map { .written(error, at: $0) }
+            ?? located(error, of: service)
+    }
+
     /// Returns whether a secret contains this data, or `nil` if unknown.
     ///
     /// A cluster in this process returns the data, but an engine only reveals whether it matches.
@@ -121,6 +130,8 @@ package struct StackRequest: Hashable, Sendable {
 /// The information that is looked up before planning a deployment, because snapshots do not contain
 /// it.
 struct StackFacts: Hashable, Sendable {
+    /// The cluster time, which shows whether another operation is still running.
+    var now: Moment?
     /// External networks that were found.
     var networks: [String: FoundNetwork] = [:]
     /// Whether each secret's data matches its file.

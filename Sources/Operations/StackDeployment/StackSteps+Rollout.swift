@@ -1,4 +1,5 @@
 import Compose
+import Localization
 import Operations
 import SwarmModel
 import SwarmStore
@@ -60,8 +61,11 @@ extension StackRequest {
 }
 
 extension StackSteps {
-    /// The error in the rollout flags or in `depends_on`, if there is one.
+    /// The error in the rollout flags or in `depends_on`, or another deployment that is running.
     var rolloutRejection: StackError? {
+        if !request.rollout.isForced, let refusal = admission.refusal(ofDeploying: name.text) {
+            return .notAdmitted(refusal)
+        }
         do { _ = try request.waves() } catch { return error }
         guard request.rollout.bake != nil || !request.rollout.gates.isEmpty,
             !request.hasCanarySteps(in: store)
@@ -96,7 +100,13 @@ extension StackSteps {
                 $0.plan == plan && waves[$0.spec.name] == waves[spec.name]
             }.map(\.spec.name)
             steps[index].command = stored.updating(
-                to: spec.startingCanary(plan, with: members, replacing: stored, in: store)
+                to: spec.startingCanary(
+                    plan,
+                    with: members,
+                    replacing: stored,
+                    by: request.rollout.owner,
+                    in: store
+                )
             )
         }
         return steps
@@ -106,6 +116,7 @@ extension StackSteps {
     func rolloutNotes(for steps: [Step]) -> [StackNote] {
         var (notes, replaced) = ([StackNote](), [ServiceSpec]())
         for step in steps {
+            if let note = step.note { notes.append(.hazard(note)) }
             guard let spec = step.command?.spec else { continue }
             if let canary = spec.canary {
                 notes.append(.canary(service: spec.name, steps: canary.plan.steps))
@@ -117,7 +128,7 @@ extension StackSteps {
             if case .change(_, .replaced) = step.item.change { replaced.append(spec.withoutMarker) }
             if step.item.change == .add { replaced.append(spec) }
         }
-        return notes
+        return notes + replaced.compactMap(DataUse.overlapWarning).map { .hazard($0.english) }
             + DowntimeRisk.allCases.compactMap { risk in
                 let names = replaced.filter(risk.applies).map(\.name)
                 return names.isEmpty ? nil : .downtime(risk, services: names)

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Compose
+import Localization
 import Operations
 import SwarmModel
 import SwarmStore
@@ -35,7 +36,7 @@ extension StackSteps {
             store.put(Service(id: id, spec: spec))
             return step
         }
-        return startingCanaries(steps)
+        return startingCanaries(steps).map(admitted)
     }
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.
@@ -62,6 +63,7 @@ extension StackSteps {
     private func step(to desired: ServiceSpec, in store: Store, networks: [NetworkID: String])
         -> Step
     {
+        var note: String?
         func step(
             _ change: StackPlan.Change,
             _ command: ClusterCommand? = nil,
@@ -75,11 +77,18 @@ extension StackSteps {
                     isJob: desired.mode.isJob
                 ),
                 command: command,
-                undo: undo
+                undo: undo,
+                note: note
             )
         }
         let stored = store.service(named: desired.name)
-        let spec = pinned(desired, stored: stored?.spec)
+        let spec = keepingVolumes(pinned(desired, stored: stored?.spec), of: stored)
+        if let pin = spec.task.placement.constraints.last,
+            spec.task.placement.constraints != desired.task.placement.constraints
+        {
+            note =
+                "\(spec.name) keeps the constraint '\(pin)', because skep moved its volumes there."
+        }
         let plan: CanaryPlan?
         do { plan = try request.canaryPlan(for: spec) } catch {
             return step(
@@ -102,16 +111,22 @@ extension StackSteps {
             )
             return step(refused("create", spec, conflict))
         }
-        let update = stored.updating(to: protected(spec, replacing: stored, in: store))
-        // Deploying the same file again must not end an update that skep is supervising.
-        let keepsCanary = stored.spec.canary != nil && plan != nil
-        let current =
-            stored.spec.marker?.kind == .supervise || keepsCanary ? stored.userSpec : stored.spec
+        // Deploying the same file again must not end another operation.
+        let claim = keptClaim(on: stored)
+        let kept = claim == nil ? spec : admission.keepingRollout(of: stored, in: spec)
+        let update = stored.updating(to: protected(kept, replacing: stored, in: store))
+        let current = claim == nil ? stored.spec : stored.userSpec
+        if let claim, kept.marker != nil, plan == nil {
+            note = "\(spec.name) stays in \(claim.description.english). \(claim.remedy.english)"
+        }
         let differences = SpecDifference.between(current, spec) { id in
             self.store.network(id)?.name ?? networks[id] ?? id.short
         }
         if differences.isEmpty {
-            if keepsCanary { return step(.unchanged) }
+            // Even an update without changes would replace or strand a task of that operation.
+            if let claim, claim.kind != .rollout, !refreshesPinned(stored) {
+                return step(.unchanged)
+            }
             if stored.hasPausedUpdate { return step(.resume(isRolledBack: false), update) }
             // Only an update clears the rollback status, which would make a later wait fail.
             if stored.isRolledBackBySwarm { return step(.resume(isRolledBack: true), update) }
@@ -126,7 +141,7 @@ extension StackSteps {
         let markers = Set(stored.spec.labels.keys).subtracting(stored.userSpec.labels.keys)
         let hidden = markers.union([StackLabel.image]).map { "deploy.labels \($0)" }
         let reported = differences.filter { !hidden.contains($0.field) }
-        let effect = spec.mode.isJob ? .replaced : stored.spec.effect(of: spec)
+        let effect = spec.mode.isJob ? .replaced : current.effect(of: spec)
         return step(
             .change(reported.isEmpty ? differences : reported, effect),
             update,
@@ -134,12 +149,17 @@ extension StackSteps {
         )
     }
 
+    /// Whether a restored service may be failing because it lacks the registry credentials.
+    private func refreshesPinned(_ service: Service) -> Bool {
+        service.spec.marker?.kind == .restore && PinnedService.isBack(service, in: store)
+    }
+
     /// Adjusts a spec so that, if its update fails, Swarm does not roll back to a spec that is
     /// being undone or was never fully deployed.
     private func protected(_ spec: ServiceSpec, replacing stored: Service, in store: Store)
         -> ServiceSpec
     {
-        guard spec.update?.failureAction == .rollback else { return spec }
+        guard spec.update?.failureAction == .rollback, spec.marker == nil else { return spec }
         if request.record != nil, !spec.isSameRelease(as: stored.userSpec) {
             return spec.markedAsRollback
         }

@@ -13,6 +13,8 @@ struct StackSteps {
         var command: ClusterCommand?
         /// The command that undoes the step, or `nil` for a new object.
         var undo: ClusterCommand?
+        /// How the step differs from the file in order to keep a pin, a pause or a canary.
+        var note: String?
     }
 
     let request: StackRequest
@@ -34,7 +36,7 @@ struct StackSteps {
             if index != expected { return .outrun(name.text, expected: expected, found: index) }
         }
         if let error = rolloutRejection { return error }
-        let all = networks + secrets + configs + services(resolver: nil)
+        let all = networks + secrets + configs + services(resolver: nil) + leftOvers
         for case .refused(let error) in all.lazy.map(\.item.change) { return error }
         return nil
     }
@@ -190,7 +192,7 @@ struct StackSteps {
                 command: options.prune ? .removeService(service.id) : nil,
                 undo: .createService(service.spec)
             )
-        }
+        }.map(admitted)
         // A deployment record stores only services, so restoring one keeps all other objects.
         if request.record != nil { return services }
         return steps(.network, mine.networks.map(\.name), objects.networks.map(\.name))

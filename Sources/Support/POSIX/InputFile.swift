@@ -29,8 +29,8 @@ package enum InputFile {
         return try read(file, path: path, limit: limit)
     }
 
-    package static func standardInput() throws(Problem) -> [UInt8] {
-        try read(STDIN_FILENO, path: "stdin", limit: dataLimit)
+    package static func standardInput(limit: Int = dataLimit) throws(Problem) -> [UInt8] {
+        try read(STDIN_FILENO, path: "stdin", limit: limit)
     }
 
     private static func read(_ file: Int32, path: String, limit: Int) throws(Problem) -> [UInt8] {

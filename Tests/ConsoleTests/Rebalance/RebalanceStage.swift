@@ -12,7 +12,7 @@ import Testing
 /// Runs a rebalance on a World and observes every instant of it.
 struct RebalanceStage {
     private(set) var world: World
-    private(set) var rebalance: Rebalance?
+    private(set) var rebalance: OperationRunner<Rebalance>?
     /// Services that were observed with fewer running replicas than desired.
     private(set) var short: Set<String> = []
     private var replicas: [ServiceID: Int] = [:]
@@ -102,7 +102,7 @@ struct RebalanceStage {
     @discardableResult
     mutating func begin(only name: String? = nil) throws -> RebalancePlan {
         let plan = RebalancePlan(store, only: try name.map { try service($0).id })
-        rebalance = Rebalance(plan)
+        rebalance = OperationRunner(Rebalance(plan))
         replicas = [:]
         for service in store.services where service.spec.mode.replicas != nil {
             replicas[service.id] = store.tasks(of: service.id).count {
@@ -112,7 +112,7 @@ struct RebalanceStage {
         return plan
     }
 
-    mutating func cancel() { rebalance?.cancel() }
+    mutating func cancel() { rebalance?.stop(.canceled) }
 
     /// Steps the rebalance every second until `isReached` returns true or the time runs out.
     @discardableResult
@@ -121,13 +121,13 @@ struct RebalanceStage {
         until isReached: (Rebalance) -> Bool = { $0.phase.isOver }
     ) throws -> Bool {
         for _ in 0..<seconds {
-            for command in rebalance?.step(world.store, now: world.now) ?? [] {
+            for command in rebalance?.step(ClusterSnapshot(of: world.store, now: world.now)) ?? [] {
                 requests += 1
                 waiting.insert(requests)
                 take(world.apply(.request(requests, command), at: world.now))
                 watch()
             }
-            if isReached(try #require(rebalance)) { return true }
+            if isReached(try #require(rebalance).operation) { return true }
             run(.seconds(1))
         }
         return false

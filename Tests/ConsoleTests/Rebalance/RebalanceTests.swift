@@ -127,10 +127,10 @@ struct RebalanceTests {
         let web = builder.service("web", replicas: 2)
         for slot in 1...2 { builder.task(web, slot: slot, on: nodes[0]) }
         let spec = builder.store.service(web)?.spec
-        var rebalance = Rebalance(RebalancePlan(builder.store))
+        var rebalance = OperationRunner(Rebalance(RebalancePlan(builder.store)))
         #expect(rebalance.items.count == 1)
         func follow(_ builder: inout ClusterBuilder) {
-            for command in rebalance.step(builder.store, now: builder.now) {
+            for command in rebalance.step(ClusterSnapshot(of: builder.store, now: builder.now)) {
                 builder.apply(command)
                 rebalance.receive(.success(CommandOutcome()), now: builder.now)
             }

@@ -14,7 +14,7 @@ struct SafeDrainTests {
     /// A World, the drain of one node, and the lowest replica counts observed.
     struct Stage {
         var world: World
-        var drain: SafeDrain?
+        var drain: OperationRunner<SafeDrain>?
         private(set) var lowest: [String: Int] = [:]
         private var requests: RequestID = 0
         private var waiting: Set<RequestID> = []
@@ -98,7 +98,9 @@ struct SafeDrainTests {
         }
 
         mutating func begin(_ name: String, parallelism: UInt64 = 1) throws {
-            drain = SafeDrain(try node(name), parallelism: parallelism, in: store)
+            var options = SafeDrain.Options(parallelism: parallelism)
+            options.asksUser = true
+            drain = OperationRunner(SafeDrain(try node(name), options, in: store))
         }
 
         /// Steps the drain every second until `isReached` returns true or the time runs out.
@@ -109,14 +111,14 @@ struct SafeDrainTests {
         ) throws -> Bool {
             for _ in 0..<seconds {
                 let (store, now) = (store, world.now)
-                let commands = drain?.step(store, now: now) ?? []
+                let commands = drain?.step(ClusterSnapshot(of: store, now: now)) ?? []
                 for command in commands {
                     requests += 1
                     waiting.insert(requests)
                     take(world.apply(.request(requests, command), at: world.now))
                     watch()
                 }
-                if isReached(try #require(drain)) { return true }
+                if isReached(try #require(drain).operation) { return true }
                 run(.seconds(1))
             }
             return false
@@ -234,7 +236,7 @@ struct SafeDrainTests {
         #expect(try stage.service("db").spec == spec)
         #expect(stage.lowest["db"] == 1)
         #expect(try stage.tasks(on: "node3").map(\.serviceName) == ["db"])
-        stage.drain?.drainAnyway()
+        stage.drain?.operation.drainAnyway()
         #expect(try stage.follow(atMost: 60))
         #expect(stage.drain?.phase == .done)
         #expect(try stage.tasks(on: "node3") == [])
@@ -255,7 +257,7 @@ struct SafeDrainTests {
         for other in ["node2", "node3", "node4"] where other != name {
             try label(other, [:], &stage)
         }
-        stage.drain?.resume()
+        stage.drain?.operation.resume()
         #expect(try stage.follow(atMost: 120))
         #expect(stage.drain?.phase == .done)
         #expect(stage.lowest["db"] == 1)
@@ -296,7 +298,7 @@ struct SafeDrainTests {
         try stage.begin("node3")
         #expect(try stage.follow(atMost: 30) { $0.moves.first?.state == .moving })
         #expect(try stage.service("web").spec != spec)
-        stage.drain?.cancel()
+        stage.drain?.stop(.canceled)
         #expect(try stage.follow(atMost: 60))
         #expect(stage.drain?.phase == .canceled)
         #expect(try stage.service("web").spec == spec)

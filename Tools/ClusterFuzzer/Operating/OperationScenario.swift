@@ -180,6 +180,7 @@ private struct OperationScenarioWriter {
         let target = (draw.element(machines) ?? machines[0]).name
         return [later(.createService(plan)), later(.operate(.moveVolume(spec.name, to: target)))]
             + interference(with: plan) + interference(with: plan)
+            + [later(.operate(.rollBack(service: spec.name)))]
     }
 
     /// A backup, the loss of some objects, and a restore that is interfered with and repeated.

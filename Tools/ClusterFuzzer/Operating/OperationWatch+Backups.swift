@@ -12,10 +12,12 @@ extension OperationWatch {
                 let saved = backup.models[id]?.spec
             else { break }
             findings.expect(
-                Self.withNewIDs(saved, from: backup.store, in: store) == spec,
+                Self.withNewIDs(saved, from: backup.store, in: store) == spec.withoutMarker,
                 .restoreMatchesBackup,
                 "the restored \(spec.name) differs from the user's spec at the time of the backup"
             )
+        // A restore removes its own pin, and `userSpecIsKept` checks the result.
+        case .updateService(let id, _, _) where store.service(id)?.hasMarkerLabel == true: break
         case .updateService, .rollbackService, .removeService, .removeNetwork, .removeConfig:
             findings.record(.restoreOnlyAdds, "the restore sent \(command)")
         default: break

@@ -6,17 +6,17 @@ import SwarmStore
 // Checks canaries and staged deployments.
 extension OperationWatch {
     /// Checks that skep's own write does not give a canary more tasks than its step has.
-    func checkBatch(_ after: Service, in store: Store, _ findings: inout Findings) {
-        guard let canary = ServiceCanary(after, in: store), !canary.state.isAtLastStep,
-            let config = after.spec.update
+    func checkBatch(_ after: Service, _ model: Model, in store: Store, _ findings: inout Findings) {
+        guard let plan = model.canary, after.spec.isPausedByOperator, let config = after.spec.update
         else { return }
         let updated = Set(
             store.tasks(of: after.id).filter {
                 $0.isDesired && $0.isLive && $0.image == after.image
             }.map(\.slotKey)
         ).count
-        let limit = (0..<canary.state.plan.count - 1).map(canary.target).max() ?? 0
-        let parallelism = (after.userSpec.update ?? .standard).parallelism
+        let total = after.spec.mode.replicas.map(Int.init) ?? store.tally(of: after.id).desired
+        let limit = (0..<plan.count - 1).map { plan.replicas(at: $0, of: total) }.max() ?? 0
+        let parallelism = (model.spec.update ?? .standard).parallelism
         findings.expect(
             updated + Int(config.parallelism) <= limit && config.parallelism <= parallelism,
             .canaryKeepsItsShare,

@@ -15,9 +15,10 @@ extension OperationWatch {
             let isCalm = isCalm(model, at: changes.now)
             if task.state == .running, change.before?.state != .running {
                 checkStart(of: task, beside: others, model, isCalm: isCalm, &findings)
-                if isCalm { checkNode(of: task, service, changes.after, &findings) }
+                if isCalm { checkNode(of: task, model, changes.after, &findings) }
+                models[service.id]?.stopsOn = nil
             }
-            guard let source = service.movedNode, let before = change.before,
+            guard let source = movedNode(of: service), let before = change.before,
                 before.state == .running, before.isDesired, !task.isDesired
             else { continue }
             if task.status.message.contains("constraint enforcer") {
@@ -64,15 +65,12 @@ extension OperationWatch {
 
     private func checkNode(
         of task: SwarmTask,
-        _ service: Service,
+        _ model: Model,
         _ store: Store,
         _ findings: inout Findings
     ) {
-        guard pinned.contains(service.name), service.spec.mode.replicas == 1,
-            let stop = MaintenanceRecord(in: store)?.plan.current, stop.step == .draining,
-            let home = store.tasks(of: service.id).last(where: { $0.state == .shutdown })?.nodeID
-                ?? store.tasks(of: service.id).first?.nodeID,
-            home.description == stop.id, service.movedNode == home
+        guard let home = model.stopsOn, model.spec.mode.replicas == 1,
+            store.node(home)?.spec.availability != .active
         else { return }
         findings.expect(
             task.nodeID == home,

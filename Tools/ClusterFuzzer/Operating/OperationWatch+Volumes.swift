@@ -20,19 +20,36 @@ struct VolumeCopies {
 }
 
 extension OperationWatch {
-    /// Checks that during a volume move, tasks start only on a node that has the latest data.
-    mutating func checkVolumes(_ changes: StepChanges, _ findings: inout Findings) {
-        for service in changes.differences.services.compactMap(\.after) {
-            let marker = service.spec.marker
-            // `docker service rollback` can bring back a marker that names the old node.
-            guard marker?.kind == .volume, let node = marker?.node,
-                models[service.id]?.wasRolledBackByClient != true
-            else {
-                volumes[service.id] = nil
-                continue
+    /// Applies a committed write of a volume move to the model.
+    mutating func followMove(_ plan: VolumeMovePlan?, of service: Service, _ model: inout Model) {
+        let constraints = service.spec.task.placement.constraints
+        if let plan, !plan.isSwitched {
+            volumes[service.id] = volumes[service.id] ?? VolumeCopies(current: [plan.source.id])
+            if constraints.contains(plan.constraint), model.spec != plan.moved(model.spec) {
+                model.beforeMove = (plan.source.id, model.spec.task.placement.constraints)
+                model.spec = plan.moved(model.spec)
             }
-            volumes[service.id] = volumes[service.id] ?? VolumeCopies(current: [node])
         }
+        // A service that does not start on the target returns to the source.
+        if let before = model.beforeMove, constraints.contains("node.id == \(before.source)") {
+            model.spec.task.placement.constraints = before.constraints
+            model.beforeMove = nil
+        }
+    }
+
+    /// Stops following a service that runs with the user's spec again, if Swarm may move that.
+    mutating func endFailedMove(of service: Service, _ model: Model, in store: Store) {
+        let isRunning = store.tasks(of: service.id).contains {
+            $0.state == .running && $0.isDesired
+        }
+        let isPinned = model.spec.task.placement.constraints.contains { $0.contains("==") }
+        if isRunning, !isPinned, service.spec == model.spec { volumes[service.id] = nil }
+    }
+
+    /// Checks that from the start of a volume move on, tasks start only with the latest data.
+    ///
+    /// Only another client's rollback or deployment ends the check of a moved service.
+    mutating func checkVolumes(_ changes: StepChanges, _ findings: inout Findings) {
         for change in changes.differences.tasks {
             guard let task = change.after, task.state == .running, change.before?.state != .running,
                 task.isDesired,

@@ -43,6 +43,12 @@ struct OperationWatch {
         /// The number of tasks that the current operation stopped on nodes other than the node
         /// being emptied.
         var stoppedElsewhere = 0
+        /// The steps of the canary that the user has started.
+        var canary: CanaryPlan?
+        /// The node on which a maintenance must start the service again.
+        var stopsOn: NodeID?
+        /// The source of the latest volume move, and the user's constraints before it.
+        var beforeMove: (source: NodeID, constraints: [String])?
     }
 
     /// The time after which the effects of a fault or of another client's update are considered
@@ -53,8 +59,6 @@ struct OperationWatch {
     var lastDisturbance: Moment?
     /// Nodes whose availability another client has set, with the time.
     private(set) var touchedNodes: [NodeID: Moment] = [:]
-    /// Services that the current maintenance must keep on their nodes.
-    var pinned: [String] = []
     var volumes: [ServiceID: VolumeCopies] = [:]
     /// The cluster and the user's specs at the time of the latest backup.
     private(set) var backup: (store: Store, models: [ServiceID: Model])?
@@ -78,9 +82,8 @@ struct OperationWatch {
 
     mutating func note(_ action: OperatorAction) {
         switch action {
-        case .maintain(_, let stopped): pinned = stopped
-        // A drain moves the services even if an earlier maintenance pinned them.
-        case .drain: pinned = []
+        // These move a service even if an earlier maintenance was to keep it in place.
+        case .drain, .rebalance: for id in models.keys { models[id]?.stopsOn = nil }
         // A restarted skep process has to detect changed registry credentials again.
         case .recover: for id in models.keys { models[id]?.stoppedElsewhere = 0 }
         default: break
@@ -107,7 +110,7 @@ struct OperationWatch {
         for change in changes.differences.services {
             guard let after = change.after else { continue }
             guard let before = change.before, var model = models[after.id] else {
-                models[after.id] = Model(spec: after.spec)
+                models[after.id] = Model(spec: after.spec.withoutMarker)
                 // For the other operations, restoring a service is a write by another client.
                 if backup != nil { models[after.id]?.lastClientWrite = changes.now }
                 continue
@@ -116,6 +119,8 @@ struct OperationWatch {
                 continue
             }
             follow(before, after, &model, changes, &findings)
+            if !after.spec.isPausedByOperator { model.canary = nil }
+            if model.wasRolledBackByClient { (volumes[after.id], model.stopsOn) = (nil, nil) }
             models[after.id] = model
         }
         for task in changes.differences.tasks.compactMap(\.after)
@@ -156,7 +161,10 @@ struct OperationWatch {
             (model.lastClientWrite, model.lastWriteWasSkeps) = (changes.now, false)
         case .clientEdit(let change):
             model.spec = change.applied(to: old)
-            if case .redeploy = change { (model.wasRedeployed, model.lastGoodImage) = (true, nil) }
+            if case .redeploy = change {
+                (model.wasRedeployed, model.lastGoodImage) = (true, nil)
+                (volumes[after.id], model.stopsOn) = (nil, nil)
+            }
             (model.lastClientWrite, model.lastWriteWasSkeps) = (changes.now, false)
         case .skepEdit(let change):
             model.spec = change.applied(to: old)
@@ -173,9 +181,7 @@ struct OperationWatch {
                 changes.now, changes.now, false
             )
         case .volumeMove(let plan):
-            if let plan, !plan.isSwitched, after.spec.marker?.node == plan.target.id {
-                model.spec = plan.moved(old)
-            }
+            followMove(plan, of: after, &model)
             (model.lastClientWrite, model.lastWriteWasSkeps) = (changes.now, false)
         case .rollback:
             (model.lastGoodImage, model.lastClientWrite) = (nil, changes.now)
@@ -185,7 +191,9 @@ struct OperationWatch {
                 model.spec = after.spec.withoutMarker
             }
         case .operation:
-            if isUndisturbed(at: changes.now) { checkBatch(after, in: changes.before, &findings) }
+            if isUndisturbed(at: changes.now) {
+                checkBatch(after, model, in: changes.before, &findings)
+            }
             findings.expect(
                 before.spec.mode == after.spec.mode,
                 .operationsKeepReplicas,
@@ -195,6 +203,7 @@ struct OperationWatch {
             model.lastWriteWasSkeps = model.lastGoodImage != nil
         }
         if !after.hasMarkerLabel { expectUserSpec(after, model, &findings) }
+        endFailedMove(of: after, model, in: changes.after)
     }
 
     private mutating func purpose(of before: Service, _ after: Service, isSwap: Bool) -> Purpose {
@@ -268,13 +277,19 @@ struct OperationWatch {
         case .movesEnded(let node):
             guard !isBusy else { break }
             let marked = store.services.filter {
-                $0.movedNode == node && models[$0.id]?.wasRolledBackByClient != true
+                movedNode(of: $0) == node && models[$0.id]?.wasRolledBackByClient != true
             }
             findings.expect(
                 marked.isEmpty && store.node(node)?.hasMarkerLabel != true,
                 .noMarkerIsLeft,
                 "an operation ended and left markers on its node or on \(marked.map(\.name))"
             )
+        case .stopsInPlace(let names, let node):
+            for service in names.compactMap({ store.service(named: $0) }) {
+                let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
+                if tasks.map(\.nodeID) == [node] { models[service.id]?.stopsOn = node }
+            }
+        case .canaryStarted(let id, let plan): models[id]?.canary = plan
         case .waveStarted(let services):
             checkWave(after: services, in: store, now: snapshot.now, &findings)
         case .deploymentUndone(let baselines): checkUndo(of: baselines, in: store, &findings)
@@ -295,6 +310,22 @@ struct OperationWatch {
         }
     }
 
+    /// The node that a drain or a rebalance is moving a service away from.
+    ///
+    /// It is the one that the spec excludes and the user's spec does not. A pin excludes nodes too,
+    /// but also limits the replicas on each node.
+    func movedNode(of service: Service) -> NodeID? {
+        let placement = service.spec.task.placement
+        guard let own = models[service.id]?.spec.task.placement,
+            own.maxReplicas == placement.maxReplicas
+        else { return nil }
+        let added = placement.constraints.difference(from: own.constraints).insertions
+        for case .insert(_, let constraint, _) in added where constraint.hasPrefix("node.id != ") {
+            return NodeID(String(constraint.trimmingPrefix("node.id != ")))
+        }
+        return nil
+    }
+
     private static func tag(_ image: String) -> Int {
         image.split(separator: "v").last.flatMap { Int($0) } ?? 0
     }
@@ -310,11 +341,6 @@ struct OperationWatch {
 extension Service {
     var image: String { spec.task.container.image }
     var hasMarkerLabel: Bool { spec.labels.keys.contains { $0.hasPrefix("skep.") } }
-
-    /// The node that a drain or a rebalance is moving the service away from.
-    var movedNode: NodeID? {
-        spec.marker.flatMap { $0.kind.isMove ? $0.node : nil }
-    }
 }
 
 extension Node {

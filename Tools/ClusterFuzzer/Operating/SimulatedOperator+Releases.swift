@@ -10,11 +10,6 @@ extension SimulatedOperator {
 
     mutating func perform(_ action: ReleaseAction, _ snapshot: ClusterSnapshot) -> [Request] {
         let (store, now) = (snapshot.store, snapshot.now)
-        let runner = StagedDeployment.Runner(
-            owner: "skep-\(jobCount)",
-            author: "user",
-            describedBy: nil
-        )
         switch action {
         case .canary(let name, let image, let steps, let bake):
             guard let service = store.service(named: name), service.spec.marker == nil,
@@ -27,6 +22,7 @@ extension SimulatedOperator {
                 replacing: service,
                 in: store
             )
+            reports.append(.canaryStarted(service.id, plan))
             return send(
                 service.updating(to: spec),
                 .skepEdit(.image(image)),
@@ -44,7 +40,7 @@ extension SimulatedOperator {
         case .deploy(let names, let images):
             let waves = zip(names, images).map { name, image in
                 [
-                    StagedDeployment.Item(
+                    DeploymentPlan.Item(
                         name: name,
                         spec: store.service(named: name).map {
                             SpecChange.image(image).applied(to: $0.userSpec)
@@ -52,43 +48,28 @@ extension SimulatedOperator {
                     )
                 ]
             }
-            var options = RolloutOptions()
-            options.isAtomic = true
-            add(
-                .staged(
-                    StagedDeployment(
-                        of: Self.stack,
-                        waves: waves,
-                        options: options,
-                        runner: runner,
-                        in: snapshot
-                    )
-                ),
-                now
-            )
+            var plan = DeploymentPlan(waves: waves)
+            plan.isAtomic = true
+            deploy(StagedDeployment(of: Self.stack, plan, owner: owner, describedBy: nil), now)
         case .undoDeployment:
             guard DeploymentRecord(of: Self.stack, in: store) != nil else { break }
-            add(.staged(StagedDeployment(undoing: Self.stack, runner: runner, in: snapshot)), now)
+            deploy(StagedDeployment(undoing: Self.stack, owner: owner, describedBy: nil), now)
         }
         return []
     }
 
-    /// Advances a deployment, and returns its new state or `nil` when it has ended.
-    mutating func advance(
-        _ deployment: StagedDeployment,
-        _ snapshot: ClusterSnapshot,
-        _ commands: inout [ClusterCommand]
-    ) -> Job? {
-        var next = deployment
-        commands = next.supervise(snapshot)
-        if next.progress.wave > deployment.progress.wave {
-            reports.append(.waveStarted(after: next.services.map(\.id)))
+    private mutating func deploy(_ deployment: StagedDeployment, _ now: Moment) {
+        let job = RunningJob(deployment) { before, after, _ in
+            var reports: [Report] = []
+            if after.progress.wave > before.progress.wave {
+                reports.append(.waveStarted(after: after.services.map(\.id)))
+            }
+            if after.isUndone, !before.isUndone {
+                reports.append(.deploymentUndone(after.progress.baselines))
+            }
+            return reports
         }
-        _ = next.look(at: snapshot)
-        if next.isUndone, !deployment.isUndone {
-            reports.append(.deploymentUndone(next.progress.baselines))
-        }
-        return next.outcome == nil ? .staged(next) : nil
+        add(job, now)
     }
 }
 

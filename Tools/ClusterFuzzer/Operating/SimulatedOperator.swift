@@ -6,7 +6,7 @@ import SwarmStore
 
 /// Simulates a skep process that a user runs operations with.
 ///
-/// It drives the `Operations` target as the console and the subcommands do.
+/// It uses the same ``Admission`` and ``OperationRunner`` as the console and the subcommands.
 struct SimulatedOperator {
     /// A request, with the context that the invariants need.
     struct Request {
@@ -22,6 +22,8 @@ struct SimulatedOperator {
         case rollbackPlanned(Service, image: String)
         case rollbackSucceeded(ServiceID)
         case movesEnded(from: NodeID)
+        case stopsInPlace([String], on: NodeID)
+        case canaryStarted(ServiceID, CanaryPlan)
         case commandStarted(on: NodeID)
         case waveStarted(after: [ServiceID])
         case deploymentUndone([DeploymentRecord.Baseline])
@@ -32,19 +34,6 @@ struct SimulatedOperator {
         case restoreEnded(SwarmRestore)
     }
 
-    enum Job {
-        /// A rollout command was sent. The wait begins when it is accepted.
-        case sending(ServiceID, isRollback: Bool, image: String, isAccepted: Bool)
-        case waiting(RolloutWatch, isRollback: Bool)
-        case drain(SafeDrain)
-        case rebalance(Rebalance)
-        case cleanup(MarkerCleanup)
-        case staged(StagedDeployment)
-        case maintenance(Maintenance, rebootEnds: Moment?)
-        case volume(VolumeMove, VolumeMovePlan?, copyEnds: Moment?)
-        case restore(SwarmRestore)
-    }
-
     static let interval = Duration.milliseconds(500)
     /// The simulated user's `--timeout` value.
     ///
@@ -52,13 +41,18 @@ struct SimulatedOperator {
     private static let timeout = Duration.seconds(200)
 
     var reports: [Report] = []
-    private var jobs: [Int: (job: Job, since: Moment)] = [:]
+    private var jobs: [Int: (job: any SimulatedJob, since: Moment)] = [:]
     private(set) var jobCount = 0
     private var requestsUntilCrash: Int?
     /// The contents of the backup file, which outlasts a crash.
     private var backup: SwarmBackup?
 
     var isIdle: Bool { jobs.isEmpty }
+
+    /// Each operation has its own process.
+    var owner: OperationOwner {
+        OperationOwner(author: "user", startedAt: WallTime(nanoseconds: Int64(jobCount)))
+    }
 
     // MARK: - User actions
 
@@ -82,20 +76,25 @@ struct SimulatedOperator {
             guard let service = store.service(named: name),
                 let rollback = try? Rollback(of: service, in: store, now: now)
             else { break }
+            guard Admission(snapshot).decide(rollback.command).refusal == nil else { break }
             reports.append(.rollbackPlanned(service, image: rollback.spec.task.container.image))
             return send(rollback.command, .rollback, about: service, snapshot)
         case .drain(let name):
             guard let node = NameBindings.node(name, in: store) else { break }
-            add(.drain(SafeDrain(node, parallelism: 1, in: store)), now)
+            if Admission(snapshot).refusal(ofUsing: node.id) == nil { drain(node, snapshot) }
         case .rebalance(let name):
             let only = name.flatMap { store.service(named: $0) }?.id
-            add(.rebalance(Rebalance(RebalancePlan(store, only: only))), now)
+            let rebalance = Rebalance(RebalancePlan(store, only: only), owner: owner)
+            let job = RunningJob(rebalance) { _, rebalance, _ in
+                rebalance.isOver ? rebalance.items.map { .movesEnded(from: $0.move.from) } : []
+            }
+            add(job, now)
         case .maintain(let names, let stopped):
             guard MaintenanceRecord(in: store) == nil else { break }
             let plan = MaintenancePlan(
                 nodes: names.compactMap { NameBindings.node($0, in: store) },
                 command: [],
-                manner: .init(parallelism: 1, accepted: [], stoppedInPlace: stopped),
+                manner: .init(parallelism: 1, accepted: ["data"], stoppedInPlace: stopped),
                 lame: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
                 cluster: "",
                 at: snapshot.wallTime(of: now)
@@ -104,9 +103,10 @@ struct SimulatedOperator {
         case .release(let action): return perform(action, snapshot)
         case .moveVolume(let volume, let name):
             guard let node = NameBindings.node(name, in: store),
-                let plan = try? VolumeMovePlan(volume: volume, to: node, in: store)
+                let plan = try? VolumeMovePlan(volume: volume, to: node, in: store),
+                Admission(snapshot, for: .volumeMove).refusal(of: plan) == nil
             else { break }
-            add(.volume(VolumeMove(plan, owner: "skep-\(jobCount)"), plan, copyEnds: nil), now)
+            add(RunningJob(VolumeMove(plan, owner: owner)), now)
         case .backUp:
             do {
                 let specs = Dictionary(
@@ -126,8 +126,13 @@ struct SimulatedOperator {
                 preconditionFailure("skep cannot write and read a backup: \(error)")
             }
             reports.append(.backedUp)
-        case .restore: if let backup { add(.restore(SwarmRestore(backup, .init())), now) }
-        case .cancel: cancelMoves()
+        case .restore:
+            guard let backup else { break }
+            let job = RunningJob(SwarmRestore(backup, .init())) { _, restore, commands in
+                restore.isOver ? [.restoreEnded(restore)] : commands.map(Report.restoreSends)
+            }
+            add(job, now)
+        case .cancel: for id in jobs.keys { jobs[id]?.job.stop(.canceled) }
         case .crash(let count):
             requestsUntilCrash = count
             if count == 0 { crash() }
@@ -157,39 +162,24 @@ struct SimulatedOperator {
         }
         for node in store.nodes
         where node.marker?.kind == .drain && node.id.description != record?.plan.current?.id {
-            add(
-                cancels
-                    ? .cleanup(MarkerCleanup(of: node, in: store))
-                    : .drain(SafeDrain(node, parallelism: 1, in: store)),
-                now
-            )
+            if cancels {
+                add(RunningJob(MarkerCleanup(of: node, in: store)), now)
+            } else {
+                drain(node, snapshot)
+            }
         }
-        add(.cleanup(MarkerCleanup(store)), now)
+        add(RunningJob(MarkerCleanup(store)), now)
         for service in store.services where service.spec.marker?.kind == .volume {
             if !cancels, let node = service.spec.marker?.destination.flatMap({ store.node($0) }) {
                 _ = perform(.moveVolume(service.name, to: node.displayName), snapshot)
             } else {
-                add(
-                    .volume(
-                        VolumeMove(aborting: service, owner: "skep-\(jobCount)"),
-                        nil,
-                        copyEnds: nil
-                    ),
-                    now
-                )
+                add(RunningJob(VolumeMove(aborting: service, owner: owner)), now)
             }
         }
         _ = perform(.undoDeployment, snapshot)
         for service in store.services where service.spec.canary != nil {
-            add(
-                .waiting(
-                    RolloutWatch([
-                        ServiceWatch(service, after: .lastUpdate, now: now, describedBy: nil)
-                    ]),
-                    isRollback: false
-                ),
-                now
-            )
+            let watch = ServiceWatch(service, after: .lastUpdate, now: now, describedBy: nil)
+            add(RunningJob(RolloutWatch([watch])), now)
         }
         return store.services.filter {
             $0.spec.marker?.kind.isRollout == true || $0.spec.canary != nil
@@ -197,32 +187,35 @@ struct SimulatedOperator {
         .flatMap { resume($0, snapshot) }
     }
 
-    private mutating func maintain(_ plan: MaintenancePlan, _ now: Moment) {
-        let maintenance = Maintenance(plan, owner: "skep-\(jobCount)", steadiness: .seconds(20))
-        add(.maintenance(maintenance, rebootEnds: nil), now)
+    private mutating func drain(_ node: Node, _ snapshot: ClusterSnapshot) {
+        let options = SafeDrain.Options(
+            for: node,
+            parallelism: nil,
+            accepted: [RiskAcceptance(.data)]
+        )
+        let job = RunningJob(SafeDrain(node, options, owner: owner, in: snapshot.store)) {
+            _,
+            drain,
+            _ in
+            [.done, .canceled].contains(drain.phase) ? [.movesEnded(from: drain.node)] : []
+        }
+        add(job, snapshot.now)
     }
 
-    private mutating func cancelMoves() {
-        for (id, entry) in jobs {
-            switch entry.job {
-            case .drain(var drain):
-                drain.cancel()
-                jobs[id]?.job = .drain(drain)
-            case .rebalance(var rebalance):
-                rebalance.cancel()
-                jobs[id]?.job = .rebalance(rebalance)
-            case .volume(var move, let plan, _):
-                move.abort(because: "canceled")
-                jobs[id]?.job = .volume(move, plan, copyEnds: nil)
-            default: break
-            }
+    private mutating func maintain(_ plan: MaintenancePlan, _ now: Moment) {
+        var plan = plan
+        plan.manner.steadiness = .seconds(20)
+        let job = RunningJob(Maintenance(plan, owner: owner)) { before, after, _ in
+            guard before.drain == nil, let node = after.drain?.node else { return [] }
+            return [.stopsInPlace(after.plan.manner.stoppedInPlace ?? [], on: node)]
         }
+        add(job, now)
     }
 
     private mutating func crash() { (jobs, requestsUntilCrash) = ([:], nil) }
 
     @discardableResult
-    mutating func add(_ job: Job, _ now: Moment) -> Int {
+    mutating func add(_ job: any SimulatedJob, _ now: Moment) -> Int {
         jobCount += 1
         jobs[jobCount] = (job, now)
         return jobCount
@@ -230,7 +223,7 @@ struct SimulatedOperator {
 
     // MARK: - Requests
 
-    private static func purpose(of command: ClusterCommand) -> OperationWatch.Purpose {
+    static func purpose(of command: ClusterCommand) -> OperationWatch.Purpose {
         switch command {
         case .rollbackService: .rollback
         case .updateService(_, _, let spec) where spec.marker?.kind == .rollback: .rollback
@@ -244,10 +237,11 @@ struct SimulatedOperator {
         about service: Service,
         _ snapshot: ClusterSnapshot
     ) -> [Request] {
+        guard let command = try? Admission(snapshot).admit(command).command else { return [] }
         var image = service.previousSpec?.task.container.image ?? ""
         if case .updateService(_, _, let spec) = command { image = spec.task.container.image }
         let isRollback = if case .rollbackPlanned? = reports.last { true } else { false }
-        let job = Job.sending(service.id, isRollback: isRollback, image: image, isAccepted: false)
+        let job = SentChange(service: service.id, image: image, isRollback: isRollback)
         let request = Request(command: command, purpose: purpose, job: add(job, snapshot.now))
         return recorded(request, snapshot)
     }
@@ -270,41 +264,7 @@ struct SimulatedOperator {
     }
 
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, job id: Int, now: Moment) {
-        switch jobs[id]?.job {
-        case .sending(let service, let isRollback, let image, _):
-            jobs[id]?.job = .sending(
-                service,
-                isRollback: isRollback,
-                image: image,
-                isAccepted: true
-            )
-            if case .failure = result { jobs[id] = nil }
-        case .waiting(var watch, let isRollback):
-            watch.receive(result, now: now)
-            jobs[id]?.job = .waiting(watch, isRollback: isRollback)
-        case .drain(var drain):
-            drain.receive(result, now: now)
-            jobs[id]?.job = .drain(drain)
-        case .rebalance(var rebalance):
-            rebalance.receive(result, now: now)
-            jobs[id]?.job = .rebalance(rebalance)
-        case .cleanup(var cleanup):
-            cleanup.receive(result, now: now)
-            jobs[id]?.job = .cleanup(cleanup)
-        case .staged(var deployment):
-            deployment.receive(result, now: now)
-            jobs[id]?.job = .staged(deployment)
-        case .maintenance(var maintenance, let end):
-            maintenance.receive(result, now: now)
-            jobs[id]?.job = .maintenance(maintenance, rebootEnds: end)
-        case .volume(var move, let plan, let end):
-            move.receive(result, now: now)
-            jobs[id]?.job = .volume(move, plan, copyEnds: end)
-        case .restore(var restore):
-            restore.receive(result, now: now)
-            jobs[id]?.job = .restore(restore)
-        case nil: break
-        }
+        jobs[id]?.job.receive(result, now: now)
     }
 
     // MARK: - Steps
@@ -312,115 +272,16 @@ struct SimulatedOperator {
     mutating func step(_ snapshot: ClusterSnapshot) -> [Request] {
         var requests: [Request] = []
         for id in jobs.keys.sorted() {
-            guard let (job, since) = jobs[id] else { continue }
-            var commands: [ClusterCommand] = []
-            let next = advance(job, snapshot, &commands)
-            jobs[id] = snapshot.now - since < Self.timeout ? next.map { ($0, since) } : nil
-            for command in commands where jobs[id] != nil {
-                let isFault = if case .fault = command { true } else { false }
-                var purpose = Self.purpose(of: command)
-                // The removal of a marker is not a deployment, even if a deployment's watch sends it.
-                if case .staged = job, case .updateService(let service, _, let spec) = command,
-                    snapshot.store.service(service).map({
-                        $0.spec.marker != nil && $0.userSpec == spec
-                    }) != true
-                {
-                    purpose = .deployment(spec.withoutMarker)
-                }
-                if case .volume(_, let plan, _) = job { purpose = .volumeMove(plan) }
-                let request = Request(command: command, purpose: purpose, job: isFault ? nil : id)
+            guard var job = jobs[id]?.job, let since = jobs[id]?.since else { continue }
+            if snapshot.now - since >= Self.timeout { job.stop(.interrupted) }
+            var own: [Request] = []
+            jobs[id] = job.step(snapshot, &own, &reports).map { ($0, since) }
+            for var request in own where jobs[id] != nil {
+                let isFault = if case .fault = request.command { true } else { false }
+                request.job = isFault ? nil : id
                 requests += recorded(request, snapshot)
             }
         }
         return requests
-    }
-
-    /// Advances an operation by one step and returns its new state, or `nil` when it has finished.
-    private mutating func advance(
-        _ job: Job,
-        _ snapshot: ClusterSnapshot,
-        _ commands: inout [ClusterCommand]
-    ) -> Job? {
-        let (store, now) = (snapshot.store, snapshot.now)
-        if case .maintenance(let maintenance, let end) = job {
-            return advance(maintenance, rebootEnds: end, snapshot, &commands)
-        }
-        guard snapshot.lostContact == nil else { return job }
-        switch job {
-        case .sending(let id, let isRollback, let image, true):
-            guard let service = store.service(id), service.spec.task.container.image == image else {
-                return nil
-            }
-            let watch = ServiceWatch(service, after: .change, now: now, describedBy: nil)
-            return .waiting(RolloutWatch([watch]), isRollback: isRollback)
-        case .waiting(var watch, let isRollback):
-            commands = watch.supervise(snapshot)
-            let isReported = watch.services[0].state == .done
-            _ = watch.look(at: snapshot)
-            if isRollback, !isReported, watch.services[0].state == .done {
-                reports.append(.rollbackSucceeded(watch.services[0].id))
-            }
-            return watch.outcome == nil ? .waiting(watch, isRollback: isRollback) : nil
-        case .drain(var drain):
-            commands = drain.step(store, now: now)
-            if drain.phase == .held { drain.cancel() }
-            if drain.isOver { reports.append(.movesEnded(from: drain.node)) }
-            return drain.isOver ? nil : .drain(drain)
-        case .rebalance(var rebalance):
-            commands = rebalance.step(store, now: now)
-            guard rebalance.isOver else { return .rebalance(rebalance) }
-            reports += rebalance.items.map { .movesEnded(from: $0.move.from) }
-            return nil
-        case .cleanup(var cleanup):
-            commands = cleanup.step(store, now: now)
-            return cleanup.isOver ? nil : .cleanup(cleanup)
-        case .staged(let deployment): return advance(deployment, snapshot, &commands)
-        case .volume(var move, let plan, var end):
-            // As in the real command, the move takes no step during the copy.
-            if let plan, move.phase == .copying {
-                if end == nil { reports.append(.copyStarted(move.service, from: plan.source.id)) }
-                end = end ?? now + .seconds(8)
-                guard end.map({ $0 <= now }) == true else {
-                    return .volume(move, plan, copyEnds: end)
-                }
-                reports.append(.copyEnded(move.service, to: plan.target.id))
-                move.finishCopy()
-            }
-            commands = move.step(store, now: now)
-            return move.isOver ? nil : .volume(move, plan, copyEnds: end)
-        case .restore(var restore):
-            commands = restore.step(store, now: now)
-            reports += restore.isOver ? [.restoreEnded(restore)] : commands.map(Report.restoreSends)
-            return restore.isOver ? nil : .restore(restore)
-        case .sending, .maintenance: return job
-        }
-    }
-
-    /// Advances a maintenance run, simulating its per-node command as a reboot.
-    private mutating func advance(
-        _ maintenance: Maintenance,
-        rebootEnds: Moment?,
-        _ snapshot: ClusterSnapshot,
-        _ commands: inout [ClusterCommand]
-    ) -> Job? {
-        var (maintenance, end) = (maintenance, rebootEnds)
-        commands = maintenance.step(snapshot)
-        switch maintenance.request {
-        case .checkRisks, .verify: maintenance.approve()
-        case .runCommand(let node):
-            maintenance.commandStarted()
-            reports.append(.commandStarted(on: node))
-            commands.append(.fault(.powerOff(node)))
-            end = snapshot.now + .seconds(25)
-        case nil: break
-        }
-        if end.map({ $0 <= snapshot.now }) == true,
-            let node = maintenance.plan.current.flatMap({ NodeID($0.id) })
-        {
-            commands.append(.fault(.powerOn(node)))
-            maintenance.commandEnded(status: Maintenance.connectionClosedStatus, now: snapshot.now)
-            end = nil
-        }
-        return maintenance.isOver ? nil : .maintenance(maintenance, rebootEnds: end)
     }
 }

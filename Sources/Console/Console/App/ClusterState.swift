@@ -28,6 +28,8 @@ struct ClusterState: Sendable {
     private var uncounted: UInt64 = 0
     /// The images and disk usage that each node's engine reported.
     var held = HeldImages()
+    /// The user of the console, who owns the pauses and canaries that its dialogs start.
+    var author: String?
 
     init(_ snapshot: ClusterSnapshot, receivedAt: WallTime) {
         self.snapshot = snapshot
@@ -40,6 +42,7 @@ struct ClusterState: Sendable {
     }
 
     var store: Store { snapshot.store }
+    var owner: OperationOwner? { author.map { OperationOwner(author: $0, startedAt: receivedAt) } }
 
     /// A cache key that changes whenever any object changes.
     var revision: UInt64 { store.version &+ uncounted }

@@ -34,7 +34,8 @@ extension ConsoleModel {
     }
 
     private mutating func takeFirst(_ snapshot: ClusterSnapshot) -> [ConsoleEffect] {
-        let first = ClusterState(snapshot, receivedAt: now)
+        var first = ClusterState(snapshot, receivedAt: now)
+        first.author = settings.author
         cluster = first
         rollouts.begin(in: first)
         forEachTable { $0.isStale = true }

@@ -53,7 +53,13 @@ extension DialogBuilder {
         var spec = service.spec
         spec.task.container.image = input
         let command = service.updating(
-            to: spec.startingCanary(plan, with: [service.name], replacing: service, in: store)
+            to: spec.startingCanary(
+                plan,
+                with: [service.name],
+                replacing: service,
+                by: cluster.owner,
+                in: store
+            )
         )
         (contents.action, contents.docker) = (
             .command(command), QuotedCommand(step: command, in: store)

@@ -30,6 +30,8 @@ package struct ClusterFinding: Hashable, Sendable {
         case maintenance
         /// A deployment with `--ordered` or `--atomic` is in progress, or has stopped.
         case deployment
+        /// A service runs away from a volume that skep has moved, or a node has a partial copy.
+        case volume
         /// Service discovery is broken between a node and others.
         case network
         /// An overlay network's subnet overlaps other addresses.

@@ -67,6 +67,12 @@ extension ClusterFinding {
                 "is pinned to \(node) by a maintenance run that did not finish",
                 "run skep activate \(QuotedCommand.quoted(argument)), then skep cleanup"
             )
+        case .restore:
+            return finding(
+                .marker,
+                "is pinned to \(node), where its volumes were at the time of the backup",
+                "run skep cleanup once it is running"
+            )
         case .volume:
             let volume = service.spec.task.container.mounts.first(where: \.isNamedVolume)
             return finding(
@@ -77,6 +83,63 @@ extension ClusterFinding {
         // The finding for the node or for the rollout already reports these temporary changes.
         case .drain, .rebalance, .maintenance, .pause, .canary: return nil
         }
+    }
+
+    /// Reports a service that another client has started away from its moved data, or a partial copy.
+    static func aboutVolumes(of service: Service, in store: Store) -> ClusterFinding? {
+        guard service.spec.marker?.kind != .volume else { return nil }
+        func finding(_ severity: Severity, _ text: LocalizedText, _ fix: String) -> ClusterFinding {
+            let id = service.id.description
+            return ClusterFinding(
+                .volume,
+                severity,
+                id: id,
+                name: service.name,
+                message: text,
+                reason: fix
+            )
+        }
+        for record in VolumeRecord.all(of: service.spec, in: store) {
+            let (volume, home) = (record.volume, record.homeName)
+            let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
+            if let id = tasks.compactMap(\.nodeID).first(where: record.lacksData) {
+                let node = store.node(id)?.displayName ?? id.description
+                let message: LocalizedText =
+                    if record.partial.contains(where: { $0.id == id }) {
+                        "runs on \(node) with a partial copy of volume \(volume)"
+                    } else if record.stale.contains(where: { $0.id == id }) {
+                        "runs on \(node) with a stale copy of volume \(volume)"
+                    } else {
+                        "runs on \(node) without the data of volume \(volume)"
+                    }
+                let keep: QuotedCommand = "docker config rm \(record.config.name)"
+                var fix = "to keep it on \(node), run \(keep.text)"
+                if let back = returning(service, to: record, in: store) {
+                    fix = "to return to the data on \(home), run \(back.text); " + fix
+                }
+                return finding(.failure, message, fix)
+            }
+            if let node = record.partial.first {
+                return finding(
+                    .warning,
+                    "an unfinished move may have left a partial copy of volume \(volume) on \(node.displayName)",
+                    "run skep cleanup to remove it"
+                )
+            }
+        }
+        return nil
+    }
+
+    private static func returning(_ service: Service, to record: VolumeRecord, in store: Store)
+        -> QuotedCommand?
+    {
+        guard let home = record.home else { return nil }
+        let pins = service.spec.task.placement.constraints.filter(VolumeMovePlan.selectsOneNode)
+        let pin = VolumeMovePlan.constraint(selecting: home, in: store)
+        return .joining(
+            ["docker service update"] + pins.map { "--constraint-rm \($0)" }
+                + ["--constraint-add \(pin) \(service.name)"]
+        )
     }
 
     /// Reports the deployments with `--ordered` or `--atomic` that have not finished.

@@ -42,6 +42,9 @@ package struct ClusterFindings: Sendable {
             if let finding = ClusterFinding.aboutMarker(of: service, in: cluster.store) {
                 all.append(finding)
             }
+            if let finding = ClusterFinding.aboutVolumes(of: service, in: cluster.store) {
+                all.append(finding)
+            }
             readTasks(diagnosis)
         }
         all += ClusterFinding.aboutDeployments(in: cluster.store, now: snapshot.now)

@@ -8,7 +8,7 @@ import SwarmStore
 
 extension SwarmCheck {
     static let services: [SwarmCheck] =
-        [restartWindow, startFirst, unpinnedVolume, movingTag] + downtime
+        [restartWindow, startFirst, unpinnedVolume, twoWriters, movingTag] + downtime
     static let tasks = [ghostTasks, passedOver]
 
     /// - Source: RST-13: only restarts within the window are counted.

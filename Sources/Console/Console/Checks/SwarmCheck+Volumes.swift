@@ -41,6 +41,25 @@ extension SwarmCheck {
         }
     }
 
+    static let twoWriters = SwarmCheck(
+        "start-first-with-volume",
+        .warning,
+        "Updates that run two tasks on one volume",
+        reason:
+            "with start-first, the new task can open a local volume while the old task still writes to it",
+        fix: "stop the old task first"
+    ) { context in
+        context.services.compactMap { service in
+            let spec = service.userSpec
+            guard DataUse.overlapWarning(for: spec) != nil else { return nil }
+            return context.subject(
+                service,
+                LocalizedText(named: Amount.list(DataUse.exclusiveVolumes(of: spec))),
+                command: "docker service update --update-order stop-first \(service.name)"
+            )
+        }
+    }
+
     /// Returns the command that restricts a service to the nodes that run it, which moves no task.
     private static func pin(_ service: Service, to nodes: [Node], in store: Store) -> QuotedCommand
     {

@@ -103,7 +103,7 @@ extension ClusterFinding {
             else { return "check the machine and its connection to the managers" }
             let removal = QuotedCommand(removing: node, in: cluster.store).text
             return "check the machine; if it is permanently lost, remove it with \(removal)"
-        case .replicas, .rollout, .availability, .drain, .rebalance, .marker, .maintenance,
+        case .replicas, .rollout, .availability, .drain, .rebalance, .marker, .volume, .maintenance,
             .deployment, .network, .subnet,
             .caution:
             return ""

@@ -164,7 +164,7 @@ enum ConfirmedAction: Hashable, Sendable {
     case changeSpec(ObjectReference, version: UInt64, SpecEdit)
     case rotateData(DataRotation)
     case branch(Moment)
-    case safeDrain(NodeID, parallelism: UInt64)
+    case safeDrain(NodeID, SafeDrain.Options)
     case rebalance(RebalancePlan)
     case cleanup(NodeID?)
     case undoDeployment(String)
@@ -225,6 +225,8 @@ struct DialogContent: Sendable {
     var isDestructive = false
     /// The reason that the change is rejected, or `nil` if it is allowed.
     var rejection: LocalizedText?
+    /// Whether the change has a risk that the user must accept by choosing its button.
+    var needsAcceptance = false
     /// The name that the user must type to confirm.
     var confirmName: String?
     /// The label of the input field, or `nil` if there is no field.

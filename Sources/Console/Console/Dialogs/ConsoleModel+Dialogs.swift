@@ -67,6 +67,12 @@ extension ConsoleModel {
     }
 
     private mutating func enter(_ dialog: Dialog) -> [ConsoleEffect] {
+        if dialog.contents.needsAcceptance, !dialog.hasMoved || dialog.focus == .field,
+            [.field, .cancel].contains(dialog.focus)
+        {
+            // Enter alone accepts no risk, but a lesson's author has chosen this action.
+            return isRunningLessonKeys ? accept(dialog) : []
+        }
         if dialog.focus == .canary, let canary = dialog.change?.asCanary {
             return ask(canary, input: dialog.field.text, origin: dialog.origin)
         }
@@ -96,22 +102,32 @@ extension ConsoleModel {
             if let reason = situation.standstill { return refuse(dialog, reason) }
             layer = nil
             switch alternative {
-            case .safeDrain(let id, _):
-                return beginSafeDrain(
-                    id,
-                    parallelism: Self.drainParallelism,
-                    origin: dialog.origin
+            case .safeDrain:
+                guard let cluster else { return [] }
+                let drain = Dialog(
+                    [alternative.change],
+                    input: nil,
+                    origin: dialog.origin,
+                    cluster: cluster
                 )
+                guard drain.contents.needsAcceptance, !isRunningLessonKeys else {
+                    return accept(drain)
+                }
+                layer = .dialog(drain)
+                return []
             case .pullFirst(let order):
                 return beginPull(order, origin: dialog.origin, then: dialog)
             }
         }
     }
 
+    private var isRunningLessonKeys: Bool {
+        lessons.isPressingKey || lessons.run?.script.isActive == true
+    }
+
     /// A lesson's solution must press the button that its author chose.
     private func prefersSafeButton(in dialog: Dialog) -> Bool {
-        dialog.mayPreferAlternative && !lessons.isPressingKey
-            && lessons.run?.script.isActive != true
+        dialog.mayPreferAlternative && !isRunningLessonKeys
     }
 
     /// Focuses the safe alternative if the forecast shows that the main action does harm.
@@ -152,8 +168,8 @@ extension ConsoleModel {
             case nil: []
             case .commands(let commands): commands.flatMap { start(.command($0), part, dialog) }
             case .deployStack(let id)?: beginDeployment(id)
-            case .safeDrain(let id, let parallelism)?:
-                beginSafeDrain(id, parallelism: parallelism, origin: dialog.origin)
+            case .safeDrain(let id, let options)?:
+                beginSafeDrain(id, options, origin: dialog.origin)
             case .rebalance(let plan)?: beginRebalance(plan, origin: dialog.origin)
             case .cleanup(let node)?: beginCleanup(of: node)
             case .undoDeployment(let stack)?: beginUndo(ofDeployment: stack)

@@ -94,13 +94,17 @@ struct Dialog: Sendable {
             isSelected: changes.allSatisfy(\.replacesInput)
         )
         parts = changes.map {
-            DialogItem($0, contents: reader.contents(of: $0, input: field.text), cluster: cluster)
+            DialogItem(
+                $0,
+                contents: reader.admittedContents(of: $0, input: field.text),
+                cluster: cluster
+            )
         }
         self.field = field
         self.origin = origin
         contents = DialogContent(merging: parts)
         focus = .field
-        if !hasField { focus = isReady ? .accept : .cancel }
+        if !hasField { focus = isReady && !contents.needsAcceptance ? .accept : .cancel }
     }
 
     /// The change, if there is only one.
@@ -134,11 +138,15 @@ struct Dialog: Sendable {
         }
         reader.originalInput = originalInput
         for index in parts.indices {
-            parts[index].contents = reader.contents(of: parts[index].change, input: field.text)
+            parts[index].contents = reader.admittedContents(
+                of: parts[index].change,
+                input: field.text
+            )
         }
+        let neededAcceptance = contents.needsAcceptance
         contents = DialogContent(merging: parts)
-        if isArmed, !isReady { focus = .cancel }
-        if focus == .cancel, isReady, !hasField, !hasMoved {
+        if isArmed, !isReady || contents.needsAcceptance && !neededAcceptance { focus = .cancel }
+        if focus == .cancel, isReady, !hasField, !hasMoved, !contents.needsAcceptance {
             focus = .accept
             isUnread = true
         }
@@ -202,6 +210,9 @@ struct Dialog: Sendable {
         (focus, avoided, awaitsForecast) = (.alternative, reason, false)
     }
 
+    /// Whether Enter in the field confirms the dialog.
+    var confirmsFromField: Bool { isReady && !contents.needsAcceptance }
+
     mutating func keepFocus() { hasMoved = true }
 
     /// The buttons that can be pressed, from left to right.
@@ -212,14 +223,18 @@ struct Dialog: Sendable {
     }
 
     /// The button that Enter presses, or the field while its text is invalid.
-    var highlighted: Focus { focus == .field && isReady ? .accept : focus }
+    var highlighted: Focus { focus == .field && confirmsFromField ? .accept : focus }
 
     /// Highlights the next button to the right, or to the left for a negative step.
     ///
     /// With `entersField`, the field gets the keys whenever the main button is highlighted.
     mutating func moveFocus(by step: Int, entersField: Bool) {
-        moveFocus(from: highlighted, by: step, in: buttons + (hasField && !isReady ? [.field] : []))
-        if focus == .accept, hasField, entersField { focus = .field }
+        moveFocus(
+            from: highlighted,
+            by: step,
+            in: buttons + (hasField && !confirmsFromField ? [.field] : [])
+        )
+        if focus == .accept, hasField, entersField, confirmsFromField { focus = .field }
     }
 
     /// Moves the focus in the order that lesson files rely on, which has the field before Cancel.
@@ -253,6 +268,7 @@ extension DialogContent {
             verb: first.contents.verb
         )
         isDestructive = first.contents.isDestructive
+        needsAcceptance = possible.contains(where: \.contents.needsAcceptance)
         for part in parts {
             dangers += part.contents.dangers.map { [Span(part.name + ": ", .accent)] + $0 }
         }

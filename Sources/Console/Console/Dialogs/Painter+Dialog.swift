@@ -67,7 +67,8 @@ extension Painter {
     }
 
     private mutating func drawButtons(_ dialog: Dialog, in rect: Rect) {
-        let ready: StyleRole = dialog.contents.isDestructive ? .bad : .ok
+        let ready: StyleRole =
+            dialog.contents.isDestructive || dialog.contents.needsAcceptance ? .bad : .ok
         var buttons: [(Dialog.Focus, LocalizedText)] = [
             (.cancel, "Cancel"), (.accept, dialog.contents.verb),
         ]
@@ -113,6 +114,9 @@ extension Painter {
                 ? "Type the name, then Enter · Esc: cancel" : "Esc: cancel"
         }
         let verb = (dialog.chosenAlternative?.verb ?? dialog.contents.verb).localized.lowercased()
+        if dialog.contents.needsAcceptance, dialog.focus == .field || !dialog.hasMoved {
+            return "Tab: choose a button · Esc: cancel"
+        }
         if dialog.isUnread, dialog.focus != .cancel { return "Enter twice: \(verb) · Esc: cancel" }
         return switch dialog.focus {
         case .cancel: "Enter or Esc: cancel · Tab: next"

@@ -41,11 +41,12 @@ enum ForecastCommands {
             counts: 1...2
         ) { model, call throws(CommandRejection) in
             let node = try model.resolver().node(call.word(0))
-            if model.drains.all[node.id]?.phase.isOver == false {
+            if model.drains[node.id]?.isOver == false {
                 return model.openText(.safeDrain(node.id))
             }
             if let reason = model.situation.standstill { throw CommandRejection(reason) }
-            guard let count = UInt64(call.arguments.count > 1 ? call.word(1) : "1"), count > 0
+            let usual = SafeDrain.Options(for: node, parallelism: nil).parallelism
+            guard let count = call.arguments.count > 1 ? UInt64(call.word(1)) : usual, count > 0
             else {
                 throw CommandRejection("invalid number of tasks: \(call.word(1))")
             }

@@ -22,10 +22,11 @@ package enum DryRun: Hashable, Sendable {
     package var script: (any ForecastScript)? {
         switch self {
         case .safeDrain(let node, let parallelism):
-            SafeDrainDryRun(node, parallelism: parallelism)
-        case .rebalance(let plan): RebalanceDryRun(plan)
+            // The dialog itself asks the user to accept the risks to data.
+            SafeDrain.dryRun(of: node, parallelism: parallelism, accepting: [.data, .operation])
+        case .rebalance(let plan): OperationDryRun { _ in Rebalance(plan) }
         case .rotation(let rotation): RotationDryRun(rotation)
-        case .cleanup(let node): CleanupDryRun(node)
+        case .cleanup(let node): OperationDryRun { MarkerCleanup(node, in: $0) }
         case .deployment: nil
         }
     }
@@ -114,8 +115,8 @@ extension DialogItem {
             return Self.forecastPlan([command])
         case .deployStack(let id)?: return .rehearsal(.deployment(id))
         case .rotateData(let rotation)?: return .rehearsal(.rotation(rotation))
-        case .safeDrain(let id, let parallelism)?:
-            return .rehearsal(.safeDrain(id, parallelism: parallelism))
+        case .safeDrain(let id, let options)?:
+            return .rehearsal(.safeDrain(id, parallelism: options.parallelism))
         case .rebalance(let plan)?: return .rehearsal(.rebalance(plan))
         case .docker(let change)?: return Self.forecastPlan(change.commands)
         case .cleanup(let node)?: return .rehearsal(.cleanup(node))
@@ -136,7 +137,7 @@ extension SpecEdit {
     /// invalid.
     ///
     /// Fields of a live engine's spec that skep does not model are assumed not to move tasks.
-    fileprivate func command(
+    func command(
         for reference: ObjectReference,
         version: UInt64,
         in cluster: ClusterState

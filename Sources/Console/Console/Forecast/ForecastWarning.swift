@@ -13,7 +13,7 @@ package struct ForecastWarning: Hashable, Sendable {
     package enum Kind: String, Hashable, Sendable {
         case rejected, blocked, unknown
         case quorum, leader, node
-        case data, downtime, pending, failing, unreplaced, ineligible, update, job
+        case data, writers, downtime, pending, failing, unreplaced, ineligible, update, job
     }
 
     package let kind: Kind

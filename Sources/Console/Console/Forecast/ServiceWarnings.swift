@@ -60,8 +60,29 @@ struct ServiceWarnings {
     /// The warnings other than those about data, which a removed service never has.
     var others: [ForecastWarning] {
         guard let spec = outlook.spec else { return [] }
-        let own = spec.mode.isJob ? job(spec) : [downtime, unreplaced(spec), exited(spec)]
+        let own =
+            spec.mode.isJob ? job(spec) : [writers(spec), downtime, unreplaced(spec), exited(spec)]
         return (own + [ineligible(spec), pending, failing, update]).compactMap(\.self)
+    }
+
+    /// Warns if the change makes two tasks write to one local volume.
+    private func writers(_ spec: ServiceSpec) -> ForecastWarning? {
+        let volumes = DataUse.exclusiveVolumes(of: spec)
+        guard !volumes.isEmpty else { return nil }
+        let isUpdated = store.service(outlook.service)?.spec.task != spec.task
+        if isUpdated, outlook.before > 0, let overlap = DataUse.overlapWarning(for: spec) {
+            return warning(.writers, overlap)
+        }
+        func isShared(_ nodes: [NodeID]) -> Bool { Set(nodes).count < nodes.count }
+        let before = store.tasks(of: outlook.service).filter { $0.isLive && $0.isDesired }
+        let after = tasks.filter { $0.state <= .running && $0.desired <= .running }
+        guard isShared(after.compactMap(\.node)), !isShared(before.compactMap(\.nodeID)),
+            !spec.namedVolumes.contains(where: { $0.contains("{{") })
+        else { return nil }
+        return warning(
+            .writers,
+            "\(name): several tasks on one node will write to volume \(Amount.list(volumes))"
+        )
     }
 
     private var downtime: ForecastWarning? {

@@ -70,7 +70,21 @@ extension DialogBuilder {
         )
         contents.addLine("skep pauses the node and changes each service's spec temporarily.", .dim)
         addVolumeMoves(from: node, to: &contents)
-        contents.action = .safeDrain(node.id, parallelism: parallelism)
+        var options = SafeDrain.Options(for: node, parallelism: parallelism)
+        options.asksUser = true
+        for service in DrainRisk.replicatedServices(on: node, in: store) {
+            let hasVolumes = !DataUse(of: service, on: node.id, in: store).localVolumes.isEmpty
+            guard hasVolumes,
+                !options.accepted.accepts(.data, service: service.name, node: node.displayName)
+            else { continue }
+            options.accepted.append(RiskAcceptance(.data, name: service.name))
+            contents.needsAcceptance = true
+        }
+        if contents.needsAcceptance {
+            let names = Amount.list(options.accepted.filter { $0.kind == .data }.compactMap(\.name))
+            contents.warn("A safe drain does not move the volumes of \(names).")
+        }
+        contents.action = .safeDrain(node.id, options)
         if node.spec.availability == .drain {
             contents.rejection =
                 "the node's availability is already \(NodeAvailability.drain.rawValue)"

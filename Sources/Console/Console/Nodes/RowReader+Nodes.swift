@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Localization
 import SwarmModel
 import SwarmStore
 

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Localization
 import SwarmModel
 
 /// The properties that tables show for both configs and secrets.

@@ -7,11 +7,9 @@ import SwarmStore
 
 /// The last rebalance that this console started.
 struct RebalanceFeature: ConsoleFeature {
-    fileprivate(set) var last: Rebalance?
-    /// The key or command that started it.
-    fileprivate(set) var origin = SafeText()
-    /// The requests that have no response yet.
-    fileprivate(set) var requests: Set<OperationID> = []
+    fileprivate var tracked: TrackedOperation<Rebalance>?
+
+    var last: OperationRunner<Rebalance>? { tracked?.runner }
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -29,48 +27,40 @@ struct RebalanceFeature: ConsoleFeature {
 extension ConsoleModel {
     mutating func beginRebalance(_ plan: RebalancePlan, origin: SafeText) -> [ConsoleEffect] {
         if rebalances.last?.phase.isOver != false {
-            rebalances.last = Rebalance(plan)
-            rebalances.origin = origin
+            rebalances.tracked = TrackedOperation(Rebalance(plan, owner: owner), origin: origin)
         }
         return openText(.rebalance) + stepRebalance()
     }
 
     mutating func cancelRebalance() -> [ConsoleEffect] {
-        rebalances.last?.cancel()
+        rebalances.tracked?.runner.stop(.canceled)
         defer { refreshText() }
         return stepRebalance()
     }
 
     /// Runs the next step of the rebalance, if one is ready.
-    ///
-    /// The rebalance continues while the user views the history or freezes the display.
     fileprivate mutating func stepRebalance() -> [ConsoleEffect] {
-        guard var next = rebalances.last, !next.phase.isOver,
-            let cluster = history.past?.present ?? cluster,
-            situation(in: cluster).standstill == nil
+        guard var tracked = rebalances.tracked, !tracked.runner.isOver,
+            let snapshot = changeableSnapshot
         else { return [] }
-        let commands = next.step(cluster.store, now: cluster.now(at: now))
+        let before = tracked.runner.operation
+        let effects = step(&tracked, snapshot) { command, _ in Self.title(ofRebalancing: command) }
+        rebalances.tracked = tracked
+        let next = tracked.runner.operation
         let hasChanged =
-            rebalances.last?.phase != next.phase
-            || rebalances.last?.items.map(\.state) != next.items.map(\.state)
-        rebalances.last = next
-        let effects = commands.map { start($0, in: cluster.store) }
-        if next.phase.isOver { reportEnd(of: next) }
+            before.phase != next.phase || before.items.map(\.state) != next.items.map(\.state)
+        if next.isOver { reportEnd(of: next) }
         if hasChanged || !effects.isEmpty { refreshText() }
         return effects
     }
 
-    private mutating func start(_ command: ClusterCommand, in store: Store) -> ConsoleEffect {
-        let title: LocalizedText =
-            switch command {
-            case .updateService(_, _, let spec) where spec.marker?.kind == .rebalance:
-                "Rebalance: move a task of \(spec.name)"
-            case .updateService(_, _, let spec): "Rebalance: restore \(spec.name)"
-            default: "Rebalance"
-            }
-        let (effect, id) = start(step: command, title: title, origin: rebalances.origin, in: store)
-        rebalances.requests.insert(id)
-        return effect
+    private static func title(ofRebalancing command: ClusterCommand) -> LocalizedText {
+        switch command {
+        case .updateService(_, _, let spec) where spec.marker?.kind == .rebalance:
+            "Rebalance: move a task of \(spec.name)"
+        case .updateService(_, _, let spec): "Rebalance: restore \(spec.name)"
+        default: "Rebalance"
+        }
     }
 
     /// Passes a response to the rebalance, and returns whether the rebalance was waiting for it.
@@ -78,17 +68,19 @@ extension ConsoleModel {
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> Bool {
-        guard rebalances.requests.remove(id) != nil else { return false }
-        let now = (history.past?.present ?? cluster)?.now(at: self.now) ?? .zero
-        rebalances.last?.receive(result, now: now)
+        let (now, wasOver) = (presentTime, rebalances.last?.isOver)
+        guard rebalances.tracked?.receive(result, of: id, now: now) == true else { return false }
+        if wasOver == false, let last = rebalances.last, last.isOver {
+            reportEnd(of: last.operation)
+        }
         return true
     }
 
     /// Abandons the rebalance after the cluster is rewound to an earlier time.
     fileprivate mutating func leaveRebalance() {
         guard rebalances.last?.phase.isOver == false else { return }
-        rebalances.last?.leave()
-        if let rebalance = rebalances.last { reportEnd(of: rebalance) }
+        rebalances.tracked?.runner.operation.leave()
+        if let rebalance = rebalances.last { reportEnd(of: rebalance.operation) }
     }
 
     /// Reports a rebalance that an earlier console started but did not finish.
@@ -110,6 +102,7 @@ extension ConsoleModel {
             toast("rebalanced: \(Amount.count(rebalance.moved, "task")) moved", .success)
         case .canceled: toast("rebalance canceled", .warning)
         case .left: toast(SafeDrain.Failure.otherMoment.text, .failure)
+        case .stopped(let reason): toast(LocalizedText(named: reason), .failure)
         case .moving, .canceling: break
         }
     }

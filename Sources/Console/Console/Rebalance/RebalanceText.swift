@@ -7,7 +7,7 @@ import SwarmStore
 
 /// Renders the progress of a rebalance.
 struct RebalanceText {
-    let rebalance: Rebalance
+    let rebalance: OperationRunner<Rebalance>
     let cluster: ClusterState
     let width: Int
 
@@ -40,6 +40,7 @@ struct RebalanceText {
         case .done: return ("rebalance complete: \(Amount.count(moved, "task")) moved", .ok)
         case .canceled: return ("canceled: moved tasks stay on their new nodes", .warn)
         case .left: return (SafeDrain.Failure.otherMoment.text, .bad)
+        case .stopped(let reason): return (LocalizedText(named: reason), .bad)
         }
     }
 
@@ -64,24 +65,5 @@ struct RebalanceText {
             "Swarm does not rebalance automatically. For each move, skep pauses the source node and adds "
                 + "a temporary constraint until one task is replaced. Slot numbers do not change."
         ]
-    }
-}
-
-extension RebalancePlan {
-    var downtimeWarning: LocalizedText? {
-        moves.first(where: \.stopsFirst).map {
-            "\($0.name): each task stops before its replacement starts"
-        }
-    }
-
-    /// A one-sentence summary of the plan, with the number of tasks to move.
-    var response: LocalizedText {
-        if moves.isEmpty {
-            return rejections.isEmpty
-                ? "The tasks are already balanced"
-                : "No tasks can move"
-        }
-        return moves.count == 1
-            ? "Balancing requires moving 1 task" : "Balancing requires moving \(moves.count) tasks"
     }
 }

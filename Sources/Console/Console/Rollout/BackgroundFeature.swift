@@ -8,16 +8,12 @@ import SwarmStore
 /// The operations that run without a page of their own: supervising rollouts and reverting
 /// temporary spec changes.
 struct BackgroundFeature: ConsoleFeature {
-    fileprivate var supervisor = RolloutSupervisor()
-    fileprivate var cleanup: MarkerCleanup?
+    fileprivate var supervisor = TrackedOperation(RolloutSupervisor())
+    fileprivate var cleanup: TrackedOperation<MarkerCleanup>?
     /// The undo of a stack's unfinished deployment.
-    fileprivate var undo: StagedDeployment?
-    /// The requests that each operation is waiting for.
-    fileprivate var supervisorRequests: Set<OperationID> = []
-    fileprivate var cleanupRequests: Set<OperationID> = []
-    fileprivate var undoRequests: Set<OperationID> = []
+    fileprivate var undo: TrackedOperation<StagedDeployment>?
 
-    var isActive: Bool { !supervisor.isOver || cleanup != nil || undo != nil }
+    var isActive: Bool { !supervisor.runner.isOver || cleanup != nil || undo != nil }
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -38,7 +34,7 @@ struct BackgroundFeature: ConsoleFeature {
     }
 
     private mutating func supervise(_ services: some Sequence<Service>) {
-        for service in services { supervisor.add(service) }
+        for service in services { supervisor.runner.operation.add(service) }
     }
 
     /// Returns whether the response belonged to one of these operations.
@@ -47,32 +43,24 @@ struct BackgroundFeature: ConsoleFeature {
         of id: OperationID,
         now: Moment
     ) -> Bool {
-        if supervisorRequests.remove(id) != nil {
-            supervisor.receive(result, now: now)
-        } else if cleanupRequests.remove(id) != nil {
-            cleanup?.receive(result, now: now)
-        } else if undoRequests.remove(id) != nil {
-            undo?.receive(result, now: now)
-        } else {
-            return false
-        }
-        return true
+        supervisor.receive(result, of: id, now: now)
+            || cleanup?.receive(result, of: id, now: now) == true
+            || undo?.receive(result, of: id, now: now) == true
     }
 }
 
 extension ConsoleModel {
     mutating func beginCleanup(of node: NodeID?) -> [ConsoleEffect] {
         guard let cluster, background.cleanup == nil else { return [] }
-        background.cleanup = MarkerCleanup(node, in: cluster.store)
+        background.cleanup = TrackedOperation(MarkerCleanup(node, in: cluster.store))
         return stepBackgroundOperations()
     }
 
     mutating func beginUndo(ofDeployment stack: String) -> [ConsoleEffect] {
-        guard let cluster, background.undo == nil else { return [] }
-        background.undo = StagedDeployment(
-            undoing: stack,
-            runner: .init(author: "a skep console", at: now),
-            in: cluster.snapshot
+        guard background.undo == nil else { return [] }
+        let owner = owner ?? OperationOwner(author: "a skep console", startedAt: now)
+        background.undo = TrackedOperation(
+            StagedDeployment(undoing: stack, owner: owner, describedBy: RolloutDescriber())
         )
         return stepBackgroundOperations()
     }
@@ -81,97 +69,78 @@ extension ConsoleModel {
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> Bool {
-        let now = (history.past?.present ?? cluster)?.now(at: now) ?? .zero
+        let now = presentTime
         return background.receive(result, of: id, now: now)
     }
 
     fileprivate mutating func stepBackgroundOperations() -> [ConsoleEffect] {
-        guard !background.supervisor.isEmpty || background.isActive, replay == nil,
-            let cluster = history.past?.present ?? cluster, situation(in: cluster).standstill == nil
+        guard !background.supervisor.runner.isEmpty || background.isActive, replay == nil,
+            let snapshot = changeableSnapshot
         else { return [] }
-        let (store, now) = (cluster.store, cluster.now(at: now))
-        var effects: [ConsoleEffect] = []
-        for command in background.supervisor.step(store, now: now) {
-            guard let service = command.service.flatMap({ store.service($0) }) else { continue }
-            var title: LocalizedText = "Restore the update config of \(service.name)"
-            if let decision = background.supervisor.canaries.decisions.first(where: {
-                $0.command == command
-            }) {
-                title = "Advance the canary of \(service.name)"
-                if let failure = decision.failure {
-                    title = "Aborting the canary of \(service.name): \(failure)"
-                    toast(title, .failure)
-                }
-            } else if case .rollBack(let rollback)? = RolloutSupervisor.action(
-                for: service,
-                in: store,
-                now: now
-            ) {
-                let release = DialogBuilder.name(of: rollback.target)
-                title = "The update of \(service.name) failed. Rolling back to \(release)."
-                toast(title, .failure)
-            }
-            let (effect, id) = start(step: command, title: title, origin: "", in: store)
-            background.supervisorRequests.insert(id)
-            effects.append(effect)
+        return stepSupervisor(snapshot) + stepCleanup(snapshot) + stepUndo(snapshot)
+    }
+
+    private mutating func stepSupervisor(_ snapshot: ClusterSnapshot) -> [ConsoleEffect] {
+        var supervisor = background.supervisor
+        var failures: [LocalizedText] = []
+        let effects = step(&supervisor, snapshot) { command, supervisor in
+            let (title, isFailure) = supervisor.title(of: command, in: snapshot)
+            if isFailure { failures.append(title) }
+            return title
         }
-        for command in background.cleanup?.step(store, now: now) ?? [] {
-            let (effect, id) = start(step: command, title: "Clean up", origin: "", in: store)
-            background.cleanupRequests.insert(id)
-            effects.append(effect)
-        }
-        if background.cleanup?.isOver == true {
-            background.cleanup = nil
+        background.supervisor = supervisor
+        for failure in failures { toast(failure, .failure) }
+        return effects
+    }
+
+    private mutating func stepCleanup(_ snapshot: ClusterSnapshot) -> [ConsoleEffect] {
+        guard var cleanup = background.cleanup else { return [] }
+        let effects = step(&cleanup, snapshot) { _, _ in "Clean up" }
+        background.cleanup = cleanup.runner.isOver ? nil : cleanup
+        if let reason = cleanup.runner.operation.stopReason {
+            toast(LocalizedText(named: reason), .failure)
+        } else if cleanup.runner.isOver {
             toast("All temporary changes are removed.", .success)
         }
-        return effects + stepUndo(cluster.snapshot, now: now)
+        return effects
     }
 
-    private mutating func stepUndo(_ snapshot: ClusterSnapshot, now: Moment) -> [ConsoleEffect] {
-        guard var undo = background.undo else { return [] }
-        var snapshot = snapshot
-        snapshot.now = now
-        let commands = undo.supervise(snapshot)
-        _ = undo.look(at: snapshot)
-        background.undo = undo.outcome == nil ? undo : nil
-        if undo.outcome != nil {
-            let failure: LocalizedText? = undo.failure.map {
-                "cannot undo the deployment of \(undo.stack): \($0)"
+    private mutating func stepUndo(_ snapshot: ClusterSnapshot) -> [ConsoleEffect] {
+        guard var tracked = background.undo else { return [] }
+        let effects = step(&tracked, snapshot) { _, undo in
+            "Undo the unfinished deployment of stack \(undo.stack)"
+        }
+        let undo = tracked.runner
+        background.undo = undo.isOver ? nil : tracked
+        if undo.isOver, let failure = undo.failure {
+            toast("cannot undo the deployment of \(undo.stack): \(failure)", .failure)
+        } else if undo.isOver {
+            toast("Stack \(undo.stack) is back at its last good release.", .success)
+        }
+        return effects
+    }
+}
+
+extension RolloutSupervisor {
+    /// Describes a command of the latest step, and returns whether it responds to a failure.
+    fileprivate func title(of command: ClusterCommand, in snapshot: ClusterSnapshot)
+        -> (title: LocalizedText, isFailure: Bool)
+    {
+        guard let service = command.service.flatMap({ snapshot.store.service($0) }) else {
+            return ("", false)
+        }
+        if let decision = canaries.decisions.first(where: { $0.command == command }) {
+            guard let failure = decision.failure else {
+                return ("Advance the canary of \(service.name)", false)
             }
-            toast(
-                failure ?? "Stack \(undo.stack) is back at its last good release.",
-                failure == nil ? .success : .failure
-            )
+            return ("Aborting the canary of \(service.name): \(failure)", true)
         }
-        return commands.map { command in
-            let (effect, id) = start(
-                step: command,
-                title: "Undo the unfinished deployment of stack \(undo.stack)",
-                origin: "",
-                in: snapshot.store
-            )
-            background.undoRequests.insert(id)
-            return effect
+        let action = Self.action(for: service, in: snapshot.store, now: snapshot.now)
+        guard case .rollBack(let rollback)? = action else {
+            return ("Restore the update config of \(service.name)", false)
         }
-    }
-
-    /// Logs and sends one command of an operation.
-    mutating func start(
-        step command: ClusterCommand,
-        title: LocalizedText,
-        origin: SafeText,
-        in store: Store
-    ) -> (effect: ConsoleEffect, id: OperationID) {
-        var subject = command.service.map(ObjectReference.service)
-        if case .updateNode(let id, _, _) = command { subject = .node(id) }
-        let effect = start(
-            command,
-            title: localized(title),
-            docker: QuotedCommand(step: command, in: store),
-            subject: subject,
-            origin: origin
-        )
-        return (effect, operations.lastID)
+        let release = DialogBuilder.name(of: rollback.target)
+        return ("The update of \(service.name) failed. Rolling back to \(release).", true)
     }
 }
 

@@ -28,7 +28,7 @@ extension DialogBuilder {
         var contents = contents(
             "Pause the update of service \(service.name)",
             verb: "Pause",
-            UpdatePause.pause(service)
+            UpdatePause.pause(service, by: cluster.owner)
         )
         contents.rejection = Self.rejection(ofPausing: service)
         contents.addLine(

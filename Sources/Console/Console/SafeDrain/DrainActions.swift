@@ -16,7 +16,7 @@ enum DrainActions {
             rejection: {
                 $0.drainPhase.flatMap { $0.isOver ? "the operation has already ended" : nil }
             }
-        ) { $0.changeDrain { $0.cancel() } },
+        ) { $0.changeDrain { $0.stop(.canceled) } },
         Action(
             "drain.resume",
             "Retry the services that could not move",

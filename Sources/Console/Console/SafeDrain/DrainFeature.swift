@@ -7,11 +7,9 @@ import SwarmStore
 
 /// The safe drains that this console has started.
 struct DrainFeature: ConsoleFeature {
-    fileprivate(set) var all: [NodeID: SafeDrain] = [:]
-    /// The key or command that started each drain.
-    fileprivate(set) var origins: [NodeID: SafeText] = [:]
-    /// The node of each request that has no response yet.
-    fileprivate(set) var requests: [OperationID: NodeID] = [:]
+    fileprivate var tracked: [NodeID: TrackedOperation<SafeDrain>] = [:]
+
+    subscript(node: NodeID) -> OperationRunner<SafeDrain>? { tracked[node]?.runner }
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -33,13 +31,13 @@ extension ConsoleModel {
     // MARK: - User actions
 
     /// Starts a safe drain, or resumes one that an earlier console left unfinished.
-    mutating func beginSafeDrain(_ id: NodeID, parallelism: UInt64, origin: SafeText)
+    mutating func beginSafeDrain(_ id: NodeID, _ options: SafeDrain.Options, origin: SafeText)
         -> [ConsoleEffect]
     {
         guard let cluster, let node = cluster.store.node(id) else { return [] }
-        if drains.all[id]?.phase.isOver != false {
-            drains.all[id] = SafeDrain(node, parallelism: parallelism, in: cluster.store)
-            drains.origins[id] = origin
+        if drains[id]?.isOver != false {
+            let drain = SafeDrain(node, options, owner: owner, in: cluster.store)
+            drains.tracked[id] = TrackedOperation(drain, accepted: options.accepted, origin: origin)
         }
         return openText(.safeDrain(id)) + stepDrains()
     }
@@ -48,7 +46,10 @@ extension ConsoleModel {
     fileprivate mutating func reportInterruptedDrains(in cluster: ClusterState) {
         guard replay == nil else { return }
         let left = cluster.nodeOrder.compactMap { cluster.store.node($0) }
-            .filter { $0.marker?.kind == .drain }
+            .filter {
+                Claim(of: $0, in: cluster.store, now: cluster.snapshot.now)?.isInterruptedDrain
+                    == true
+            }
         guard let first = left.first else { return }
         let names = Amount.list(left.map(\.displayName))
         toast(
@@ -60,10 +61,10 @@ extension ConsoleModel {
     /// Modifies the drain on the visible page.
     mutating func changeDrain(_ change: (inout SafeDrain) -> Void) -> [ConsoleEffect] {
         guard case .text(let page) = pages.top.body, case .safeDrain(let id) = page.content,
-            var drain = drains.all[id]
+            var drain = drains.tracked[id]
         else { return [] }
-        change(&drain)
-        drains.all[id] = drain
+        change(&drain.runner.operation)
+        drains.tracked[id] = drain
         defer { refreshText() }
         return stepDrains()
     }
@@ -73,38 +74,30 @@ extension ConsoleModel {
         guard case .text(let page) = pages.top.body, case .safeDrain(let id) = page.content else {
             return nil
         }
-        return drains.all[id]?.phase
+        return drains[id]?.phase
     }
 
     // MARK: - Progress
 
     /// Runs the next step of each drain, if one is ready.
-    ///
-    /// Drains continue while the user views the history or freezes the display.
     fileprivate mutating func stepDrains() -> [ConsoleEffect] {
-        guard !drains.all.isEmpty, let cluster = history.past?.present ?? cluster else { return [] }
-        guard situation(in: cluster).standstill == nil else { return [] }
-        let now = cluster.now(at: self.now)
+        guard !drains.tracked.isEmpty, let snapshot = changeableSnapshot else { return [] }
         var effects: [ConsoleEffect] = []
         var hasChanged = false
-        for id in drains.all.keys.sorted() {
-            guard var drain = drains.all[id], !drain.phase.isOver else { continue }
-            let before = drain
-            let commands = drain.step(cluster.store, now: now)
-            drains.all[id] = drain
+        for id in drains.tracked.keys.sorted() {
+            guard var tracked = drains.tracked[id], !tracked.runner.isOver else { continue }
+            let before = tracked.runner.operation
+            effects += step(&tracked, snapshot, title: Self.title)
+            drains.tracked[id] = tracked
+            let drain = tracked.runner.operation
             hasChanged = hasChanged || !drain.looks(like: before)
-            for command in commands { effects.append(start(command, of: drain, in: cluster.store)) }
-            if drain.phase.isOver { reportEnd(of: drain) }
+            if drain.isOver { reportEnd(of: drain) }
         }
         if !effects.isEmpty || hasChanged { refreshText() }
         return effects
     }
 
-    private mutating func start(
-        _ command: ClusterCommand,
-        of drain: SafeDrain,
-        in store: Store
-    ) -> ConsoleEffect {
+    private static func title(of command: ClusterCommand, in drain: SafeDrain) -> LocalizedText {
         let step: LocalizedText =
             switch command {
             case .updateNode(_, _, let spec): LocalizedText(named: spec.availability.rawValue)
@@ -113,14 +106,7 @@ extension ConsoleModel {
             case .updateService(_, _, let spec): "restore \(spec.name)"
             default: ""
             }
-        let (effect, id) = start(
-            step: command,
-            title: "Safe drain of \(drain.name): \(step)",
-            origin: drains.origins[drain.node] ?? "",
-            in: store
-        )
-        drains.requests[id] = drain.node
-        return effect
+        return "Safe drain of \(drain.name): \(step)"
     }
 
     /// Passes a response to the drain that is waiting for it, and returns whether there was one.
@@ -128,19 +114,25 @@ extension ConsoleModel {
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> Bool {
-        guard let node = drains.requests.removeValue(forKey: id) else { return false }
-        let now = (history.past?.present ?? cluster)?.now(at: self.now) ?? .zero
-        drains.all[node]?.receive(result, now: now)
-        return true
+        let now = presentTime
+        for node in drains.tracked.keys {
+            let wasOver = drains[node]?.isOver
+            guard drains.tracked[node]?.receive(result, of: id, now: now) == true else { continue }
+            if wasOver == false, let drain = drains[node], drain.isOver {
+                reportEnd(of: drain.operation)
+            }
+            return true
+        }
+        return false
     }
 
     /// Abandons the drains in progress after the cluster is rewound to an earlier time.
     ///
     /// The drain may not have started at that time. If it had, starting it again resumes it.
     fileprivate mutating func leaveDrains() {
-        for id in drains.all.keys.sorted() where drains.all[id]?.phase.isOver == false {
-            drains.all[id]?.leave()
-            if let drain = drains.all[id] { reportEnd(of: drain) }
+        for id in drains.tracked.keys.sorted() where drains[id]?.isOver == false {
+            drains.tracked[id]?.runner.operation.leave()
+            if let drain = drains[id] { reportEnd(of: drain.operation) }
         }
     }
 
@@ -162,11 +154,16 @@ extension ConsoleModel {
 
     /// The time of the next step.
     ///
-    /// A drain in progress polls once per second.
+    /// A drain in progress polls once per second. One that waits for the user only keeps its lease.
     fileprivate var nextDrainStep: WallTime? {
-        drains.all.values.contains { !$0.phase.isOver && $0.phase != .held }
-            ? now + .seconds(1) : nil
+        let open = drains.tracked.values.map(\.runner).filter { !$0.isOver }
+        if open.contains(where: { !$0.needsDecision }) { return now + .seconds(1) }
+        return open.isEmpty || owner == nil ? nil : now + Lease.heartbeatInterval
     }
+}
+
+extension Claim {
+    fileprivate var isInterruptedDrain: Bool { kind == .drain && state == .interrupted }
 }
 
 extension ConsoleMessage {

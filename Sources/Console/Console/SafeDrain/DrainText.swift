@@ -7,7 +7,7 @@ import SwarmStore
 
 /// Renders the progress of a safe drain.
 struct DrainText {
-    let drain: SafeDrain
+    let drain: OperationRunner<SafeDrain>
     let width: Int
 
     func lines() -> [Line] {
@@ -87,8 +87,19 @@ struct DrainText {
     private var notes: [LocalizedText] {
         [
             "skep pauses the node, adds a temporary constraint to each service, and replaces "
-                + "\(drain.parallelism) of its tasks at a time. Each replacement starts first, "
+                + "\(drain.options.parallelism) of its tasks at a time. Each replacement starts first, "
                 + "except for services that write data."
         ]
+    }
+}
+
+extension TaskMove.State {
+    var symbol: Span {
+        switch self {
+        case .waiting: Span("  · ", .dim)
+        case .moving, .restoring(nil): Span("  … ", .progress)
+        case .moved: Span("  ✓ ", .ok)
+        case .restoring, .blocked: Span("  ✗ ", .bad)
+        }
     }
 }

@@ -2,8 +2,9 @@ package import Basics
 package import ClusterSession
 import Localization
 package import Operations
+import Scheduling
 package import SwarmModel
-import SwarmStore
+package import SwarmStore
 
 /// A risk of draining a node and then shutting it down.
 package struct DrainRisk: Hashable, Sendable {
@@ -33,7 +34,7 @@ package struct DrainRisk: Hashable, Sendable {
     /// Returns the dry run of a safe drain that continues past its obstacles, as it does once the
     /// user has accepted them.
     package static func dryRun(of node: Node, parallelism: UInt64) -> any ForecastScript {
-        SafeDrainDryRun(node.id, parallelism: parallelism, drainsAnyway: true)
+        SafeDrain.dryRun(of: node.id, parallelism: parallelism, accepting: RiskKind.allCases)
     }
 
     /// Returns the risks of a safe drain, given the forecast of ``dryRun(of:parallelism:)``.
@@ -43,32 +44,63 @@ package struct DrainRisk: Hashable, Sendable {
         forecast: Forecast
     ) -> [DrainRisk] {
         let store = snapshot.store
-        let blocking =
-            forecast.rejections.uniqued().map { "rejected by the cluster: \($0)" }
-            + forecast.obstacles
+        let services = replicatedServices(on: node, in: store)
+        // A forecast restarts paused updates, which can move the task that blocks the real drain.
+        let paused = services.compactMap { service in
+            MoveObstacle(pausing: service).map { "\(service.name): \($0.message)" }
+        }
+        let rejections = forecast.rejections.map { "rejected by the cluster: \($0)" }
+        let blocking = (rejections + forecast.obstacles + paused).uniqued()
         var risks = blocking.map { DrainRisk(RiskKind(message: $0), $0) }
         let reduced = Set(forecast.services.filter { $0.lowest < $0.before }.map(\.service))
-        let present = Set(
-            store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }.map(\.serviceID)
-        )
-        for service in store.services where present.contains(service.id) {
-            guard case .replicated = service.spec.mode else { continue }
-            // Read the volumes from the cluster, so that an incomplete forecast cannot hide them.
+        for service in services {
+            risks += [data(of: service, on: node, in: store)].compactMap(\.self)
             let data = DataUse(of: service, on: node.id, in: store)
-            if !data.localVolumes.isEmpty {
-                let names = Amount.list(data.localVolumes)
-                let message =
-                    data.localVolumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
-                let location = node.displayName
-                var risk = DrainRisk(.data, "\(service.name): \(message) behind on \(location)")
-                risk.fix = volumeMove(of: service, on: node.id, in: store)?.english
-                risks.append(risk)
-            }
             if !data.allowsOverlap, reduced.contains(service.id) {
                 risks.append(DrainRisk(.downtime, downtime(of: service, data)))
             }
         }
         return risks + quorum(without: node, snapshot.managers)
+    }
+
+    /// Returns the risk of disrupting an operation that uses the node.
+    package static func operations(
+        on node: Node,
+        in snapshot: ClusterSnapshot,
+        for requester: Claim.Kind = .drain
+    ) -> [DrainRisk] {
+        guard let refusal = Admission(snapshot, for: requester).refusal(ofUsing: node.id) else {
+            return []
+        }
+        var risk = DrainRisk(.operation, refusal.reason.english)
+        risk.fix = refusal.remedy.english
+        return [risk]
+    }
+
+    /// Returns the risks of the services that can start on another node without their volumes.
+    ///
+    /// These come from the cluster's state, so that an incomplete forecast cannot hide them.
+    package static func abandonedData(on node: Node, in store: Store) -> [DrainRisk] {
+        replicatedServices(on: node, in: store).filter { service in
+            let fit = TaskFit(service, in: store)
+            return store.nodes.contains { $0.id != node.id && fit.mismatch(with: $0) == nil }
+        }.compactMap { data(of: $0, on: node, in: store) }
+    }
+
+    static func replicatedServices(on node: Node, in store: Store) -> [Service] {
+        let tasks = store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }
+        let present = Set(tasks.map(\.serviceID))
+        return store.services.filter { $0.isReplicated && present.contains($0.id) }
+    }
+
+    private static func data(of service: Service, on node: Node, in store: Store) -> DrainRisk? {
+        let volumes = DataUse(of: service, on: node.id, in: store).localVolumes
+        guard !volumes.isEmpty else { return nil }
+        let names = Amount.list(volumes)
+        let message = volumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
+        var risk = DrainRisk(.data, "\(service.name): \(message) behind on \(node.displayName)")
+        risk.fix = volumeMove(of: service, on: node.id, in: store)?.english
+        return risk
     }
 
     /// Suggests the command that moves a service together with its volumes, if it can.
@@ -106,7 +138,7 @@ package struct DrainRisk: Hashable, Sendable {
     private static func downtime(of service: Service, _ data: DataUse) -> String {
         let reason =
             service.spec.labels[DataUse.overlapLabel] == nil
-            ? "it writes to \(Amount.list(data.localVolumes + data.sharedMounts))"
+            ? "it writes to \(Amount.list(data.writtenMounts))"
             : "its label \(DataUse.overlapLabel) forbids overlapping tasks"
         return service.spec.mode.replicas == 1
             ? "\(service.name) will be down until its replacement starts, because \(reason)"
@@ -125,6 +157,12 @@ extension ClusterSnapshot {
     /// - Throws: An error if no node or more than one node matches.
     package func node(called word: String, at now: WallTime) throws(CommandRejection) -> Node {
         try NameResolver(cluster: ClusterState(self, receivedAt: now)).node(word)
+    }
+
+    /// Finds a service by ID, name or a unique prefix of either.
+    package func service(called word: String, at now: WallTime) throws(CommandRejection) -> Service
+    {
+        try NameResolver(cluster: ClusterState(self, receivedAt: now)).service(word)
     }
 }
 

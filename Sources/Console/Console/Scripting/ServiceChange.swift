@@ -24,9 +24,15 @@ package struct ServiceChange: Sendable {
     /// A description of the change, as the dialog shows it.
     package let details: [String]
 
-    package init(_ kind: Kind, of id: ServiceID, in snapshot: ClusterSnapshot) {
+    package init(
+        _ kind: Kind,
+        of id: ServiceID,
+        by author: String? = nil,
+        in snapshot: ClusterSnapshot
+    ) {
         let received = snapshot.wallTime(of: snapshot.now)
-        let cluster = ClusterState(snapshot, receivedAt: received)
+        var cluster = ClusterState(snapshot, receivedAt: received)
+        cluster.author = author
         let (change, input): (Change, String) =
             switch kind {
             case .scale(let replicas): (.scale(id), "\(replicas)")

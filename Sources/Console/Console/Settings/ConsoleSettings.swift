@@ -25,6 +25,8 @@ package struct ConsoleSettings: Hashable, Sendable {
     package var startScreen: String
     /// The skep version, shown in the header and the help.
     package var version: String
+    /// The user and the machine, which other operators see as the owner of an operation.
+    package var author: String?
     package var aliases: [CommandAlias] = []
     /// The Docker contexts that can be opened in a tab.
     package var contexts: [String] = []

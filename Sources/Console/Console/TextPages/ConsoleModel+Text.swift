@@ -191,7 +191,7 @@ extension ConsoleModel {
                 width: layout.logArea.columns
             ).lines()
         case .safeDrain(let id):
-            guard let drain = drains.all[id] else { return }
+            guard let drain = drains[id] else { return }
             page.lines = DrainText(drain: drain, width: layout.logArea.columns).lines()
         case .rebalance:
             guard let cluster, let rebalance = rebalances.last else { return }

@@ -7,6 +7,8 @@ package struct ComposeStack: Hashable, Sendable {
     package struct Service: Hashable, Sendable {
         package let name: String
         package let location: FileLocation
+        /// The location of the placement constraints, if the service has any.
+        package let constraintsLocation: FileLocation?
         /// The names in `depends_on`.
         package let dependencies: [String]
     }
@@ -21,7 +23,12 @@ package struct ComposeStack: Hashable, Sendable {
     /// The services, sorted by name.
     package var services: [Service] {
         file.services.sorted { $0.key < $1.key }.map {
-            Service(name: $0.key, location: $0.value.location, dependencies: $0.value.dependencies)
+            Service(
+                name: $0.key,
+                location: $0.value.location,
+                constraintsLocation: $0.value.locations["deploy.placement.constraints"],
+                dependencies: $0.value.dependencies
+            )
         }
     }
 }

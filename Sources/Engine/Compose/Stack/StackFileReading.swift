@@ -95,6 +95,8 @@ struct StackFileReading {
         service.dependencies = try fields.texts("depends_on") ?? []
         let keys = fields.fields.entries + (fields.node("networks")?.mapping?.entries ?? [])
         service.locations = Dictionary(keys.map { ($0.key, $0.keyLocation) }) { first, _ in first }
+        let placement = fields.node("deploy")?.mapping?["placement"]?.mapping
+        service.locations["deploy.placement.constraints"] = placement?["constraints"]?.location
         return service
     }
 

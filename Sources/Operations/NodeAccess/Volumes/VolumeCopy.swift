@@ -1,116 +1,42 @@
-package import Basics
+import Basics
 import ClusterSession
 import EngineClient
 import NodeCalls
 package import Operations
-package import SwarmModel
+import SwarmModel
 import SwarmStore
 
 /// Copies a service's volumes between two engines, through containers that are never started.
 package struct VolumeCopy: Sendable {
-    package struct Estimate: Sendable {
-        /// The total size, or `nil` if the engine cannot measure it.
-        package let bytes: Int64?
-        /// The bytes per second of a short read, or `nil` if no task was running to read from.
-        package let rate: Double?
-    }
-
     package enum Stage: Sendable { case copying, verifying }
 
     /// The label of the container and of the new volumes, whose value identifies one attempt.
-    private static let label = "skep.volume-move"
+    static let label = "skep.volume-move"
     private static let directory = "/skep-volumes"
 
-    private let engines: NodeEngines
-    private let plan: VolumeMovePlan
+    let engines: NodeEngines
+    let plan: VolumeMovePlan
     private let owner: String
 
     package init(_ plan: VolumeMovePlan, owner: String, engines: NodeEngines) {
-        (self.plan, self.owner, self.engines) = (plan, owner, engines)
+        self.plan = plan
+        self.owner = owner
+        self.engines = engines
     }
 
-    private var image: String { plan.service.spec.task.container.image }
-    private static func containerName(_ service: ServiceID) -> String { "skep-move-\(service)" }
+    var image: String { plan.service.spec.task.container.image }
+    static func containerName(_ service: ServiceID) -> String { "skep-move-\(service)" }
 
-    private func engine(_ node: Node) async throws(EngineError) -> EngineConnection {
+    func engine(_ node: Node) async throws(EngineError) -> EngineConnection {
         var engine = try await engines.engine(of: node.id)
         // Some storage drivers copy the image for each container.
         engine.give(.seconds(120))
         return engine
     }
 
-    private static func rejection(_ message: String) -> EngineError {
+    static func rejection(_ message: String) -> EngineError {
         EngineError(status: 409, message: message)
     }
-
-    // MARK: - Before the service stops
-
-    /// Checks both engines, without changing anything.
-    package func inspect() async throws(EngineError) -> Estimate {
-        let (source, target) = (try await engine(plan.source), try await engine(plan.target))
-        let unfinished = try await Self.unfinishedAttempt(of: plan.service.id, on: target)
-        for name in plan.volumes {
-            guard let volume = try await source.volume(name) else {
-                throw Self.rejection("\(plan.source.displayName) has no volume \(name)")
-            }
-            guard volume["Driver"]?.text == "local", volume["Options"]?.members.isEmpty ?? true
-            else {
-                throw Self.rejection(
-                    "volume \(name) has a driver or mount options, so Docker does not store its data"
-                )
-            }
-            if let existing = try await target.volume(name),
-                unfinished == nil || existing.attempt != unfinished
-            {
-                throw existsError(name)
-            }
-        }
-        let sizes = try? await DiskUsageReader(engine: source).volumeSizes()
-        let known = plan.volumes.compactMap { sizes?[$0] }
-        let bytes = known.count == plan.volumes.count ? known.reduce(0, +) : nil
-        if let bytes, let usage = try? await DiskUsageReader(engine: target).diskUsage(),
-            let space = await DiskReader(engine: target).space(usage, runsCommands: true),
-            space.free < bytes
-        {
-            throw Self.rejection(
-                "the copy needs \(bytes >> 20) MiB, but \(plan.target.displayName) has \(space.free >> 20) MiB free. Run skep prune."
-            )
-        }
-        return Estimate(bytes: bytes, rate: await sampleRate())
-    }
-
-    private func existsError(_ name: String) -> EngineError {
-        Self.rejection(
-            "\(plan.target.displayName) already has a volume \(name), which skep never overwrites. "
-                + "If you do not need its data, run docker volume rm \(name) on that node."
-        )
-    }
-
-    /// Reads from a running task's volume for a second, as `docker cp` would.
-    private func sampleRate() async -> Double? {
-        let tasks = await engines.session.snapshot().store.tasks(of: plan.service.id)
-        let mounts = plan.service.spec.task.container.mounts
-        guard let task = tasks.first(where: { $0.state == .running }),
-            let path = mounts.first(where: { plan.volumes.contains($0.source) })?.target,
-            let (engine, container) = try? await engines.container(of: task.id),
-            let stream = try? await engine.stream(.archive(.get, of: container, path: path))
-        else { return nil }
-        let start = ContinuousClock.now
-        var (bytes, pieces) = (0, stream.makeAsyncIterator())
-        while .now - start < .seconds(1), let piece = try? await pieces.next() {
-            bytes += piece.count
-        }
-        return bytes == 0 ? nil : Double(bytes) / ((.now - start) / .seconds(1))
-    }
-
-    /// Pulls the service's image on both nodes, so that no pull extends the downtime.
-    package func pullImage() async throws(EngineError) {
-        for node in [plan.source, plan.target] {
-            try await engines.ensureImage(image, on: try await engine(node))
-        }
-    }
-
-    // MARK: - While the service is stopped
 
     /// Copies and verifies the volumes, and returns the number of bytes and of files.
     package func run(report: (Stage, _ bytes: Int64) -> Void) async throws -> (
@@ -118,10 +44,7 @@ package struct VolumeCopy: Sendable {
     ) {
         let (source, target) = (try await engine(plan.source), try await engine(plan.target))
         try await requireUnused(on: source)
-        try await Self.removeUnfinished(of: plan.service.id, volumes: plan.volumes, on: target)
-        for name in plan.volumes where try await target.volume(name) != nil {
-            throw existsError(name)
-        }
+        try await clear(target)
         var labels: [[String: String]] = []
         for name in plan.volumes {
             let own = try await source.volume(name)?["Labels"]?.members ?? []
@@ -150,8 +73,21 @@ package struct VolumeCopy: Sendable {
         }
     }
 
+    /// Removes the copies that earlier moves left on the target.
+    private func clear(_ target: EngineConnection) async throws(EngineError) {
+        let obsolete = try await obsoleteCopies(on: target)
+        await target.removeContainer(Self.containerName(plan.service.id))
+        for copy in obsolete {
+            // Swarm keeps the stopped containers of old tasks, which prevent the removal.
+            for container in copy.containers { await target.removeContainer(container) }
+            try await target.removeVolume(copy.volume)
+        }
+    }
+
     private typealias End = (engine: EngineConnection, container: String)
 
+    /// The checksum compares what the two engines return. An engine leaves out, without an error, any
+    /// entry that it cannot list (go-archive: archive.go, `Tarballer.Do`).
     private func copy(from source: End, to target: End, _ report: (Stage, Int64) -> Void)
         async throws
         -> (bytes: Int64, entries: Int)
@@ -225,86 +161,48 @@ package struct VolumeCopy: Sendable {
     }
 
     private func requireUnused(on engine: EngineConnection) async throws(EngineError) {
-        let request = EngineRequest(
-            .get,
-            "/containers/json",
-            query: [EngineRequest.filters(["volume": plan.volumes])]
-        )
-        guard let user = try await engine.json(request).elements.first else { return }
-        let name = user["Names"]?.elements.first?.text?.trimmingPrefix("/") ?? ""
+        guard
+            let user = try await engine.containers(using: plan.volumes, includesStopped: false)
+                .first
+        else { return }
         throw Self.rejection(
-            "container \(name) on \(plan.source.displayName) still uses the volume. Stop it first."
+            "container \(user.containerName) on \(plan.source.displayName) still uses the volume. Stop it first."
         )
-    }
-
-    // MARK: - Cleanup
-
-    /// Removes the copy that this attempt made, which the service must never have used.
-    package func discard() async throws(EngineError) {
-        let target = try await engine(plan.target)
-        if try await Self.unfinishedAttempt(of: plan.service.id, on: target) == owner {
-            await target.removeContainer(Self.containerName(plan.service.id))
-        }
-        try await target.removeVolumes(plan.volumes, of: owner)
-    }
-
-    /// Removes the containers and the incomplete copies that an interrupted move left on a node.
-    package static func removeLeftovers(of service: Service, on node: NodeID, engines: NodeEngines)
-        async throws(EngineError)
-    {
-        let volumes = service.spec.task.container.mounts.filter(\.isNamedVolume)
-        try await removeUnfinished(
-            of: service.id,
-            volumes: volumes.map(\.source),
-            on: try await engines.engine(of: node)
-        )
-    }
-
-    private static func removeUnfinished(
-        of service: ServiceID,
-        volumes: [String],
-        on engine: EngineConnection
-    )
-        async throws(EngineError)
-    {
-        guard let attempt = try await unfinishedAttempt(of: service, on: engine) else { return }
-        await engine.removeContainer(containerName(service))
-        try await engine.removeVolumes(volumes, of: attempt)
-    }
-
-    private static func unfinishedAttempt(of service: ServiceID, on engine: EngineConnection)
-        async throws(EngineError) -> String?
-    {
-        try await engine.jsonIfFound(
-            EngineRequest(.get, "/containers/\(containerName(service))/json")
-        )?["Config"]?.attempt
-    }
-
-    fileprivate static func attempt(in object: JSONValue) -> String? {
-        object["Labels"]?[label]?.text
     }
 }
 
 extension JSONValue {
-    fileprivate var attempt: String? { VolumeCopy.attempt(in: self) }
+    /// The move that created a volume or a container's config.
+    var attempt: String? { self["Labels"]?[VolumeCopy.label]?.text }
+    /// The name of an entry in the list of containers.
+    var containerName: Substring { self["Names"]?.elements.first?.text?.trimmingPrefix("/") ?? "" }
 }
 
 extension EngineRequest {
-    fileprivate static func archive(_ method: Method, of container: String, path: String) -> Self {
+    static func archive(_ method: Method, of container: String, path: String) -> Self {
         EngineRequest(method, "/containers/\(container)/archive", query: [("path", path)])
     }
 }
 
 extension EngineConnection {
-    fileprivate func volume(_ name: String) async throws(EngineError) -> JSONValue? {
+    func volume(_ name: String) async throws(EngineError) -> JSONValue? {
         try await jsonIfFound(EngineRequest(.get, "/volumes/\(EngineRequest.escaped(name))"))
     }
 
-    /// Removes the volumes that one attempt created, which never include the source.
-    fileprivate func removeVolumes(_ names: [String], of attempt: String) async throws(EngineError)
-    {
-        for name in names where try await volume(name)?.attempt == attempt {
+    func removeVolume(_ name: String) async throws(EngineError) {
+        do throws(EngineError) {
             _ = try await send(EngineRequest(.delete, "/volumes/\(EngineRequest.escaped(name))"))
+        } catch {
+            guard error.status == 404 else { throw error }
         }
+    }
+
+    func containers(using volumes: [String], includesStopped: Bool) async throws(EngineError)
+        -> [JSONValue]
+    {
+        let query = [
+            EngineRequest.filters(["volume": volumes]), ("all", includesStopped ? "1" : "0"),
+        ]
+        return try await json(EngineRequest(.get, "/containers/json", query: query)).elements
     }
 }

@@ -11,6 +11,11 @@ package struct RestorePlan: Sendable {
         package var runsJobs = false
         /// The IDs of networks that snapshots do not list, such as `host`.
         package var networks: [String: NetworkID] = [:]
+        package var accepted: [RiskAcceptance] = []
+        /// Whether to drop the requirements for platforms and generic resources.
+        ///
+        /// A rehearsal does that if the backup does not describe its nodes' hardware.
+        package var ignoresHardware = false
 
         package init() {}
     }
@@ -34,27 +39,24 @@ package struct RestorePlan: Sendable {
     package private(set) var items: [Item] = []
     /// The objects that services need and that the restore cannot create, such as `secret db`.
     package private(set) var missing: [String] = []
+    /// One entry for each service that would start without its data.
+    package private(set) var refusals: [Refusal] = []
 
-    private let backup: SwarmBackup
-    private let store: Store
-    private let options: Options
+    let backup: SwarmBackup
+    let store: Store
+    let options: Options
 
     package init(_ backup: SwarmBackup, _ options: Options, in store: Store, now: Moment)
         throws(SwarmBackup.Invalid)
     {
-        (self.backup, self.store, self.options) = (backup, store, options)
+        self.backup = backup
+        self.store = store
+        self.options = options
         addSettings()
         for node in backup.nodes where !node.labels.isEmpty { addLabels(of: node) }
-        for network in backup.networks { add(network) }
-        for config in backup.configs {
-            guard let stored = store.config(named: config.name), stored.name == config.name else {
-                add("config", config.name, .create, .createConfig(config))
-                continue
-            }
-            if stored.spec.data != config.data {
-                add("config", config.name, .keep, note: "exists with other data")
-            }
-        }
+        for node in backup.nodes { addAvailability(of: node) }
+        addNetworks()
+        for config in backup.configs { add(config) }
         for service in backup.services { try add(service, now: now) }
         missing = Set(missing).sorted()
     }
@@ -69,7 +71,7 @@ package struct RestorePlan: Sendable {
         return first.isEmpty ? items.compactMap(\.command) : first
     }
 
-    private mutating func add(
+    mutating func add(
         _ kind: String,
         _ name: String,
         _ action: Item.Action,
@@ -103,7 +105,7 @@ package struct RestorePlan: Sendable {
     }
 
     /// Finds a saved node by its ID, or else by its hostname if that is unique in both swarms.
-    private func counterpart(of saved: SwarmBackup.SavedNode) -> Node? {
+    func counterpart(of saved: SwarmBackup.SavedNode) -> Node? {
         if let node = NodeID(saved.id).flatMap({ store.node($0) }),
             node.description.hostname == saved.hostname
         {
@@ -142,40 +144,40 @@ package struct RestorePlan: Sendable {
         }
     }
 
-    private mutating func add(_ network: NetworkSpec) {
-        guard id(.network, network.name) == nil,
-            !network.ingress || !store.networks.contains(where: \.spec.ingress)
+    /// Draining a node would stop its tasks, so a restore only reports the difference.
+    private mutating func addAvailability(of saved: SwarmBackup.SavedNode) {
+        guard let availability = saved.availability, availability != .active,
+            let node = counterpart(of: saved), node.userAvailability != availability
         else { return }
-        guard !network.isNodeLocal else {
-            return add(
-                "network",
-                network.name,
-                .skip,
-                note: "a \(network.driverName) network must be created on the nodes"
-            )
+        let note = "its availability was \(availability.rawValue), which is not restored"
+        add("node", saved.hostname, .keep, note: note)
+    }
+
+    private mutating func add(_ config: ConfigSpec) {
+        if let stored = store.config(named: config.name), stored.name == config.name {
+            // skep keeps its own state in the labels of some configs.
+            func settings(_ spec: ConfigSpec) -> [String: String] {
+                spec.labels.filter { !$0.key.hasPrefix("skep.") }
+            }
+            if stored.spec.data != config.data {
+                add("config", config.name, .keep, note: "exists with other data")
+            } else if settings(stored.spec) != settings(config)
+                || stored.spec.templating != config.templating
+            {
+                add("config", config.name, .keep, note: "exists with other labels or templating")
+            }
+            return
         }
-        let taken = store.networks.flatMap { $0.subnets + $0.spec.subnets }.compactMap {
-            InternetSubnet($0.subnet)
+        if let node = VolumeRecord.missingHome(of: config, in: store) {
+            return add("config", config.name, .skip, note: "the swarm has no node \(node)")
         }
-        let addresses = store.nodes.compactMap { InternetAddress($0.status.address) }
-        let conflict = network.subnets.compactMap { InternetSubnet($0.subnet) }.first { subnet in
-            taken.contains(where: subnet.overlaps) || addresses.contains(where: subnet.contains)
-        }
-        var spec = network
-        if conflict != nil { spec.subnets = [] }
-        add(
-            "network",
-            spec.name,
-            .create,
-            .createNetwork(spec),
-            note: conflict.map { "gets a new subnet, because \($0) is in use" } ?? ""
-        )
+        add("config", config.name, .create, .createConfig(config))
     }
 
     // MARK: - Services
 
     /// Looks up an object by its exact name, because the store also accepts ID prefixes.
-    private func id(_ kind: JSONValue.Reference, _ name: String) -> String? {
+    func id(_ kind: JSONValue.Reference, _ name: String) -> String? {
         switch kind {
         case .network:
             (store.network(named: name).flatMap { $0.name == name ? $0.id : nil }
@@ -217,6 +219,11 @@ package struct RestorePlan: Sendable {
                 }), let new = counterpart(of: old)
             else { return constraint }
             return constraint.dropLast(old.id.count) + new.id.description
+        }
+        if options.ignoresHardware {
+            spec.task.placement.platforms = []
+            spec.task.placement.constraints.removeAll { $0.contains("node.platform.") }
+            spec.task.resources.reservations.generic = []
         }
         return spec
     }
@@ -264,14 +271,19 @@ package struct RestorePlan: Sendable {
                 $0.action == .create && $0.kind == object.kind && $0.name == object.name
             }
         }.map { "\($0.kind) \($0.name)" }
+        let placement = RestoredPlacement(of: spec, self)
+        refusals += [placement.refusal].compactMap(\.self)
+        var notes = [placement.note].compactMap(\.self)
         let lost = json.paths(missingIn: try? JSONValue(encoding: spec))
+        if !lost.isEmpty {
+            notes.append("without \(lost.joined(separator: ", ")), which this skep cannot send")
+        }
         add(
             "service",
             spec.name,
             .create,
-            unresolved.isEmpty ? .createService(spec) : nil,
-            note: lost.isEmpty
-                ? "" : "without \(lost.joined(separator: ", ")), which this skep cannot send"
+            unresolved.isEmpty ? .createService(placement.spec) : nil,
+            note: notes.joined(separator: "; ")
         )
     }
 

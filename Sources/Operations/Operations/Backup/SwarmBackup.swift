@@ -49,6 +49,11 @@ package struct SwarmBackup: Codable, Sendable {
         package let nanoCPUs: Int64
         package let memoryBytes: Int64
         package let engineLabels: [String: String]
+        // Backups of release `6b996cd2` do not have the following fields.
+        let availability: NodeAvailability?
+        package let platform: Platform?
+        package let genericResources: [GenericResource]?
+        package let plugins: [EnginePlugin]?
     }
 
     package struct SavedService: Encodable, Sendable {
@@ -76,12 +81,14 @@ package struct SwarmBackup: Codable, Sendable {
     /// The names of the secrets and volumes, whose contents the backup does not have.
     package let secrets: [String]
     package let volumes: [String]
+    /// For each service with local volumes, the ID of the node of each replica.
+    let volumeNodes: [String: [String]]?
     /// The services that had no spec in the file.
     package private(set) var damage: [BackupRepair.Damage] = []
 
     private enum CodingKeys: CodingKey {
         case version, createdAt, settings, hadAutolock, nodes, networks, configs, services
-        case secrets, volumes
+        case secrets, volumes, volumeNodes
     }
 
     /// - Parameters:
@@ -104,43 +111,48 @@ package struct SwarmBackup: Codable, Sendable {
                 labels: node.spec.labels.filter { !$0.key.hasPrefix("skep.") },
                 nanoCPUs: node.description.resources.nanoCPUs,
                 memoryBytes: node.description.resources.memoryBytes,
-                engineLabels: node.description.engineLabels
+                engineLabels: node.description.engineLabels,
+                availability: node.userAvailability,
+                platform: node.description.platform,
+                genericResources: node.description.resources.generic,
+                plugins: node.description.plugins
             )
         }
-        networks = store.networks.map { network in
-            var spec = network.spec
-            // Each swarm assigns its own VXLAN IDs.
-            spec.driver.options = spec.driver.options.filter { !$0.key.hasSuffix(".vxlanid_list") }
-            return spec
-        }
+        networks = store.networks.map(\.spec.portable)
         configs = store.configs.filter {
             !ReleaseRecord.isRecord($0) && !DeploymentRecord.isRecord($0)
                 && $0.name != MaintenanceRecord.configName
         }.map(\.spec)
-        services = try store.services.map { service in
-            let releases = try ReleaseHistory(of: service, in: store, now: now).releases.map {
-                release in
-                var json = try JSONValue(encoding: release)
-                json["spec"] = json["spec"]?.replacingIDsWithNames(in: store)
-                json["startedAt"] = nil
-                return json
-            }
-            let raw = try specs[service.id] ?? JSONValue(encoding: service.spec)
-            let spec = try raw.changed(as: ServiceSpec.self) { spec in
-                // The engine's spec can be newer than the store's, and have another marker.
-                var latest = service
-                latest.spec = spec
-                spec = latest.userSpec
-            }
-            return SavedService(
-                spec: spec.replacingIDsWithNames(in: store),
-                releases: releases.count > 1 ? releases : []
-            )
+        services = try store.services.map {
+            try SavedService($0, specs[$0.id], in: store, now: now)
         }
+        let homes = store.services.map { ($0.name, Self.volumeNodes(of: $0, in: store)) }
+        volumeNodes = Dictionary(homes.filter { !$0.1.isEmpty }) { first, _ in first }
         secrets = store.secrets.map(\.name).sorted()
         let mounts = store.services.flatMap(\.spec.task.container.mounts)
         volumes = Set(mounts.filter(\.isNamedVolume).map(\.source))
             .sorted()
+    }
+
+    private static func volumeNodes(of service: Service, in store: Store) -> [String] {
+        guard service.isReplicated, !service.spec.namedVolumes.isEmpty else { return [] }
+        // A replica that is stopped or pending has its data where it last ran.
+        let slots = store.slotKeys(of: service.id).compactMap { slot in
+            let tasks = store.tasks(of: service.id, in: slot).filter { $0.desiredState != .remove }
+            let started =
+                tasks.last { $0.state == .running } ?? tasks.last { $0.status.container != nil }
+            return tasks.contains(where: \.isDesired) ? started?.nodeID : nil
+        }
+        var nodes = slots
+        if let marker = service.spec.marker, marker.kind.isPin, let node = marker.node,
+            marker.kind == .volume || slots.isEmpty
+        {
+            nodes = [node]
+        }
+        return nodes.filter {
+            !DataUse.namedLocalVolumes(of: service.spec, on: $0, in: store).isEmpty
+        }
+        .map(\.description).sorted()
     }
 
     package init(json bytes: [UInt8]) throws(Invalid) {
@@ -185,80 +197,47 @@ package struct SwarmBackup: Codable, Sendable {
     }
 }
 
+extension NetworkSpec {
+    /// The spec without the VXLAN IDs, which each swarm assigns itself.
+    var portable: NetworkSpec {
+        var spec = self
+        spec.driver.options = driver.options.filter { !$0.key.hasSuffix(".vxlanid_list") }
+        return spec
+    }
+}
+
+extension SwarmBackup.SavedService {
+    /// Saves a service without temporary changes, and a canary as its last approved release.
+    fileprivate init(_ service: Service, _ engineSpec: JSONValue?, in store: Store, now: Moment)
+        throws
+    {
+        var releases = ReleaseHistory(of: service, in: store, now: now).releases
+        let approved = service.approvedRelease(in: store, now: now)
+        if let approved {
+            releases.removeAll { $0.number > approved.target.number }
+            for index in releases.indices.suffix(1) { releases[index].spec = approved.spec }
+        }
+        let history = try releases.map { release in
+            var json = try JSONValue(encoding: release)
+            json["spec"] = json["spec"]?.replacingIDsWithNames(in: store)
+            json["startedAt"] = nil
+            return json
+        }
+        let raw = try engineSpec ?? JSONValue(encoding: service.spec)
+        let spec = try raw.changed(as: ServiceSpec.self) { spec in
+            // The engine's spec can be newer than the store's, and have another marker.
+            var latest = service
+            latest.spec = spec
+            spec = approved?.spec ?? latest.userSpec
+        }
+        self.init(
+            spec: spec.replacingIDsWithNames(in: store),
+            releases: history.count > 1 ? history : []
+        )
+    }
+}
+
 extension SwarmBackup.SavedService: Decodable {
     /// A decoder cannot return raw JSON, so ``SwarmBackup/init(json:)`` fills in the values.
     package init(from decoder: any Decoder) { self.init(spec: .null, releases: []) }
-}
-
-// References inside an Engine API service spec.
-extension JSONValue {
-    enum Reference: String, CaseIterable {
-        case network, secret, config
-
-        fileprivate var listPath: [String] {
-            self == .network
-                ? ["TaskTemplate", "Networks"]
-                : ["TaskTemplate", "ContainerSpec", self == .secret ? "Secrets" : "Configs"]
-        }
-
-        fileprivate var keys: (id: String, name: String) {
-            switch self {
-            case .network: ("Target", "Target")
-            case .secret: ("SecretID", "SecretName")
-            case .config: ("ConfigID", "ConfigName")
-            }
-        }
-    }
-
-    fileprivate func replacingIDsWithNames(in store: Store) -> JSONValue {
-        replacingIDsWithNames { NetworkID($0).flatMap { store.network($0)?.name } }
-    }
-
-    func replacingIDsWithNames(networkName: (String) -> String?) -> JSONValue {
-        replacingReferences { kind, target in kind == .network ? networkName(target) ?? target : nil
-        }
-    }
-
-    /// Sets the ID of each reference to the result for its name, or removes the ID for `nil`.
-    func replacingReferences(_ id: (Reference, String) -> String?) -> JSONValue {
-        Reference.allCases.reduce(self) { spec, kind in
-            spec.mappingElements(at: kind.listPath[...]) { element in
-                var element = element
-                element[kind.keys.id] = id(kind, element[kind.keys.name]?.text ?? "").map {
-                    .string($0)
-                }
-                return element
-            }
-        }
-    }
-
-    private func mappingElements(at path: ArraySlice<String>, _ change: (JSONValue) -> JSONValue)
-        -> JSONValue
-    {
-        guard let key = path.first else { return .array(elements.map(change)) }
-        var copy = self
-        if let inner = self[key], inner != .null {
-            copy[key] = inner.mappingElements(at: path.dropFirst(), change)
-        }
-        return copy
-    }
-
-    /// The paths of the values that are set here and missing in `other`.
-    func paths(missingIn other: JSONValue?, prefix: String = "") -> [String] {
-        switch self {
-        case .object(let members):
-            members.flatMap {
-                $0.value.paths(
-                    missingIn: other?[$0.key],
-                    prefix: prefix.isEmpty ? $0.key : "\(prefix).\($0.key)"
-                )
-            }
-        case .array(let elements):
-            elements.enumerated().flatMap {
-                $1.paths(missingIn: other?.elements.dropFirst($0).first, prefix: prefix)
-            }
-        case .null, false, 0, "": []
-        default: other == nil ? [prefix] : []
-        }
-    }
 }

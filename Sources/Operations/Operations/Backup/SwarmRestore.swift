@@ -1,6 +1,7 @@
-package import Basics
+import Basics
+package import ClusterSession
 package import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 /// Restores a backup by sending the commands of its ``RestorePlan`` until none are left.
 ///
@@ -12,22 +13,37 @@ package struct SwarmRestore: ClusterOperation {
     /// The number of objects that are still to be restored.
     package private(set) var remaining = 0
 
+    /// The services that are still pinned to their volumes, because they are not running yet.
+    package private(set) var pinned: [String] = []
+
     private let backup: SwarmBackup
     private let options: RestorePlan.Options
-    private var gate = CommandGate()
+    private var lastError: String?
+    private var waitingSince: Moment?
     /// The number of consecutive steps that have not reduced ``remaining``.
     private var stalls = 0
     private static let stallLimit = 10
+    /// How long the restore waits for pinned services to start.
+    private static let startTimeout = Duration.seconds(30)
 
     package init(_ backup: SwarmBackup, _ options: RestorePlan.Options) {
         self.backup = backup
         self.options = options
     }
 
-    package var lastError: String? { gate.lastError }
+    package var claim: Claim.Kind? { .pin }
+    package var obstacles: [String] { [failure].compactMap(\.self) }
 
-    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
-        guard !isOver, gate.isOpen(store, now: now) else { return [] }
+    package var status: String {
+        remaining > 0 || pinned.isEmpty
+            ? "restore: objects left: \(remaining)"
+            : "restore: waiting for \(pinned.joined(separator: ", ")) to start"
+    }
+
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        guard !isOver else { return [] }
+        let (store, now) = (snapshot.store, snapshot.now)
+        if waitingSince != nil { return unpin(in: store, now: now) }
         let plan: RestorePlan
         do { plan = try RestorePlan(backup, options, in: store, now: now) } catch {
             return fail(error.description)
@@ -35,28 +51,41 @@ package struct SwarmRestore: ClusterOperation {
         guard plan.missing.isEmpty else {
             return fail("these do not exist: \(plan.missing.joined(separator: ", "))")
         }
+        if let refusal = plan.refusals.first { return fail(refusal.message) }
         let left = plan.items.filter { $0.action == .create || $0.action == .update }
         stalls = left.count == remaining ? stalls + 1 : 0
         remaining = left.count
-        guard let first = left.first else {
-            isOver = true
-            return []
-        }
+        guard let first = left.first else { return unpin(in: store, now: now) }
         guard stalls < Self.stallLimit else {
             return fail(
                 "cannot restore \(first.kind) \(first.name): \(lastError ?? "the swarm does not show the change")"
             )
         }
-        return gate.send(plan.commands, now: now)
+        return plan.commands
     }
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
-        if case .failure(let error) = result, error.isTransient { stalls = 0 }
+    /// Removing a constraint replaces no running task (UPD-2).
+    private mutating func unpin(in store: Store, now: Moment) -> [ClusterCommand] {
+        let since = waitingSince ?? now
+        waitingSince = since
+        let services = store.services.filter { $0.spec.marker?.kind == .restore }
+        pinned = services.map(\.name)
+        isOver = services.isEmpty || now - since >= Self.startTimeout
+        guard !isOver else { return [] }
+        return services.filter(store.hasLeftoverMarker).map { $0.updating(to: $0.userSpec) }
     }
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>) {
+        guard case .failure(let error) = result else { return }
+        lastError = error.message
+        if error.isTransient { stalls = 0 }
+    }
+
+    package mutating func stop(_ reason: StopReason) { _ = fail(reason.description) }
 
     private mutating func fail(_ reason: String) -> [ClusterCommand] {
-        (failure, isOver) = (reason, true)
+        failure = reason
+        isOver = true
         return []
     }
 }

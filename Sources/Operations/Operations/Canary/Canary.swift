@@ -19,7 +19,7 @@ package struct Canary: Sendable {
 
     /// Identifies one step of one canary.
     package struct StepID: Hashable, Sendable {
-        let members: [String]
+        package let members: [String]
         let starts: [UInt64]
         package let step: Int
     }

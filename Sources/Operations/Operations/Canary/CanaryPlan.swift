@@ -117,6 +117,10 @@ package struct RolloutOptions: Hashable, Sendable {
     package var isAtomic = false
     /// Whether to take over from another deployment of the stack that is still running.
     package var isForced = false
+    /// The risks that the user has accepted.
+    package var accepted: [RiskAcceptance] = []
+    /// The process that deploys.
+    package var owner: OperationOwner?
 
     package init() {}
 

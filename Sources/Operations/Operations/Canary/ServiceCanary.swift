@@ -13,6 +13,7 @@ package struct CanaryState: Hashable, Codable, Sendable {
     /// The highest version of the service's tasks at the start, which separates the failures of an
     /// earlier attempt.
     let since: UInt64
+    var startedBy: OperationOwner?
     var step = 0
     /// The number of updated slots after the latest batch.
     var expected = 0
@@ -35,12 +36,13 @@ extension ServiceSpec {
         _ plan: CanaryPlan,
         with members: [String],
         replacing service: Service,
+        by owner: OperationOwner? = nil,
         in store: Store
     ) -> ServiceSpec {
         let since = store.tasks(of: service.id).map(\.meta.version).max() ?? 0
         let total = mode.replicas.map { Int(clamping: $0) } ?? store.tally(of: service.id).desired
         return batch(
-            CanaryState(plan: plan, members: members.sorted(), since: since),
+            CanaryState(plan: plan, members: members.sorted(), since: since, startedBy: owner),
             updated: 0,
             of: total
         )
@@ -165,6 +167,13 @@ package struct ServiceCanary: Sendable {
             guard case .noGoodRelease(let number) = error else { return nil }
             return try? Rollback(of: service, to: number, in: store, now: now)
         }
+    }
+}
+
+extension Service {
+    /// The rollback to the last approved release, if the service is in a canary.
+    package func approvedRelease(in store: Store, now: Moment) -> Rollback? {
+        ServiceCanary(self, in: store)?.rollback(in: store, now: now)
     }
 }
 

@@ -1,25 +1,14 @@
 package import Basics
 package import ClusterSession
+import Localization
 package import SwarmModel
 import SwarmStore
 
-/// Drains nodes one at a time, asks the caller to run the user's command for each node, and returns
+/// Drains nodes one at a time, asks the front end to run the user's command for each node, and returns
 /// the node to service.
 ///
 /// Each step is stored in a ``MaintenanceRecord`` before it is taken.
-package struct Maintenance: Sendable {
-    /// Work that the caller, such as `skep maintenance`, must do before the run can continue.
-    package enum Request: Hashable, Sendable {
-        /// Check the risks of draining the node, then call ``approve()`` or ``stop(because:)``.
-        case checkRisks(NodeID)
-        /// Call ``commandStarted()``, run the command, then call ``commandEnded(status:now:)``.
-        case runCommand(NodeID)
-        /// Check that the node works, then call ``approve()`` or ``stop(because:)``.
-        ///
-        /// This is requested before the node gets tasks again, and once more afterward.
-        case verify(NodeID)
-    }
-
+package struct Maintenance: ClusterOperation {
     package enum Failure: Hashable, Sendable {
         case quorum
         case risks
@@ -27,8 +16,10 @@ package struct Maintenance: Sendable {
         /// The drain was canceled because of these services, or by another client.
         case drainCanceled(blocked: [String: MoveObstacle])
         case commandFailed
+        /// The command lost its connection, but the node did not restart.
+        case notRestarted
         case verificationFailed(String)
-        case timedOut, interrupted
+        case stopped(StopReason)
         /// Another skep process has resumed or discarded this maintenance run.
         case takenOver
     }
@@ -40,18 +31,15 @@ package struct Maintenance: Sendable {
     private static let settleTime = Duration.seconds(3)
 
     package private(set) var plan: MaintenancePlan
-    package private(set) var request: Request?
     package private(set) var failure: Failure?
-    package private(set) var isOver = false
     package private(set) var drain: SafeDrain?
     /// The services that are not healthy again yet.
     package private(set) var unhealthy: [String] = []
     package private(set) var nodeReturn: NodeReturn?
 
     private let owner: String
-    private let steadiness: Duration
-    private var gate = CommandGate()
-    private var isDrainInFlight = false
+    private var effect: OperationEffect?
+    private var hasReleasedRecord = false
     private var isOwner = false
     private var isApproved = false
     private var isCommandRunning = false
@@ -61,15 +49,30 @@ package struct Maintenance: Sendable {
     private var settledSince: Moment?
 
     /// Starts or resumes a plan.
-    ///
-    /// `owner` must be unique to this process.
-    package init(_ plan: MaintenancePlan, owner: String, steadiness: Duration) {
+    package init(_ plan: MaintenancePlan, owner: OperationOwner) {
         self.plan = plan
-        self.owner = owner
-        self.steadiness = steadiness
+        self.plan.author = owner.author
+        self.owner = owner.id
     }
 
-    package var lastError: String? { gate.lastError }
+    package var claim: Claim.Kind? { .maintenance }
+    package var isOver: Bool { hasReleasedRecord && effect == nil }
+    package var effects: [OperationEffect] { [effect].compactMap(\.self) }
+    package var stallTimeout: Duration? { effect == nil ? plan.manner.nodeTimeout : nil }
+
+    package var status: String {
+        guard let stop = plan.current else { return "finishing" }
+        let text =
+            switch stop.step {
+            case .waiting, .draining: drain?.summary ?? "preparing the drain"
+            case .running, .broken: "waiting for the node to restart"
+            case .returning where nodeReturn?.wasAway == true: "waiting for the node to return"
+            case .returning: "checking that it stays ready"
+            case .settling where unhealthy.isEmpty, .done: "waiting for services to converge"
+            case .settling: "waiting for \(unhealthy.joined(separator: ", "))"
+            }
+        return "\(stop.name): \(text)"
+    }
 
     /// Returns the services that lack replicas.
     ///
@@ -86,64 +89,67 @@ package struct Maintenance: Sendable {
         }
     }
 
-    // MARK: - Input from the caller
-
-    package mutating func approve() { (isApproved, request) = (true, nil) }
+    // MARK: - Input from the runner
 
     /// Stops the run, leaving the nodes as they are, and marks the ``MaintenanceRecord`` as
     /// interrupted.
-    package mutating func stop(because reason: Failure) {
-        (failure, request) = (failure ?? reason, nil)
+    package mutating func stop(_ reason: StopReason) {
+        // A rejected write after a failure means that the record cannot be released.
+        if case .failed = reason, failure != nil { hasReleasedRecord = true }
+        if reason == .interrupted { effect = nil }
+        stop(because: .stopped(reason))
     }
 
-    package mutating func commandStarted() { (isCommandRunning, request) = (true, nil) }
+    private mutating func stop(because reason: Failure) {
+        failure = failure ?? reason
+        // Killing the user's command, such as a package upgrade, could damage the node.
+        if !isCommandRunning { effect = nil }
+    }
 
-    /// Reports the exit code of the user's command, or `nil` if the command could not be started.
-    package mutating func commandEnded(status: Int32?, now: Moment) {
-        if status == Self.connectionClosedStatus {
-            restartDeadline = now + max(steadiness * 2, NodeReturn.usualSteadiness)
-        } else {
-            finishCommand(succeeded: status == 0)
+    package mutating func finish(
+        _ effect: OperationEffect,
+        _ result: OperationEffect.Result,
+        now: Moment
+    ) {
+        guard effect == self.effect else { return }
+        self.effect = nil
+        switch (effect, result) {
+        case (.runCommand, .exited(Self.connectionClosedStatus)):
+            restartDeadline = now + max(plan.manner.steadiness * 2, NodeReturn.usualSteadiness)
+        case (.runCommand, _): finishCommand(failure: result == .exited(0) ? nil : .commandFailed)
+        case (_, .succeeded): isApproved = true
+        case (.verifyNode, .failed(let problem)): stop(because: .verificationFailed(problem))
+        default: stop(because: .risks)
         }
-    }
-
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
-        if isDrainInFlight { drain?.receive(result, now: now) }
     }
 
     // MARK: - Steps
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
-        let (store, now) = (snapshot.store, snapshot.now)
-        guard !isOver else { return [] }
-        request = nil
-        observeNode(snapshot)
-        guard snapshot.lostContact == nil, gate.isOpen(store, now: now) else { return [] }
-        isDrainInFlight = false
-        let commands = recordProgress(store, now: now) ?? next(snapshot)
-        return gate.send(commands, now: now)
+        guard !hasReleasedRecord else { return [] }
+        if let commands = recordProgress(snapshot.store, now: snapshot.now) { return commands }
+        return effect == nil ? next(snapshot) : []
     }
 
     /// Returns the commands that write or remove the ``MaintenanceRecord``, or `nil` if it is up to
     /// date.
     private mutating func recordProgress(_ store: Store, now: Moment) -> [ClusterCommand]? {
         let record = MaintenanceRecord(in: store)
-        if record?.owner == owner { isOwner = true }
-        if plan.current == nil || failure != nil || isOwner && record?.owner != owner {
-            if let record, record.owner == owner {
+        if record?.lease.owner == owner { isOwner = true }
+        if plan.current == nil || failure != nil || isOwner && record?.lease.owner != owner {
+            if let record, record.lease.owner == owner {
                 return [
                     plan.current == nil
                         ? record.removal : MaintenanceRecord.write(plan, owner: "", in: store)
                 ]
             }
             if plan.current != nil { stop(because: .takenOver) }
-            isOver = true
+            hasReleasedRecord = true
             return []
         }
         if record != nil { plan.isInCluster = true }
         if let record, isOwner, record.plan == plan.withoutCommand,
-            now - record.config.meta.updatedAt < MaintenanceRecord.heartbeatInterval
+            !record.lease.needsRenewal(at: now)
         {
             return nil
         }
@@ -166,10 +172,15 @@ package struct Maintenance: Sendable {
             {
                 advance(to: .draining)
             } else {
-                request = .runCommand(node.id)
+                isCommandRunning = true
+                effect = .runCommand(node.id)
             }
         case .returning:
-            if isApproved { advance(to: .settling) } else if isBack { request = .verify(node.id) }
+            if isApproved {
+                advance(to: .settling)
+            } else if isBack {
+                effect = .verifyNode(node.id)
+            }
         case .settling: return restore(node, as: stop.availability ?? .active, snapshot)
         case .done: break
         }
@@ -193,7 +204,7 @@ package struct Maintenance: Sendable {
         let store = snapshot.store
         guard isApproved else {
             if keepsQuorum(without: node, snapshot) {
-                request = .checkRisks(node.id)
+                effect = .checkRisks(node.id)
             } else {
                 stop(because: .quorum)
             }
@@ -210,10 +221,11 @@ package struct Maintenance: Sendable {
                 return [node.unmarking(as: .drain)]
             }
         }
-        var drain = drain ?? SafeDrain(node, parallelism: plan.manner.parallelism, in: store)
-        let commands = drain.step(store, now: snapshot.now)
-        drain.resolveObstacles(accepting: plan.acceptances)
-        (self.drain, isDrainInFlight) = (drain, true)
+        var options = SafeDrain.Options(parallelism: plan.manner.parallelism)
+        options.accepted = plan.acceptances
+        var drain = drain ?? SafeDrain(node, options, in: store)
+        let commands = drain.step(snapshot)
+        self.drain = drain
         guard drain.isOver else { return commands }
         if drain.phase == .done {
             advance(to: .running)
@@ -224,7 +236,6 @@ package struct Maintenance: Sendable {
             let blocked = drain.blocked.compactMap { move in move.obstacle.map { (move.name, $0) } }
             stop(because: .drainCanceled(blocked: Dictionary(blocked) { first, _ in first }))
         }
-        isDrainInFlight = false
         return unpins
     }
 
@@ -255,21 +266,22 @@ package struct Maintenance: Sendable {
     /// Checks whether the node has restarted.
     ///
     /// This runs at every step, because a node can restart while the managers accept no writes.
-    private mutating func observeNode(_ snapshot: ClusterSnapshot) {
+    package mutating func observe(_ snapshot: ClusterSnapshot) {
+        drain?.observe(snapshot)
         guard let stop = plan.current, let id = NodeID(stop.id),
             isCommandRunning || stop.step == .returning
         else { return }
-        var watch = nodeReturn ?? NodeReturn(id, steadiness: steadiness)
+        var watch = nodeReturn ?? NodeReturn(id, steadiness: plan.manner.steadiness)
         isBack = watch.read(snapshot, at: snapshot.wallTime(of: snapshot.now))
         nodeReturn = watch
         if let restartDeadline, watch.hasRestarted || snapshot.now >= restartDeadline {
-            finishCommand(succeeded: watch.hasRestarted)
+            finishCommand(failure: watch.hasRestarted ? nil : .notRestarted)
         }
     }
 
-    private mutating func finishCommand(succeeded: Bool) {
-        advance(to: succeeded ? .returning : .broken)
-        if !succeeded { stop(because: .commandFailed) }
+    private mutating func finishCommand(failure: Failure?) {
+        advance(to: failure == nil ? .returning : .broken)
+        if let failure { stop(because: failure) }
     }
 
     private mutating func restore(
@@ -293,7 +305,7 @@ package struct Maintenance: Sendable {
         if node.status.state != .ready { unhealthy.append(node.displayName) }
         settledSince = unhealthy.isEmpty && !hasPinned ? settledSince ?? snapshot.now : nil
         if let settledSince, snapshot.now - settledSince >= Self.settleTime {
-            if isApproved { advance(to: .done) } else { request = .verify(node.id) }
+            if isApproved { advance(to: .done) } else { effect = .verifyNode(node.id) }
         }
         return unpinServices(from: node, in: store)
     }

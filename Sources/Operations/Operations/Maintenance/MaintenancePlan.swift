@@ -49,6 +49,24 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         package var expectedVersion: String?
         /// Set if the user turned off the check of service discovery.
         package var skipsDiscovery: Bool?
+        private var nodeTimeoutMilliseconds: UInt32?
+        private var steadyMilliseconds: UInt32?
+
+        /// How long one step may go without progress.
+        package var nodeTimeout: Duration {
+            get { nodeTimeoutMilliseconds.map { .milliseconds($0) } ?? .seconds(900) }
+            set { nodeTimeoutMilliseconds = Self.milliseconds(newValue) }
+        }
+
+        /// How long a node must stay ready to count as back.
+        package var steadiness: Duration {
+            get { steadyMilliseconds.map { .milliseconds($0) } ?? NodeReturn.usualSteadiness }
+            set { steadyMilliseconds = Self.milliseconds(newValue) }
+        }
+
+        private static func milliseconds(_ time: Duration) -> UInt32 {
+            UInt32(clamping: time.nanoseconds / 1_000_000)
+        }
 
         package init(parallelism: UInt64, accepted: [String], stoppedInPlace: [String]? = nil) {
             self.parallelism = parallelism
@@ -61,6 +79,8 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     /// The ID of the swarm that the plan belongs to.
     package let cluster: String
     package let startedAt: WallTime
+    /// The user who started or last resumed the run.
+    package internal(set) var author: String?
     /// The command and its arguments.
     ///
     /// `{}` is a placeholder for the node name.

@@ -15,15 +15,22 @@ package enum PinnedService {
         case notConverged
     }
 
-    static func isPinned(_ service: Service, to node: NodeID) -> Bool {
+    package static func isPinned(_ service: Service, to node: NodeID) -> Bool {
         service.spec.marker.map { $0.kind == .maintenance && $0.node == node } ?? false
     }
 
     /// Whether every task has a node again.
     ///
     /// Until then, the service must stay pinned to the nodes that have its data.
-    static func isBack(_ service: Service, in store: Store) -> Bool {
+    package static func isBack(_ service: Service, in store: Store) -> Bool {
         !store.tasks(of: service.id).contains { $0.isLive && $0.isDesired && $0.nodeID == nil }
+    }
+
+    /// Whether the service has all its replicas again.
+    static func isRunning(_ service: Service, in store: Store) -> Bool {
+        let running = store.tasks(of: service.id).count { $0.state == .running && $0.isDesired }
+        return service.spec.marker?.stoppedReplicas == nil
+            && running >= service.spec.mode.replicas ?? 0
     }
 
     /// The command that pins a replicated service before a node is drained.
@@ -39,19 +46,31 @@ package enum PinnedService {
         guard service.spec.marker == nil, !UpdatePause.isPaused(service),
             !store.hasOutdatedTasks(service), tasks.allSatisfy({ $0.state == .running })
         else { throw .notConverged }
-        let counts = Dictionary(grouping: tasks, by: \.nodeID).mapValues(\.count)
+        let counts = Dictionary(grouping: tasks.compactMap(\.nodeID)) { $0 }.mapValues(\.count)
         guard Set(counts.values).count == 1 else { throw .unevenReplicas }
-        let constraints =
-            counts.count == 1
-            ? ["node.id == \(node)"]
-            : store.nodes.filter { counts[$0.id] == nil }
-                .map { ServiceMarker.constraint(avoiding: $0.id) }
-        let marker = ServiceMarker(.maintenance, node: node, constraints: constraints)
-        let limit = counts.count == 1 ? nil : counts[node].map(UInt64.init)
-        // If Swarm replaces tasks for this change, each one must restart where it was.
-        let spec = marker.applied(to: service.spec, maxReplicas: limit) {
-            ($0.order, $0.parallelism) = (.stopFirst, 1)
-        }
+        let spec = pinned(service.spec, by: .maintenance, for: node, replicas: counts, in: store)
         return service.updating(to: spec)
+    }
+
+    /// Returns a spec that allows only the given nodes, each with its number of replicas.
+    static func pinned(
+        _ spec: ServiceSpec,
+        by kind: ServiceMarker.Kind,
+        for node: NodeID,
+        replicas: [NodeID: Int],
+        in store: Store
+    ) -> ServiceSpec {
+        var marker = ServiceMarker(kind, node: node, constraints: ["node.id == \(node)"])
+        var limit: UInt64?
+        if replicas.count > 1 {
+            let others = store.nodes.filter { replicas[$0.id] == nil }
+            marker.constraints = others.map { ServiceMarker.constraint(avoiding: $0.id) }
+            limit = replicas.values.max().map(UInt64.init)
+        }
+        // If Swarm replaces tasks for this change, each one must restart where it was.
+        return marker.applied(to: spec, maxReplicas: limit) {
+            $0.order = .stopFirst
+            $0.parallelism = 1
+        }
     }
 }

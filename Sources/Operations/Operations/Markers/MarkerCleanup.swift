@@ -1,4 +1,5 @@
-package import Basics
+import Basics
+package import ClusterSession
 package import SwarmModel
 package import SwarmStore
 
@@ -46,14 +47,21 @@ package struct MarkerCleanup: ClusterOperation {
     package let services: [Service]
     package let nodes: [Node]
     package private(set) var isOver = false
+    package private(set) var stopReason: StopReason?
     private var cleanups: [NodeCleanup]
-    private var gate = CommandGate()
 
     /// Cancels any drain or rebalance of one node.
     package init(of node: Node, in store: Store) {
         services = store.servicesMoving(from: node.id)
         nodes = node.marker == nil ? [] : [node]
         cleanups = [NodeCleanup(node.id)]
+    }
+
+    /// Removes the pins of these services, if they no longer need them.
+    package init(unpinning services: [Service]) {
+        self.services = services
+        nodes = []
+        cleanups = []
     }
 
     /// Reverts the leftover temporary changes on all services and nodes.
@@ -71,23 +79,33 @@ package struct MarkerCleanup: ClusterOperation {
     }
 
     package var isEmpty: Bool { services.isEmpty && nodes.isEmpty }
-    package var lastError: String? { gate.lastError }
+    package var status: String { "removing temporary changes" }
 
-    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
-        guard !isOver, gate.isOpen(store, now: now) else { return [] }
-        let steps = cleanups.indices.compactMap { cleanups[$0].next(store, now: now) }
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        guard !isOver else { return [] }
+        let store = snapshot.store
+        let steps = cleanups.indices.compactMap { cleanups[$0].next(store, now: snapshot.now) }
         let others = services.compactMap { store.service($0.id) }.filter {
             $0.spec.marker?.kind.isMove == false && store.hasLeftoverMarker($0)
         }
         isOver = steps.isEmpty && others.isEmpty
-        return gate.send(
-            steps.flatMap(\.self) + others.map { $0.updating(to: $0.userSpec) },
-            now: now
-        )
+        return steps.flatMap(\.self) + others.flatMap { Self.unmarking($0, in: snapshot) }
     }
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
+    package mutating func stop(_ reason: StopReason) {
+        stopReason = reason
+        isOver = true
+    }
+
+    /// The marker of a volume move is removed only after the records show where the data is.
+    private static func unmarking(_ service: Service, in snapshot: ClusterSnapshot)
+        -> [ClusterCommand]
+    {
+        let records = service.spec.marker.map {
+            VolumeRecord.updates(for: service.spec, after: $0, owner: nil, in: snapshot)
+        }
+        guard let records, !records.isEmpty else { return [service.updating(to: service.userSpec)] }
+        return records
     }
 }
 
@@ -104,7 +122,7 @@ extension Store {
         case .supervise, .rollback:
             let state = service.updateStatus?.state
             return state == .completed || state == .rollbackCompleted
-        case .volume: return VolumeMove.isRunning(service, in: self)
+        case .volume, .restore: return PinnedService.isRunning(service, in: self)
         case .pause, .canary: return false
         }
     }

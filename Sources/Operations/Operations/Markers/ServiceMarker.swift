@@ -21,7 +21,11 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         case canary
         /// A ``VolumeMove`` keeps the service on the node that has the complete data.
         case volume
+        /// A restored service is pinned to the nodes that have its volumes until it runs there.
+        case restore
 
+        /// Whether the marker keeps a service on the nodes that have its data.
+        package var isPin: Bool { self == .maintenance || self == .volume || self == .restore }
         package var isMove: Bool { self == .drain || self == .rebalance }
         package var isRollout: Bool { self == .pause || self == .supervise || self == .rollback }
 
@@ -33,6 +37,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
             case .pause, .supervise, .rollback: "skep.rollout"
             case .canary: "skep.canary"
             case .volume: "skep.volume-move"
+            case .restore: "skep.restore"
             }
         }
     }
@@ -45,7 +50,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     ///
     /// skep's first release wrote both the rebalance label and the drain label during a rebalance.
     fileprivate static let labels = [
-        Kind.rebalance, .drain, .maintenance, .pause, .canary, .volume,
+        Kind.rebalance, .drain, .maintenance, .pause, .canary, .volume, .restore,
     ]
     .map(\.label)
 
@@ -67,8 +72,15 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     package internal(set) var stoppedReplicas: UInt64?
     /// The node that the volumes are copied to, which may have an incomplete copy.
     package internal(set) var destination: NodeID?
+    /// The node that a volume move has switched the service away from.
+    var source: NodeID?
+    /// The user's constraints before the switch, for a return to the source.
+    var sourceConstraints: [String]?
+    /// The highest version of the service's tasks at the switch.
+    var switchedAfter: UInt64?
     /// The skep process that runs the volume move.
     var owner: String?
+    var startedBy: OperationOwner?
 
     init(_ kind: Kind, node: NodeID? = nil, constraints: [String] = []) {
         self.kind = kind
@@ -169,6 +181,22 @@ extension ServiceSpec {
     }
 
     package var withoutMarker: ServiceSpec { marker?.removed(from: self).withoutMarker ?? self }
+
+    /// Returns a spec that replaces this one, with this one's pin, pause or canary.
+    func keepingMarker(in replacement: ServiceSpec) -> ServiceSpec {
+        guard var marker else { return replacement }
+        marker.addedPlacement = nil
+        let limit = marker.savedMaxReplicas == nil ? nil : task.placement.maxReplicas
+        return marker.applied(to: replacement.withoutMarker, maxReplicas: limit) { update in
+            if marker.kind.isPin {
+                update.order = .stopFirst
+                update.parallelism = 1
+            } else if isPausedByOperator {
+                update.delay = ServiceMarker.pauseDelay
+                update.parallelism = 1
+            }
+        }
+    }
 
     /// Whether an operator has paused the update, with any release of skep or with docker.
     package var isPausedByOperator: Bool {

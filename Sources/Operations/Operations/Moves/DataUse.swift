@@ -1,8 +1,9 @@
 package import Basics
+package import Localization
 package import SwarmModel
 package import SwarmStore
 
-/// The writable data that a service mounts, and what that means for moving its tasks.
+/// The data that a service mounts, and what that means for moving its tasks.
 package struct DataUse: Hashable, Sendable {
     /// The service label that controls whether a replacement may run alongside the old task.
     ///
@@ -17,6 +18,8 @@ package struct DataUse: Hashable, Sendable {
     package private(set) var localVolumes: [String] = []
     /// Bind mounts, NFS volumes and plugin volumes, which several nodes may share.
     package private(set) var sharedMounts: [String] = []
+    /// The local volumes and shared mounts that the service can write to.
+    package private(set) var writtenMounts: [String] = []
     /// Whether a replacement may run while the old task is still running.
     package private(set) var allowsOverlap: Bool
 
@@ -25,28 +28,58 @@ package struct DataUse: Hashable, Sendable {
     package init(of service: Service, on node: NodeID, in store: Store) {
         let spec = service.userSpec
         allowsOverlap = true
-        for mount in spec.task.container.mounts where Self.isData(mount) {
-            if Self.isLocal(mount, on: node, in: store) {
-                localVolumes.append(mount.source.isEmpty ? mount.target : mount.source)
-            } else {
-                sharedMounts.append(mount.source.isEmpty ? mount.target : mount.source)
-            }
+        for mount in spec.task.container.mounts where Self.canHoldData(mount) {
+            let name = mount.source.isEmpty ? mount.target : mount.source
+            let isLocal = Self.isLocal(mount, on: node, in: store)
+            // The files of a read-only volume stay behind too.
+            if isLocal, !mount.readOnly || mount.isNamedVolume { localVolumes.append(name) }
+            guard !mount.readOnly else { continue }
+            writtenMounts.append(name)
+            if !isLocal { sharedMounts.append(name) }
         }
         allowsOverlap =
             switch spec.labels[Self.overlapLabel] {
-            case nil: !hasData || spec.update?.order == .startFirst
+            case nil: writtenMounts.isEmpty || spec.update?.order == .startFirst
             // A misspelled value gets the safe behavior.
             case let value?: value == "allow"
             }
     }
 
-    private static func isData(_ mount: Mount) -> Bool {
+    private static func canHoldData(_ mount: Mount) -> Bool {
         switch mount.kind {
         case .tmpfs, .npipe: false
-        case .bind:
-            !mount.readOnly && ![".sock", ".socket"].contains(where: mount.source.hasSuffix)
-        case .volume, .cluster: !mount.readOnly
+        case .bind: ![".sock", ".socket"].contains(where: mount.source.hasSuffix)
+        case .volume, .cluster: true
         }
+    }
+
+    /// The local volumes that outlast a task, which an anonymous volume does not.
+    package static func namedLocalVolumes(of spec: ServiceSpec, on node: NodeID, in store: Store)
+        -> [String]
+    {
+        spec.task.container.mounts.filter { $0.isNamedVolume && isLocal($0, on: node, in: store) }
+            .map(\.source).uniqued()
+    }
+
+    /// The local volumes that all of a service's tasks on one node write to.
+    ///
+    /// The list is empty if the service's label allows overlapping tasks.
+    package static func exclusiveVolumes(of spec: ServiceSpec) -> [String] {
+        guard spec.labels[overlapLabel] != "allow", !spec.mode.isJob else { return [] }
+        let mounts = spec.task.container.mounts.filter { mount in
+            // A templated name, such as `data-{{.Task.ID}}`, gives each task its own volume.
+            mount.isNamedVolume && !mount.readOnly && !mount.source.contains(".Task.ID")
+                && !mount.source.contains(".Task.Name") && isLocal(mount, known: nil)
+        }
+        return mounts.map(\.source).uniqued()
+    }
+
+    /// The warning for a start-first update that runs two tasks on one volume, if the spec has one.
+    package static func overlapWarning(for spec: ServiceSpec) -> LocalizedText? {
+        let volumes = exclusiveVolumes(of: spec)
+        guard spec.update?.order == .startFirst, !volumes.isEmpty else { return nil }
+        return
+            "\(spec.name): with start-first, the old and the new task can both write to volume \(Amount.list(volumes)). Use stop-first."
     }
 
     /// Whether a volume is local to a node.
@@ -55,12 +88,24 @@ package struct DataUse: Hashable, Sendable {
     ///
     /// For volumes on other nodes, the mount's driver and options in the service spec are used.
     static func isLocal(_ mount: Mount, on node: NodeID, in store: Store) -> Bool {
+        isLocal(mount, known: store.volume(named: mount.source, on: node))
+    }
+
+    private static func isLocal(_ mount: Mount, known: Volume?) -> Bool {
         guard mount.kind == .volume else { return false }
-        let known = store.volume(named: mount.source, on: node)
         let driver = known?.driver ?? mount.volumeDriver?.name ?? ""
         let requested = mount.volumeDriver?.options ?? [:]
         let options = known.map { $0.options.isEmpty ? requested : $0.options } ?? requested
         let isRemote = ["nfs", "nfs4", "cifs"].contains(options["type"] ?? "")
         return (driver.isEmpty || driver == "local") && !isRemote
     }
+}
+
+extension ServiceSpec {
+    package var namedVolumes: [String] {
+        task.container.mounts.filter(\.isNamedVolume).map(\.source).uniqued()
+    }
+
+    /// Whether a node meets the service's constraints.
+    func allows(_ node: Node) -> Bool { task.placement.parsedConstraints.allMatch(node) }
 }

@@ -1,4 +1,5 @@
 package import Scheduling
+package import SwarmModel
 
 /// Why a drain or a rebalance does not move a service.
 package enum MoveObstacle: Hashable, Sendable {
@@ -11,7 +12,7 @@ package enum MoveObstacle: Hashable, Sendable {
     case needsDowntime
     case hostPort(UInt32)
     case spreadPreference(String)
-    case pausedByOperator, pausedByFailure, updateInProgress, updateStalled
+    case canary, pausedByOperator, pausedByFailure, updateInProgress, updateStalled
     /// Another skep operation has made a temporary change to the service (``ServiceMarker``).
     case otherOperation
     case changedMeanwhile
@@ -28,61 +29,10 @@ package enum MoveObstacle: Hashable, Sendable {
     case replacesAllTasks
 }
 
-/// The risks of a drain.
-///
-/// The raw values are the arguments of `--accept`.
-package enum RiskKind: String, Hashable, Sendable, CaseIterable {
-    /// The other nodes have no room.
-    case capacity
-    /// No other node meets the service's constraints.
-    case constraint
-    /// A volume stays behind.
-    case data
-    /// The managers would lose their quorum without this node.
-    case quorum
-    /// The service cannot move for another reason, such as a paused update.
-    case service
-    /// A task stops before its replacement starts. This is announced but does not block a drain.
-    case downtime
-
-    /// Classifies a message of Swarm's scheduler.
-    package init(message: String) {
-        let isFull = ["insufficient resources", "max replicas", "host-mode port"]
-            .contains { message.contains($0) }
-        self = isFull ? .capacity : message.contains("constraints") ? .constraint : .service
-    }
-
-    package init(_ obstacle: MoveObstacle) {
-        switch obstacle {
-        case .unschedulable(let message): self.init(message: message)
-        case .noRoom(.notReady, _): self = .capacity
-        case .noRoom(let limit, _): self.init(message: limit.explanation(nodes: 1))
-        default: self = .service
-        }
-    }
-}
-
-/// An argument of `--accept`: `RISK`, or `RISK:NAME` for one service or node.
-package struct RiskAcceptance: Hashable, Sendable, CustomStringConvertible {
-    package let kind: RiskKind
-    package let name: String?
-
-    package init(_ kind: RiskKind, name: String? = nil) {
-        self.kind = kind
-        self.name = name
-    }
-
-    package init?(_ text: String) {
-        let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
-        guard let kind = RiskKind(rawValue: String(parts[0])), parts.last != "" else { return nil }
-        self.init(kind, name: parts.dropFirst().first.map(String.init))
-    }
-
-    package var description: String { kind.rawValue + (name.map { ":\($0)" } ?? "") }
-}
-
-extension Sequence<RiskAcceptance> {
-    package func accepts(_ kind: RiskKind, service: String?, node: String) -> Bool {
-        kind == .downtime || contains { $0.kind == kind && [nil, service, node].contains($0.name) }
+extension MoveObstacle {
+    /// Returns the obstacle of an update that waits for an operator, which a move would continue.
+    package init?(pausing service: Service) {
+        guard service.spec.isPausedByOperator else { return nil }
+        self = service.spec.canary == nil ? .pausedByOperator : .canary
     }
 }

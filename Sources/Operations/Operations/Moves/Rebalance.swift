@@ -1,6 +1,8 @@
 package import Basics
+package import ClusterSession
+import Localization
 package import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 /// Runs a ``RebalancePlan``, one task at a time.
 ///
@@ -12,6 +14,8 @@ package struct Rebalance: ClusterOperation {
         /// The rebalance was abandoned because the simulated cluster was rewound to an earlier
         /// time.
         case left
+        /// The rebalance has stopped, and any skep can resume it.
+        case stopped(StopReason)
 
         package var isOver: Bool { self != .moving && self != .canceling }
     }
@@ -36,16 +40,28 @@ package struct Rebalance: ClusterOperation {
     private var hasSeenPause = false
     private var taskMove: TaskMove?
     private var changedSince: Moment?
-    private var gate = CommandGate()
+    private var lease: NodeLease
+    private var stopReason: StopReason?
+    private var route = ""
 
-    package init(_ plan: RebalancePlan) {
+    package init(_ plan: RebalancePlan, owner: OperationOwner? = nil) {
+        var run = owner.map(NodeMarker.Run.init)
+        run?.service = plan.only
+        lease = NodeLease(run)
         self.plan = plan
         items = plan.moves.map { Item(move: $0, to: $0.to) }
         cleanups = plan.leftoverNodes.map { NodeCleanup($0) }
     }
 
     package var isOver: Bool { phase.isOver }
-    package var lastError: String? { gate.lastError }
+    package var claim: Claim.Kind? { .rebalance }
+    package var obstacles: [String] { blocked.map { "\($0.name): \($0.obstacle.message)" } }
+
+    /// The progress, such as `rebalance: 1 of 3 tasks moved; web: node1 → node3`.
+    package var status: String {
+        "rebalance: \(moved) of \(Amount.count(items.count, "task")) moved\(route)"
+    }
+
     package var moved: Int { items.count { $0.state == .moved } }
     /// The move that is in progress or comes next.
     package var current: Item? { items.first { !$0.state.isOver } }
@@ -55,24 +71,39 @@ package struct Rebalance: ClusterOperation {
         items.compactMap { item in item.state.obstacle.map { (item.move.name, $0) } }
     }
 
-    /// Restores the service and the node of the current move.
+    /// A cancellation restores the service and the node of the current move.
     ///
     /// Moved tasks stay where they are.
-    package mutating func cancel() {
-        if !phase.isOver { phase = .canceling }
+    package mutating func stop(_ reason: StopReason) {
+        guard !phase.isOver else { return }
+        switch reason {
+        case .canceled: phase = .canceling
+        case .failed: phase = .stopped(reason)
+        case .interrupted, .timedOut, .stalled: stopReason = reason
+        }
     }
 
     /// Ends the rebalance without a cleanup, because the cluster was rewound.
     package mutating func leave() { phase = .left }
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
+    package mutating func observe(_ snapshot: ClusterSnapshot) {
+        func name(_ id: NodeID) -> String { snapshot.store.node(id)?.displayName ?? id.description }
+        route = current.map { "; \($0.move.name): \(name($0.move.from)) → \(name($0.to))" } ?? ""
     }
 
-    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
-        guard !phase.isOver, gate.isOpen(store, now: now) else { return [] }
-        let commands = next(store, now: now)
-        return gate.send(commands, now: now)
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        guard !phase.isOver else { return [] }
+        let store = snapshot.store
+        if let stopReason {
+            let source = pausedNode.flatMap { store.node($0) }
+            if let release = source.flatMap(lease.release) { return [release] }
+            phase = .stopped(stopReason)
+            return []
+        }
+        let commands = next(store, now: snapshot.now)
+        guard let source = pausedNode.flatMap({ store.node($0) }), source.isPaused(for: .rebalance)
+        else { return commands }
+        return lease.renew(on: source, besides: commands, now: snapshot.now)
     }
 
     private mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
@@ -128,7 +159,7 @@ package struct Rebalance: ClusterOperation {
             phase = .canceling
             return nil
         } else {
-            return source.pausing(for: .rebalance)
+            return source.pausing(for: .rebalance, lease.run)
         }
         let command = taskMove?.step(store, now: now)
         items[index].state = taskMove?.state ?? .waiting

@@ -32,6 +32,8 @@ package struct RebalancePlan: Hashable, Sendable {
     /// Another rebalance can do the rest.
     static let limit = 1_000
 
+    /// The only service that may move, or `nil` for all services.
+    let only: ServiceID?
     package private(set) var moves: [Move] = []
     package private(set) var rejections: [Rejection] = []
     /// Services that still have a temporary change (``ServiceMarker``) from an earlier rebalance.
@@ -50,6 +52,7 @@ package struct RebalancePlan: Hashable, Sendable {
     ///   - store: The cluster state.
     ///   - service: The only service that may move, or `nil` for all services.
     package init(_ store: Store, only service: ServiceID? = nil) {
+        only = service
         var spread = TaskSpread(store)
         var shares: [TaskSpread.Share] = []
         var fixed: [(share: TaskSpread.Share, reason: MoveObstacle)] = []
@@ -98,7 +101,7 @@ package struct RebalancePlan: Hashable, Sendable {
         case .replicatedJob, .globalJob: return .job
         case .replicated: break
         }
-        if service.spec.isPausedByOperator { return .pausedByOperator }
+        if let obstacle = MoveObstacle(pausing: service) { return obstacle }
         if service.spec.marker != nil { return .otherOperation }
         let uses = dataUses(of: service, in: store)
         if let volume = uses.flatMap(\.localVolumes).first { return .localVolume(volume) }

@@ -1,4 +1,5 @@
 package import Basics
+package import ClusterSession
 import Scheduling
 package import SwarmModel
 package import SwarmStore
@@ -9,8 +10,29 @@ package import SwarmStore
 ///
 /// The node is paused, and its services move concurrently, each with a ``TaskMove``.
 package struct SafeDrain: ClusterOperation {
+    package struct Options: Hashable, Sendable {
+        /// How many tasks of one service are replaced at once.
+        package var parallelism: UInt64
+        package var accepted: [RiskAcceptance] = []
+        /// Whether the drain waits for the user if services cannot move.
+        ///
+        /// Otherwise it drains the node if every obstacle is accepted, and cancels itself if not.
+        package var asksUser = false
+
+        package init(parallelism: UInt64 = 1) { self.parallelism = max(1, parallelism) }
+
+        /// Adds the options of the node's unfinished drain, if it has one.
+        package init(for node: Node, parallelism: UInt64?, accepted: [RiskAcceptance] = []) {
+            let run = node.marker?.kind == .drain ? node.marker?.run : nil
+            self.init(parallelism: parallelism ?? run?.parallelism ?? 1)
+            self.accepted = ((run?.acceptances ?? []) + accepted).uniqued()
+        }
+    }
+
     package enum Failure: Hashable, Sendable {
         case nodeGone
+        /// The drain has stopped, and any skep can resume it.
+        case stopped(StopReason)
         /// The drain was abandoned because the simulated cluster was rewound to an earlier time.
         case otherMoment
     }
@@ -33,8 +55,7 @@ package struct SafeDrain: ClusterOperation {
 
     package let node: NodeID
     package let name: String
-    /// How many tasks of one service are replaced at once.
-    package let parallelism: UInt64
+    package let options: Options
     package private(set) var phase = Phase.pausing
     package private(set) var moves: [TaskMove] = []
     /// Services whose tasks stop without a replacement: global services and those pinned to the
@@ -48,12 +69,19 @@ package struct SafeDrain: ClusterOperation {
     package private(set) var isLost = false
     private var cleanup: NodeCleanup
     private let availability: NodeAvailability
-    private var gate = CommandGate()
+    private var lease: NodeLease
+    private var stopReason: StopReason?
 
     /// Starts a drain, or continues one that was interrupted.
-    package init(_ node: Node, parallelism: UInt64, in store: Store) {
+    ///
+    /// A drain that is part of a maintenance run has no `owner`.
+    package init(_ node: Node, _ options: Options, owner: OperationOwner? = nil, in store: Store) {
+        var run = owner.map(NodeMarker.Run.init)
+        run?.parallelism = options.parallelism
+        run?.accepted = options.accepted.map(\.description)
+        lease = NodeLease(run)
         self.node = node.id
-        self.parallelism = max(1, parallelism)
+        self.options = options
         name = node.displayName
         availability = node.userAvailability
         cleanup = NodeCleanup(node.id)
@@ -63,7 +91,8 @@ package struct SafeDrain: ClusterOperation {
     // MARK: - Progress
 
     package var isOver: Bool { phase.isOver }
-    package var lastError: String? { gate.lastError }
+    package var claim: Claim.Kind? { .drain }
+    package var needsDecision: Bool { phase == .held }
     package var total: Int { moves.reduce(0) { $0 + $1.count } }
     /// Tasks that have left the node.
     package var moved: Int { moves.reduce(0) { $0 + max(0, $1.count - $1.left) } }
@@ -73,11 +102,16 @@ package struct SafeDrain: ClusterOperation {
 
     // MARK: - User actions
 
-    /// Restores the service specs and the node's availability.
+    /// A cancellation restores the service specs and the node's availability.
     ///
-    /// Moved tasks stay where they are.
-    package mutating func cancel() {
-        if !phase.isOver { phase = .canceling }
+    /// Moved tasks stay where they are. For any other reason, the drain can be resumed.
+    package mutating func stop(_ reason: StopReason) {
+        guard !phase.isOver else { return }
+        switch reason {
+        case .canceled: phase = .canceling
+        case .failed: phase = .failed(.stopped(reason))
+        case .interrupted, .timedOut, .stalled: stopReason = reason
+        }
     }
 
     /// Retries the services that could not move.
@@ -96,15 +130,18 @@ package struct SafeDrain: ClusterOperation {
         if phase == .held { phase = .draining }
     }
 
-    /// Resolves a blocked drain without prompting: drains anyway if every obstacle is accepted, and
-    /// cancels otherwise.
-    package mutating func resolveObstacles(accepting accepted: [RiskAcceptance]) {
-        guard phase == .held else { return }
-        let isAccepted = moves.allSatisfy { move in
-            move.obstacle.map { accepted.accepts(RiskKind($0), service: move.name, node: name) }
-                ?? true
+    /// The phase after each service has moved or met an obstacle.
+    private var phaseAfterMoves: Phase {
+        if blocked.isEmpty { return .draining }
+        if options.asksUser { return .held }
+        let isAccepted = blocked.allSatisfy { move in
+            move.obstacle.map { accepts(RiskKind($0), of: move) } ?? true
         }
-        phase = isAccepted ? .draining : .canceling
+        return isAccepted ? .draining : .canceling
+    }
+
+    private func accepts(_ risk: RiskKind, of move: TaskMove) -> Bool {
+        options.accepted.accepts(risk, service: move.name, node: name)
     }
 
     /// Ends the drain without a cleanup, because the cluster was rewound.
@@ -112,16 +149,23 @@ package struct SafeDrain: ClusterOperation {
 
     // MARK: - Steps
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
+    package mutating func observe(_ snapshot: ClusterSnapshot) {
+        guard !phase.isOver else { return }
+        for index in moves.indices { moves[index].updateProgress(snapshot.store) }
     }
 
-    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
         guard !phase.isOver else { return [] }
-        for index in moves.indices { moves[index].updateProgress(store) }
-        guard gate.isOpen(store, now: now) else { return [] }
+        let (store, now) = (snapshot.store, snapshot.now)
+        if let stopReason {
+            if let release = store.node(node).flatMap(lease.release) { return [release] }
+            phase = .failed(.stopped(stopReason))
+            return []
+        }
+        observe(snapshot)
         let commands = next(store, now: now)
-        return gate.send(commands, now: now)
+        guard !phase.isOver, let node = store.node(node) else { return commands }
+        return lease.renew(on: node, besides: commands, now: now)
     }
 
     private mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
@@ -132,7 +176,7 @@ package struct SafeDrain: ClusterOperation {
         }
         followOtherClients(node)
         switch phase {
-        case .pausing: return [node.pausing(for: .drain)]
+        case .pausing: return [node.pausing(for: .drain, lease.run)]
         case .moving:
             let commands = move(in: store, now: now)
             return phase == .draining ? drain(node, store, now: now) : commands
@@ -191,6 +235,9 @@ package struct SafeDrain: ClusterOperation {
         var commands: [ClusterCommand] = []
         var claimed = moves.filter { $0.state == .moving }
         for index in moves.indices {
+            if let volume = volumeLeftBehind(by: moves[index], in: store) {
+                moves[index].state = .blocked(.localVolume(volume))
+            }
             let mayStart = moves[index].state != .waiting || fits(moves[index], claimed, store)
             guard let command = moves[index].step(store, now: now, mayStart: mayStart) else {
                 continue
@@ -198,8 +245,16 @@ package struct SafeDrain: ClusterOperation {
             if moves[index].state == .waiting { claimed.append(moves[index]) }
             commands.append(command)
         }
-        if moves.allSatisfy(\.state.isOver) { phase = blocked.isEmpty ? .draining : .held }
+        if moves.allSatisfy(\.state.isOver) { phase = phaseAfterMoves }
         return commands
+    }
+
+    /// A task can arrive on the node after the front end has checked the risks.
+    private func volumeLeftBehind(by move: TaskMove, in store: Store) -> String? {
+        guard move.state == .waiting, move.left > 0, !accepts(.data, of: move),
+            let service = store.service(move.service), service.spec.marker == nil
+        else { return nil }
+        return DataUse(of: service, on: node, in: store).localVolumes.first
     }
 
     /// Whether a service is sure to fit wherever the moves in progress put their tasks.
@@ -233,9 +288,29 @@ package struct SafeDrain: ClusterOperation {
                 stopping.append(service.name)
             } else {
                 moves.append(
-                    TaskMove(.drain, of: service, from: node, parallelism: parallelism, in: store)
+                    TaskMove(
+                        .drain,
+                        of: service,
+                        from: node,
+                        parallelism: options.parallelism,
+                        in: store
+                    )
                 )
             }
+        }
+    }
+}
+
+extension SafeDrain {
+    /// Returns the dry run of a drain, which ends at the first risk that is not accepted.
+    package static func dryRun(of node: NodeID, parallelism: UInt64, accepting risks: [RiskKind])
+        -> OperationDryRun<SafeDrain>
+    {
+        var options = Options(parallelism: parallelism)
+        options.accepted = risks.map { RiskAcceptance($0) }
+        options.asksUser = risks != RiskKind.allCases
+        return OperationDryRun(accepted: options.accepted) { [options] store in
+            store.node(node).map { SafeDrain($0, options, in: store) }
         }
     }
 }

@@ -174,7 +174,7 @@ package struct TaskMove: Sendable {
         _ store: Store,
         now: Moment
     ) -> MoveObstacle? {
-        if service.spec.isPausedByOperator { return .pausedByOperator }
+        if let obstacle = MoveObstacle(pausing: service) { return obstacle }
         if service.updateStatus?.state.isPaused == true { return .pausedByFailure }
         let marker = service.spec.marker
         if service.updateStatus?.state.isActive == true, marker?.kind.isMove != true {

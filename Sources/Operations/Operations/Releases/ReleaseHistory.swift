@@ -23,7 +23,12 @@ package struct ReleaseHistory: Sendable {
     package init(of service: Service, in store: Store, now: Moment) {
         var timeline = ReleaseTimeline(of: service, in: store)
         current = timeline.finish()
-        earlier = timeline.releases
+        // A rollback must not return the service to the node that its volumes were moved from.
+        earlier = timeline.releases.map { release in
+            var release = release
+            release.spec = release.spec.keepingVolumes(of: service, in: store)
+            return release
+        }
         currentHealth = ReleaseHealth(of: current, service, in: store, now: now)
         isUnfinished = currentHealth.hasOtherTasks || service.spec.canary != nil
         skipsFailedReleases = store.flaw != .rollsBackToFailedRelease

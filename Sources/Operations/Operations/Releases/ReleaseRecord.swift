@@ -79,9 +79,9 @@ package struct ReleaseRecord: Codable, Sendable {
     {
         guard releases.count > 1, var last = releases.last, service.previousSpec == nil,
             configs(of: service.id, in: store).isEmpty,
-            last.spec.hasNoDifferences(from: service.spec)
+            last.spec.hasNoDifferences(from: service.userSpec)
         else { return nil }
-        last.spec = service.spec
+        last.spec = service.userSpec
         return Self(releases: releases.dropLast() + [last], now: now).creation(
             for: service,
             generation: 1

@@ -1,9 +1,8 @@
 package import Basics
 package import ClusterSession
-package import SwarmModel
 
 /// A rollout that a front end follows until it has an outcome.
-package protocol RolloutFollowing: Sendable {
+package protocol RolloutFollowing: ClusterOperation {
     /// The watch of the services that are being waited for now.
     var watch: RolloutWatch { get set }
     /// The services to report in the result.
@@ -11,18 +10,37 @@ package protocol RolloutFollowing: Sendable {
     var outcome: RolloutWatch.Outcome? { get }
     /// Why the rollout as a whole was stopped, if it was.
     var failure: String? { get }
-    /// A one-line progress summary.
-    var line: String { get }
     /// Whether the latest commands carry specs from a stack file.
     var sendsStackSpecs: Bool { get }
+    /// The changes that the latest snapshot showed.
+    var events: [RolloutEvent] { get set }
 
-    /// Returns the commands to send now. Call this before each ``look(at:)``.
-    mutating func supervise(_ snapshot: ClusterSnapshot) -> [ClusterCommand]
-    mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment)
     /// Returns the changes since the previous snapshot.
     mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent]
     /// Reports a failure that the cluster does not show, such as lost requests.
     mutating func fail(_ reason: String)
+}
+
+extension RolloutFollowing {
+    package var effects: [OperationEffect] { watch.canaries.dueGates.map { .runGates($0.id) } }
+
+    package mutating func observe(_ snapshot: ClusterSnapshot) {
+        events = snapshot.lostContact == nil ? look(at: snapshot) : []
+    }
+
+    package mutating func finish(
+        _ effect: OperationEffect,
+        _ result: OperationEffect.Result,
+        now: Moment
+    ) {
+        guard let canary = watch.canaries.dueGates.first(where: { effect == .runGates($0.id) })
+        else { return }
+        switch result {
+        case .succeeded: watch.canaries.passGates(of: canary.id)
+        case .failed(let reason): watch.canaries.abort(canary, because: reason)
+        case .exited(let code): watch.canaries.abort(canary, because: "a gate exited with \(code)")
+        }
+    }
 }
 
 extension RolloutWatch: RolloutFollowing {
@@ -31,6 +49,7 @@ extension RolloutWatch: RolloutFollowing {
         set { self = newValue }
     }
 
+    package var isOver: Bool { outcome != nil || stopReason != nil }
     package var failure: String? { nil }
     package var sendsStackSpecs: Bool { false }
 

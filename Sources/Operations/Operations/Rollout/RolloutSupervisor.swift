@@ -1,4 +1,5 @@
 package import Basics
+package import ClusterSession
 package import SwarmModel
 package import SwarmStore
 
@@ -32,13 +33,12 @@ package struct RolloutSupervisor: ClusterOperation {
     /// A paused update needs an operator.
     package private(set) var isOver = true
     private var nextCheck = Moment(nanoseconds: .min)
-    private var gate = CommandGate()
     package var canaries = CanarySupervisor()
 
     package init() {}
 
     package var isEmpty: Bool { services.isEmpty }
-    package var lastError: String? { gate.lastError }
+    package var status: String { "supervising \(services.count) rollouts" }
 
     /// Supervises the service if skep has temporarily changed its update config for a pause, an
     /// update, a rollback or a canary.
@@ -48,10 +48,11 @@ package struct RolloutSupervisor: ClusterOperation {
         isOver = false
     }
 
-    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        let (store, now) = (snapshot.store, snapshot.now)
         guard !services.isEmpty else { return [] }
         isOver = false
-        guard now >= nextCheck, gate.isOpen(store, now: now) else { return [] }
+        guard now >= nextCheck else { return [] }
         nextCheck = now + Self.interval
         let marked = services.sorted().compactMap { store.service($0) }
             .filter(\.isSupervised)
@@ -64,12 +65,11 @@ package struct RolloutSupervisor: ClusterOperation {
             + canaries.decisions.map(\.command)
         isOver =
             commands.isEmpty && canaries.canaries.isEmpty && marked.allSatisfy(UpdatePause.isPaused)
-        return gate.send(commands, now: now)
+        return commands
     }
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
-    }
+    /// A console supervises for as long as it runs, so it retries even a rejected command.
+    package mutating func stop(_ reason: StopReason) {}
 
     /// Returns the action that a service needs now, if any.
     package static func action(for service: Service, in store: Store, now: Moment) -> Action? {

@@ -1,4 +1,4 @@
-package import Basics
+import Basics
 package import ClusterSession
 package import SwarmModel
 import SwarmStore
@@ -16,6 +16,10 @@ package struct RolloutWatch: Sendable {
     /// Whether the watch ends when the canaries have reached their current step.
     package var stopsAtCanaryStep = false
 
+    package var events: [RolloutEvent] = []
+    /// Why the wait ended without an outcome. Swarm continues the updates.
+    package private(set) var stopReason: StopReason?
+
     private var supervisor = RolloutSupervisor()
 
     package var canaries: CanarySupervisor {
@@ -32,12 +36,11 @@ package struct RolloutWatch: Sendable {
 
     /// Returns the commands that complete or roll back the watched updates (see
     /// ``RolloutSupervisor``).
-    ///
-    /// Call this before each ``look(at:)``.
-    package mutating func supervise(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        guard stopReason == nil else { return [] }
         let store = snapshot.store
         for service in services.compactMap({ store.service($0.id) }) { supervisor.add(service) }
-        let commands = supervisor.step(store, now: snapshot.now)
+        let commands = supervisor.step(snapshot)
         for index in services.indices where !commands.isEmpty {
             guard let service = store.service(services[index].id) else { continue }
             if let reason = canaries.decisions.first(where: { $0.command.service == service.id })?
@@ -64,9 +67,7 @@ package struct RolloutWatch: Sendable {
         }
     }
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        supervisor.receive(result, now: now)
-    }
+    package mutating func stop(_ reason: StopReason) { stopReason = stopReason ?? reason }
 
     /// Processes a new snapshot.
     ///
@@ -96,7 +97,7 @@ package struct RolloutWatch: Sendable {
     }
 
     /// A one-line progress summary of the unfinished services.
-    package var line: String {
+    package var status: String {
         let open = services.filter { $0.state != .done }
         if open.isEmpty { return "done" }
         let parts = open.prefix(4).map { service in

@@ -81,6 +81,8 @@ package struct ServiceWatch: Sendable {
     /// The reason that skep rolled the update back, or `nil` if it has not.
     private var rollbackReason: String?
     private let revision: Shared<TaskSpec>
+    /// The template without temporary constraints, because a drain or a pin does not supersede it.
+    private let userTask: TaskSpec
     private let endpoint: EndpointSpec?
     /// The replica count to wait for.
     ///
@@ -117,6 +119,7 @@ package struct ServiceWatch: Sendable {
         id = service.id
         name = service.name
         revision = service.taskSpec
+        userTask = service.userSpec.task
         endpoint = service.spec.endpoint
         self.replicas = replicas
         self.occasion = occasion
@@ -250,7 +253,8 @@ extension ServiceWatch {
             return .turning(up: up, desired: desired, obstacle: nil)
         }
         if let status, service.isRolledBackBySwarm { return rollback(status, diagnosis) }
-        guard service.taskSpec == revision, service.spec.endpoint == endpoint,
+        let isSameTask = service.taskSpec == revision || service.userSpec.task == userTask
+        guard isSameTask, service.spec.endpoint == endpoint,
             replicas == nil || replicas == service.spec.mode.replicas
         else { return end(.superseded(Self.replacement(service, in: snapshot))) }
         switch diagnosis.verdict {

@@ -23,8 +23,11 @@ package enum UpdatePause {
     /// The command that pauses an update.
     ///
     /// The spec change restarts the update, so Swarm replaces one more task before it waits.
-    package static func pause(_ service: Service) -> ClusterCommand {
-        let spec = ServiceMarker(.pause).applied(to: service.userSpec) {
+    package static func pause(_ service: Service, by owner: OperationOwner? = nil) -> ClusterCommand
+    {
+        var marker = ServiceMarker(.pause)
+        marker.startedBy = owner
+        let spec = marker.applied(to: service.userSpec) {
             $0.delay = ServiceMarker.pauseDelay
             $0.parallelism = 1
         }

@@ -1,146 +1,362 @@
 package import Basics
+package import ClusterSession
 package import SwarmModel
-package import SwarmStore
+import SwarmStore
 
-/// Stops a service, lets the caller copy its volumes, and starts it on the node with the copy.
+/// Stops a service, has its volumes copied, and starts it on the node with the copy.
 ///
 /// Every intermediate spec pins the service to a node that has the complete data, and one update
 /// switches that node. After a crash, the service can therefore start only on complete data.
 package struct VolumeMove: ClusterOperation {
     package enum Phase: Hashable, Sendable {
-        case stopping
-        /// The caller copies the volumes, and then calls ``finishCopy()`` or ``abort(because:)``.
-        case copying
-        case switching
-        case starting
+        case stopping, copying, switching, starting
+        /// The service needs no further change, but the records or a partial copy may.
+        case ending
         case over
     }
 
+    package enum PartialCopy: Hashable, Sendable {
+        case removing, removed
+        /// The copy could not be removed, for this reason.
+        case left(String)
+    }
+
+    /// How long a task must run before it counts as started, because a crash takes a moment.
+    private static let steadyTime = Duration.seconds(2)
+    /// How long a task that cannot be scheduled or restarted may wait on the target.
+    private static let problemTimeout = Duration.seconds(15)
+    private static let copyStallTimeout = Duration.seconds(30)
+    private static let startTimeout = Duration.seconds(300)
+
     package let service: ServiceID
+    /// The plan, or `nil` if this process only aborts a move.
+    package let plan: VolumeMovePlan?
     package private(set) var phase = Phase.stopping
     /// Why the move was aborted.
     package private(set) var failure: String?
-    /// The node that the service is started on, or `nil` if another client took control first.
+    /// The node on which the service runs at the end, or `nil` if it did not start.
     package private(set) var home: NodeID?
-    /// Whether the service may have written to the copy, which must then never be removed.
-    package private(set) var mayUseCopy = false
+    /// The state of the copy, after the move was aborted before the switch.
+    package private(set) var partialCopy: PartialCopy?
+    /// Whether another skep now runs or aborts the move.
+    package private(set) var isTakenOver = false
+    /// The bytes that were copied and verified so far, which the front end reports.
+    package var transferredBytes: Int64 = 0
 
-    private let plan: VolumeMovePlan?
-    private let owner: String
-    private var isOwner = false
+    private let name: String
+    private let owner: OperationOwner
+    /// The latest spec with this move's marker.
+    private var marked: ServiceSpec?
     /// The version of the stopped service when the copy began.
     private var copiedVersion: UInt64?
-    private var gate = CommandGate()
+    private var acceptsDataLoss = false
+    private var stopReason: StopReason?
+    private var canWriteRecords = true
+    private var runningSince: Moment?
+    private var problemSince: Moment?
+    /// When this process last saw that no task had run on the target for the steady time.
+    private var unusedAt: Moment?
 
     /// Starts a move, or takes over an interrupted move.
+    package init(_ plan: VolumeMovePlan, owner: OperationOwner) {
+        service = plan.service.id
+        name = plan.service.name
+        self.plan = plan
+        self.owner = owner
+        if plan.isSwitched {
+            phase = .starting
+            marked = plan.service.spec
+        }
+    }
+
+    /// Ends an unfinished move by starting the service on a node that has the complete data.
     ///
-    /// `owner` must be unique to this process.
-    package init(_ plan: VolumeMovePlan, owner: String) {
-        (service, self.plan, self.owner) = (plan.service.id, plan, owner)
-        if plan.isSwitched { (phase, mayUseCopy) = (.starting, true) }
+    /// With `acceptsDataLoss`, a service that fails on the target returns to the source even if it
+    /// may have written to the copy.
+    package init(aborting service: Service, acceptsDataLoss: Bool = false, owner: OperationOwner) {
+        self.service = service.id
+        name = service.name
+        plan = nil
+        self.owner = owner
+        self.acceptsDataLoss = acceptsDataLoss
+        phase = .starting
+        stopReason = .canceled
+        marked = service.spec
     }
 
-    /// Ends an interrupted move by starting the service on the node that has the complete data.
-    package init(aborting service: Service, owner: String) {
-        (self.service, plan, self.owner, phase) = (service.id, nil, owner, .starting)
-    }
+    // MARK: - Progress
 
+    package var claim: Claim.Kind? { .volumeMove }
     package var isOver: Bool { phase == .over }
-    package var lastError: String? { gate.lastError }
+    package var cleanupTime: Duration { Self.startTimeout + .seconds(10) }
 
-    package mutating func finishCopy() {
-        if phase == .copying { phase = .switching }
+    package var status: String {
+        switch phase {
+        case .stopping: "\(name): stopping"
+        case .copying: "\(name): transferred \(transferredBytes) bytes"
+        case .switching, .starting: "\(name): starting"
+        case .ending, .over: "\(name): finishing"
+        }
+    }
+
+    package var effects: [OperationEffect] {
+        if phase == .copying { return [.copyVolumes] }
+        return partialCopy == .removing ? [.removePartialCopy] : []
+    }
+
+    package var stallTimeout: Duration? {
+        switch phase {
+        // The requests before the first byte have their own timeouts.
+        case .copying: transferredBytes > 0 ? Self.copyStallTimeout : nil
+        case .switching, .starting: Self.startTimeout
+        case .stopping, .ending, .over: nil
+        }
+    }
+
+    // MARK: - Input from the runner
+
+    package mutating func finish(
+        _ effect: OperationEffect,
+        _ result: OperationEffect.Result,
+        now: Moment
+    ) {
+        switch (effect, result) {
+        case (.copyVolumes, .failed(let reason)) where phase == .copying: abort(because: reason)
+        case (.copyVolumes, .succeeded) where phase == .copying: phase = .switching
+        case (.removePartialCopy, .failed(let reason)): partialCopy = .left(reason)
+        case (.removePartialCopy, .succeeded): partialCopy = .removed
+        default: break
+        }
     }
 
     /// Starts the service on the source again, unless it has been switched to the target.
-    package mutating func abort(because reason: String) {
-        guard phase != .starting, !isOver else { return }
-        (failure, phase) = (reason, .starting)
-    }
-
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
-    }
-
-    package mutating func step(_ store: Store, now: Moment) -> [ClusterCommand] {
-        guard !isOver, gate.isOpen(store, now: now) else { return [] }
-        guard let service = store.service(service) else { return end("the service was removed") }
-        return gate.send(next(service, store), now: now)
-    }
-
-    private mutating func next(_ service: Service, _ store: Store) -> [ClusterCommand] {
-        let marker = service.spec.marker.flatMap { $0.kind == .volume ? $0 : nil }
-        if marker?.owner == owner { isOwner = true }
-        if isOwner, marker?.owner != owner {
-            return end(home != nil && marker == nil ? nil : "another client changed the service")
+    package mutating func stop(_ reason: StopReason) {
+        if case .failed(let message) = reason {
+            // The service must start again even if the cluster rejects the records.
+            if !canWriteRecords { end(message) }
+            canWriteRecords = false
         }
-        guard let plan, phase != .starting else {
+        if phase == .starting { stopReason = reason }
+        abort(because: reason.description)
+    }
+
+    private mutating func abort(because reason: String) {
+        guard phase == .stopping || phase == .copying || phase == .switching else { return }
+        failure = reason
+        phase = .starting
+    }
+
+    private mutating func end(_ reason: String?) {
+        guard phase != .over else { return }
+        failure = failure ?? reason
+        phase = .ending
+    }
+
+    // MARK: - Steps
+
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        guard !isOver else { return [] }
+        let current = snapshot.store.service(service)
+        if phase != .ending { followOtherClients(current, in: snapshot.store) }
+        if phase != .ending, let current, let spec = nextSpec(of: current, snapshot) {
+            return [current.updating(to: spec)]
+        }
+        if phase == .ending { removePartialCopyIfNeeded() }
+        let updates = recordUpdates(snapshot)
+        if phase == .ending, updates.isEmpty, partialCopy != .removing { phase = .over }
+        return updates
+    }
+
+    private mutating func followOtherClients(_ current: Service?, in store: Store) {
+        guard let current else { return end("the service was removed") }
+        let marker = current.spec.marker.flatMap { $0.kind == .volume ? $0 : nil }
+        let isAdopted = marked != nil && marker?.owner == marked?.marker?.owner
+        if let marker, marker.owner == owner.id || isAdopted {
+            marked = current.spec
+            return
+        }
+        guard let marked else { return }
+        isTakenOver = marker != nil
+        if isTakenOver { return end("another skep has taken over the move") }
+        // This process or `skep cleanup` removes the marker once the service runs.
+        let isStarted = runningSince != nil || PinnedService.isRunning(current, in: store)
+        guard phase == .starting, isStarted,
+            current.spec.task.placement == marked.withoutMarker.task.placement
+        else { return end("another client changed the service") }
+        home = marked.marker?.node
+        end(nil)
+    }
+
+    private func recordUpdates(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        guard canWriteRecords, !isTakenOver, let marked, let marker = marked.marker else {
+            return []
+        }
+        return VolumeRecord.updates(
+            for: marked,
+            after: marker,
+            owner: phase == .ending ? nil : owner.id,
+            isCopyRemoved: partialCopy == .removed,
+            in: snapshot
+        )
+    }
+
+    private mutating func removePartialCopyIfNeeded() {
+        guard partialCopy == nil, let marker = marked?.marker, marker.source == nil,
+            let destination = marker.destination, destination != marker.node
+        else { return }
+        partialCopy = .removing
+    }
+
+    private mutating func nextSpec(of service: Service, _ snapshot: ClusterSnapshot) -> ServiceSpec?
+    {
+        guard let marker = marked?.marker else {
             // A move that never stopped the service must not end another process's move.
-            guard let marker, isOwner || failure == nil else { return end(nil) }
-            return start(service, marker, store)
-        }
-        guard let marker, isOwner else {
-            guard service.spec == plan.service.spec else {
-                return end("another client changed the service")
+            guard let plan, phase == .stopping, service.spec == plan.service.spec else {
+                end("another client changed the service")
+                return nil
             }
-            return [
-                service.updating(to: pinned(service.userSpec, to: plan.source.id, isStopped: true))
-            ]
+            var marker = ServiceMarker(.volume, node: plan.source.id)
+            marker.destination = plan.target.id
+            return pinned(service.userSpec, by: marker, isStopped: true)
         }
-        if marker.node == plan.target.id {
-            phase = .starting
-            return start(service, marker, store)
-        }
-        if service.spec.mode.replicas != 0
-            || copiedVersion ?? service.meta.version != service.meta.version
-        {
+        if marker.source != nil { phase = .starting }
+        guard let plan, phase != .starting else { return start(service, marker, snapshot) }
+        return copy(service, plan, snapshot)
+    }
+
+    private mutating func copy(
+        _ service: Service,
+        _ plan: VolumeMovePlan,
+        _ snapshot: ClusterSnapshot
+    )
+        -> ServiceSpec?
+    {
+        let store = snapshot.store
+        let isChanged = copiedVersion ?? service.meta.version != service.meta.version
+        if service.spec.mode.replicas != 0 || isChanged {
             abort(because: "another client changed the service")
         } else if store.node(plan.target.id)?.acceptsNewTasks != true {
             abort(because: "\(plan.target.displayName) no longer accepts tasks")
-        } else if phase == .stopping,
-            !store.tasks(of: service.id).contains(where: { $0.isLive && $0.nodeID != nil })
-        {
-            (phase, copiedVersion) = (.copying, service.meta.version)
+        } else if store.node(plan.source.id)?.status.state == .down, phase != .switching {
+            abort(because: "\(plan.source.displayName) is down")
+        } else if phase == .stopping {
+            let isStopped = !store.tasks(of: service.id).contains { $0.isLive && $0.nodeID != nil }
+            guard isStopped, recordUpdates(snapshot).isEmpty else { return nil }
+            phase = .copying
+            copiedVersion = service.meta.version
         } else if phase == .switching {
             // Swarm rejects this update if the service has changed since the copy began. The marker
             // stays for one more update, so that `docker service rollback` keeps the target.
-            mayUseCopy = true
             var marker = ServiceMarker(.volume, node: plan.target.id)
-            marker.owner = owner
-            return [service.updating(to: marker.applied(to: plan.moved(service.userSpec)) { _ in })]
+            marker.owner = owner.id
+            marker.startedBy = owner
+            marker.source = plan.source.id
+            marker.sourceConstraints = service.userSpec.task.placement.constraints
+            marker.switchedAfter = store.tasks(of: service.id).map(\.meta.version).max() ?? 0
+            unusedAt = snapshot.now
+            return marker.applied(to: plan.moved(service.userSpec)) { _ in }
         }
-        return []
+        return nil
     }
 
-    private mutating func start(_ service: Service, _ marker: ServiceMarker, _ store: Store)
-        -> [ClusterCommand]
+    private func pinned(_ spec: ServiceSpec, by old: ServiceMarker, isStopped: Bool) -> ServiceSpec
     {
-        guard let node = marker.node else { return end("the label of the move is invalid") }
-        home = node
-        if marker.stoppedReplicas != nil {
-            return [service.updating(to: pinned(service.userSpec, to: node, isStopped: false))]
-        }
-        return Self.isRunning(service, in: store) ? [service.updating(to: service.userSpec)] : []
-    }
-
-    /// Whether the service has all its replicas again, so that it no longer needs the marker.
-    static func isRunning(_ service: Service, in store: Store) -> Bool {
-        let running = store.tasks(of: service.id).count { $0.state == .running && $0.isDesired }
-        return service.spec.marker?.stoppedReplicas == nil
-            && running >= service.spec.mode.replicas ?? 0
-    }
-
-    private func pinned(_ spec: ServiceSpec, to node: NodeID, isStopped: Bool) -> ServiceSpec {
-        var marker = ServiceMarker(.volume, node: node, constraints: ["node.id == \(node)"])
-        (marker.owner, marker.stoppedReplicas) = (owner, isStopped ? spec.mode.replicas : nil)
-        marker.destination = plan?.target.id
+        var marker = ServiceMarker(.volume, node: old.node)
+        marker.constraints = old.node.map { ["node.id == \($0)"] } ?? []
+        marker.owner = owner.id
+        marker.startedBy = owner
+        marker.source = old.source
+        marker.destination = old.destination
+        marker.stoppedReplicas = isStopped ? spec.mode.replicas : nil
         var spec = marker.applied(to: spec) { _ in }
         if isStopped { spec.mode = .replicated(replicas: 0) }
         return spec
     }
+}
 
-    private mutating func end(_ reason: String?) -> [ClusterCommand] {
-        (failure, phase) = (failure ?? reason, .over)
-        return []
+// MARK: - Starting the service
+
+extension VolumeMove {
+    private mutating func start(
+        _ service: Service,
+        _ marker: ServiceMarker,
+        _ snapshot: ClusterSnapshot
+    )
+        -> ServiceSpec?
+    {
+        let store = snapshot.store
+        guard let node = marker.node.flatMap({ store.node($0) }) else {
+            end("the node with the data is no longer in the swarm")
+            return nil
+        }
+        if marker.stoppedReplicas != nil {
+            // A new task would share the volume with one that is still shutting down.
+            let isStopping = store.tasks(of: service.id).contains { task in
+                task.isLive && !task.isDesired
+                    && task.nodeID.flatMap { store.node($0) }?.status.state == .ready
+            }
+            return isStopping ? nil : pinned(service.userSpec, by: marker, isStopped: false)
+        }
+        removePartialCopyIfNeeded()
+        guard PinnedService.isRunning(service, in: store) else {
+            runningSince = nil
+            return handleDelay(of: service, marker, on: node, snapshot)
+        }
+        let since = runningSince ?? snapshot.now
+        runningSince = since
+        guard snapshot.now - since >= Self.steadyTime else { return nil }
+        unusedAt = nil
+        let isDone = partialCopy != .removing && recordUpdates(snapshot).isEmpty
+        return isDone ? service.userSpec : nil
+    }
+
+    /// Returns the spec that takes a service back to the source, if it does not start on the target.
+    private mutating func handleDelay(
+        of service: Service,
+        _ marker: ServiceMarker,
+        on node: Node,
+        _ snapshot: ClusterSnapshot
+    ) -> ServiceSpec? {
+        let now = snapshot.now
+        let attempt = StartAttempt(
+            of: service,
+            on: node,
+            after: marker.switchedAfter ?? .max,
+            in: snapshot.store
+        )
+        // A task could have started and ended unnoticed while the cluster was unreachable.
+        unusedAt = unusedAt.flatMap { now - $0 < Self.problemTimeout ? now : nil }
+        var problem = attempt.problem
+        if case .stalled = stopReason { problem = problem ?? stopReason?.description }
+        problemSince = problem == nil ? nil : problemSince ?? now
+        guard let problem, let problemSince else {
+            if stopReason == .interrupted { end(stopReason?.description) }
+            return nil
+        }
+        let hasWaited = now - problemSince >= Self.problemTimeout
+        guard attempt.isHopeless || hasWaited || stopReason != nil else { return nil }
+
+        let reason = "\(name) does not start on \(node.displayName): \(problem)"
+        guard let constraints = marker.sourceConstraints else {
+            end(reason)
+            return nil
+        }
+        guard attempt.neverStarted || attempt.hasOnlyCrashes && unusedAt != nil || acceptsDataLoss
+        else {
+            end(
+                "\(reason). It may have written to its data there, so skep does not return it to the source. "
+                    + "To discard those writes, abort the move with --accept data"
+            )
+            return nil
+        }
+        failure = failure ?? reason
+        // The service gets the full time to start on the source.
+        stopReason = nil
+        self.problemSince = nil
+        var spec = service.userSpec
+        spec.task.placement.constraints = constraints
+        var back = ServiceMarker(.volume, node: marker.source)
+        back.source = node.id
+        return pinned(spec, by: back, isStopped: true)
     }
 }

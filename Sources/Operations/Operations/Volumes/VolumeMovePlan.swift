@@ -1,4 +1,5 @@
 package import Basics
+import Scheduling
 package import SwarmModel
 package import SwarmStore
 
@@ -17,6 +18,9 @@ package struct VolumeMovePlan: Sendable {
     package let target: Node
     /// The constraint that keeps the service on the target afterward.
     package let constraint: String
+
+    /// The volumes of which the target has an older copy, which the move replaces.
+    package let replaced: [String]
 
     /// Whether an interrupted move has already switched the service to the target.
     package var isSwitched: Bool { source.id == target.id }
@@ -49,11 +53,11 @@ package struct VolumeMovePlan: Sendable {
         on source: NodeID,
         in store: Store
     ) -> Bool {
-        let constraints = unpinned(service.userSpec).task.placement.parsedConstraints
+        var candidate = service
+        candidate.spec = unpinned(service.userSpec)
+        let fit = TaskFit(candidate, in: store)
         // The remaining checks do not depend on the target, so one candidate is enough.
-        let target = store.nodes.first { node in
-            node.id != source && node.acceptsNewTasks && constraints.allSatisfy { $0.matches(node) }
-        }
+        let target = fit.eligibleNodes.first { $0.id != source && fit.rejection(on: $0) == nil }
         return target.flatMap { try? Self(volume: volume, to: $0, in: store) } != nil
     }
 
@@ -74,7 +78,8 @@ package struct VolumeMovePlan: Sendable {
         throws(Rejection)
     {
         let service = try Self.service(of: volume, in: store)
-        let (name, marker) = (service.name, service.spec.marker)
+        let name = service.name
+        let marker = service.spec.marker
         guard service.isReplicated else {
             throw Rejection("\(name) is not a replicated service, so it cannot move to one node")
         }
@@ -100,10 +105,7 @@ package struct VolumeMovePlan: Sendable {
             )
         }
         let mounts = service.spec.task.container.mounts
-        volumes = mounts.filter {
-            !$0.source.isEmpty && DataUse.isLocal($0, on: source.id, in: store)
-        }
-        .map(\.source).uniqued()
+        let volumes = DataUse.namedLocalVolumes(of: service.spec, on: source.id, in: store)
         guard volumes.contains(volume), !volumes.contains(where: { $0.contains("{{") }) else {
             throw Rejection(
                 "skep can move only local volumes that have a fixed name, and \(name) mounts another kind"
@@ -111,7 +113,8 @@ package struct VolumeMovePlan: Sendable {
         }
         for other in volumes { _ = try Self.service(of: other, in: store) }
         let shared = DataUse(of: service, on: source.id, in: store).sharedMounts
-        if !ignoresBinds,
+        // An interrupted move has passed this check with its own options.
+        if !ignoresBinds, marker?.destination != target.id,
             let bind = mounts.first(where: { $0.kind == .bind && shared.contains($0.source) })
         {
             throw Rejection(
@@ -119,21 +122,53 @@ package struct VolumeMovePlan: Sendable {
                     + "If \(target.displayName) has the same data there, add --ignore-binds."
             )
         }
-        let hostname = target.description.hostname
-        // Swarm compares hostnames without regard to case.
-        let byName = (try? Constraint(parsing: "node.hostname == \(hostname)")).flatMap {
-            constraint in
-            store.nodes.filter(constraint.matches).map(\.id) == [target.id] ? constraint : nil
+        self.service = service
+        self.volumes = volumes
+        self.source = source
+        self.target = target
+        constraint = Self.constraint(selecting: target, in: store)
+        replaced = volumes.filter { volume in
+            let record = VolumeRecord(of: volume, in: store)
+            return record?.home?.id == source.id
+                && record?.stale.contains { $0.id == target.id } == true
         }
-        constraint = byName?.description ?? "node.id == \(target.id)"
-        (self.service, self.source, self.target) = (service, source, target)
-        if let unmet = moved(service.userSpec).task.placement.parsedConstraints.first(where: {
-            !$0.matches(target)
-        }) {
+        if !isSwitched { try checkScheduling(in: store) }
+    }
+
+    /// Applies all of the scheduler's filters, because the current constraints hide the others.
+    private func checkScheduling(in store: Store) throws(Rejection) {
+        var moved = service
+        moved.spec = self.moved(service.userSpec)
+        let name = service.name
+        let node = target.displayName
+        if let unmet = moved.parsedConstraints.first(where: { !$0.matches(target) }) {
             throw Rejection(
-                "\(target.displayName) does not meet the constraint \(unmet) of \(name). Change the node's labels or the constraint first."
+                "\(node) does not meet the constraint \(unmet) of \(name). Change the node's labels or the constraint first."
             )
         }
+        let replicas = Int(clamping: max(1, moved.spec.mode.replicas ?? 1))
+        let room = TaskFit(moved, in: store).room(for: replicas)
+        guard let limit = room.limit else { return }
+        let port = room.port.map { " (port \($0))" } ?? ""
+        throw Rejection(
+            "\(name) cannot run on \(node): \(limit.explanation(nodes: 1))\(port). Choose another node."
+        )
+    }
+
+    /// Returns the constraint that only this node meets.
+    package static func constraint(selecting node: Node, in store: Store) -> String {
+        // Swarm compares hostnames without regard to case.
+        guard
+            let byName = try? Constraint(parsing: "node.hostname == \(node.description.hostname)"),
+            store.nodes.filter(byName.matches).map(\.id) == [node.id]
+        else { return "node.id == \(node.id)" }
+        return byName.description
+    }
+
+    package static func selectsOneNode(_ text: String) -> Bool {
+        guard let constraint = try? Constraint(parsing: text) else { return false }
+        return constraint.comparison == .equal
+            && ["node.id", "node.hostname"].contains(constraint.key.lowercased())
     }
 
     private static func source(of service: Service, from: Node?, in store: Store) throws(Rejection)
@@ -142,7 +177,10 @@ package struct VolumeMovePlan: Sendable {
         let running = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }.compactMap(
             \.nodeID
         )
-        let ids = service.spec.marker?.node.map { [$0] } ?? running.uniqued()
+        var ids = service.spec.marker?.node.map { [$0] } ?? running.uniqued()
+        if ids.isEmpty {
+            ids = VolumeRecord.all(of: service.spec, in: store).compactMap(\.home?.id).uniqued()
+        }
         guard ids.count <= 1 else {
             throw Rejection(
                 "\(service.name) runs on several nodes, and each node has its own copy of the volume"
@@ -170,11 +208,7 @@ package struct VolumeMovePlan: Sendable {
 
     private static func unpinned(_ spec: ServiceSpec) -> ServiceSpec {
         var spec = spec
-        spec.task.placement.constraints.removeAll { text in
-            guard let constraint = try? Constraint(parsing: text) else { return false }
-            return constraint.comparison == .equal
-                && ["node.id", "node.hostname"].contains(constraint.key.lowercased())
-        }
+        spec.task.placement.constraints.removeAll(where: selectsOneNode)
         return spec
     }
 }

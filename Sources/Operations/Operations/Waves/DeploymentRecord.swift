@@ -28,6 +28,8 @@ package struct DeploymentRecord: Sendable {
         package internal(set) var baselines: [Baseline] = []
         /// The jobs that were started.
         package internal(set) var jobs: [String] = []
+        /// Set once the deployment is being undone, after which resuming it continues the undo.
+        package internal(set) var isUndoing: Bool?
 
         init(author: String, startedAt: WallTime) {
             (self.author, self.startedAt) = (author, startedAt)
@@ -37,9 +39,11 @@ package struct DeploymentRecord: Sendable {
     }
 
     private static let currentVersion = 1
-    private static let progressLabel = "skep.deploying"
-    private static let ownerLabel = "skep.deploying.owner"
-    private static let heartbeatLabel = "skep.deploying.heartbeat"
+    private static let labels = RecordLabels(
+        name: "skep.deploying",
+        explanation: "The labels of this config record a run of skep deploy."
+    )
+    private static let planLabel = "skep.deploying.plan"
     /// Swarm rejects a Raft entry above 1.5 MB (swarmkit: manager/state/store/memory.go).
     static let maximumBytes = 1_000_000
 
@@ -53,8 +57,8 @@ package struct DeploymentRecord: Sendable {
     }
 
     private init?(_ config: Config, in store: Store) {
-        guard let text = config.spec.labels[Self.progressLabel], let stack = config.stack,
-            var progress = try? JSONValue(bytes: Array(text.utf8)).decoded(Progress.self),
+        guard var progress = Self.labels.record(Progress.self, in: config.spec),
+            let stack = config.stack,
             progress.version == Self.currentVersion, config.name == Self.name(of: stack)
         else { return nil }
         // Any client can edit the record, so it must not make an undo change services of others.
@@ -67,44 +71,40 @@ package struct DeploymentRecord: Sendable {
     package static func all(in store: Store) -> [DeploymentRecord] {
         store.configs.compactMap { Self($0, in: store) }
     }
-    package static func isRecord(_ config: Config) -> Bool {
-        config.spec.labels[progressLabel] != nil
-    }
+    package static func isRecord(_ config: Config) -> Bool { labels.text(of: config) != nil }
 
-    /// Identifies the process that runs the deployment, and is empty after that process stopped.
-    var owner: String { config.spec.labels[Self.ownerLabel] ?? "" }
-    var text: String { config.spec.labels[Self.progressLabel] ?? "" }
+    var lease: Lease { Self.labels.lease(of: config) }
+    var text: String { Self.labels.text(of: config) ?? "" }
+    private var planText: String? { config.spec.labels[Self.planLabel] }
     package var removal: ClusterCommand { .removeConfig(config.id) }
 
     /// Whether a skep is running the deployment now.
-    package func isActive(at now: Moment) -> Bool {
-        !owner.isEmpty && now - config.meta.updatedAt < MaintenanceRecord.heartbeatTimeout
+    package func isActive(at now: Moment) -> Bool { lease.isActive(at: now) }
+
+    /// The plan that resumes the deployment, or `nil` if it was too large or was not recorded.
+    package func plan(in store: Store) -> DeploymentPlan? {
+        guard let planText,
+            let plan = try? JSONValue(bytes: Array(planText.utf8)).decoded(DeploymentPlan.self)
+        else { return nil }
+        return plan.remainder(of: stack, in: store)
     }
 
-    /// The error for a second deployment.
-    package var conflict: String {
-        """
-        stack \(stack) is being deployed by \(progress.author) since \(progress.startedAt.toTheSecond.rfc3339) \
-        (wave \(progress.wave) of \(progress.waves)). Wait for it to finish, or add --force to take over.
-        """
-    }
-
-    static func write(_ text: String, owner: String, of stack: String, in store: Store)
+    static func write(
+        _ text: String,
+        plan: String?,
+        owner: String,
+        of stack: String,
+        in store: Store
+    )
         -> ClusterCommand
     {
-        var labels = [progressLabel: text, ownerLabel: owner, StackLabel.namespace: stack]
-        guard let config = store.config(named: name(of: stack)) else {
-            let data = Array("The labels of this config record a run of skep deploy.\n".utf8)
-            return .createConfig(ConfigSpec(name: name(of: stack), labels: labels, data: data))
-        }
-        labels[heartbeatLabel] = "\(config.meta.version)"
-        return .updateConfig(config.id, version: config.meta.version, labels: labels)
+        var others = [StackLabel.namespace: stack]
+        if let plan, text.utf8.count + plan.utf8.count <= maximumBytes { others[planLabel] = plan }
+        return labels.write(text, owner: owner, to: name(of: stack), with: others, in: store)
     }
 
-    /// A config's name has at most 64 characters, so a long stack name ends in a checksum.
     private static func name(of stack: String) -> String {
-        let checksum = stack.utf8.reduce(UInt32(0)) { $0 &* 31 &+ UInt32($1) }
-        return "skep-deploying." + (stack.count < 49 ? stack : "\(stack.prefix(38)).\(checksum)")
+        RecordLabels.configName("skep-deploying", stack)
     }
 }
 
@@ -130,7 +130,9 @@ extension DeploymentRecord.Baseline {
     /// The command that restores the service, or `nil` if it needs none.
     package func undo(in store: Store) -> ClusterCommand? {
         guard let service = store.service(named: name), !isSuperseded(in: store) else { return nil }
-        guard let spec else { return .removeService(service.id) }
+        guard let spec = spec?.keepingVolumes(of: service, in: store) else {
+            return .removeService(service.id)
+        }
         if service.spec.canary == nil, service.userSpec.hasNoDifferences(from: spec) { return nil }
         if spec.isSameRelease(as: service.userSpec) { return service.updating(to: spec) }
         return service.previousSpec == spec

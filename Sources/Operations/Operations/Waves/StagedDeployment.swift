@@ -1,33 +1,13 @@
-package import Basics
+import Basics
 package import ClusterSession
 package import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 /// Deploys a stack's services in waves, and can undo all of them if one fails.
 ///
 /// Before each wave, it stores the specs to return to in a ``DeploymentRecord``. Running the same
 /// deployment again resumes it, because unchanged services are only waited for.
 package struct StagedDeployment: RolloutFollowing {
-    /// A service of the stack.
-    package struct Item: Sendable {
-        package let name: String
-        /// The spec to send, or `nil` if the service is unchanged.
-        package let spec: ServiceSpec?
-
-        package init(name: String, spec: ServiceSpec?) { (self.name, self.spec) = (name, spec) }
-    }
-
-    /// The process that runs the deployment.
-    package struct Runner: Sendable {
-        let owner: String
-        let author: String
-        let text: (any RolloutDescribing)?
-
-        package init(owner: String, author: String, describedBy text: (any RolloutDescribing)?) {
-            (self.owner, self.author, self.text) = (owner, author, text)
-        }
-    }
-
     private enum Stage {
         case starting
         case sending(WaveSender)
@@ -53,51 +33,63 @@ package struct StagedDeployment: RolloutFollowing {
     package private(set) var sendsStackSpecs = false
     /// The watch of the current wave or of the undo.
     package var watch = RolloutWatch([])
-    package var allowsNoEligibleNode = false
+    package var events: [RolloutEvent] = []
 
-    private let waves: [[Item]]
-    private let pruned: [ServiceID]
-    private let options: RolloutOptions
-    private let runner: Runner
+    private let plan: DeploymentPlan
+    private let planText: String?
+    private let isForced: Bool
+    private let owner: OperationOwner
+    private let text: (any RolloutDescribing)?
     private var stage = Stage.starting
     /// The watches of the waves that have ended.
     private var ended: [ServiceWatch] = []
-    private var events: [RolloutEvent] = []
-    private var gate = CommandGate()
+    /// The events that the next ``look(at:)`` returns.
+    private var notes: [RolloutEvent] = []
     private var progressText: String
     private var hasLock = false
     private var isWatchSending = false
 
     /// - Parameters:
     ///   - stack: The stack's name.
-    ///   - waves: The services, in the order of their dependencies.
-    ///   - pruned: The services to remove after the last wave has succeeded.
-    ///   - options: Whether to undo a failure, and whether to take over from another deployment.
-    ///   - runner: This process.
-    ///   - snapshot: The cluster before the deployment.
+    ///   - plan: The services and the options.
+    ///   - isForced: Whether to take over from another deployment that is still running.
+    ///   - owner: This process.
+    ///   - text: Describes why a service does not converge.
     package init(
         of stack: String,
-        waves: [[Item]],
-        pruned: [ServiceID] = [],
-        options: RolloutOptions,
-        runner: Runner,
-        in snapshot: ClusterSnapshot
+        _ plan: DeploymentPlan,
+        isForced: Bool = false,
+        owner: OperationOwner,
+        describedBy text: (any RolloutDescribing)?
     ) {
-        (self.stack, self.waves, self.pruned, self.options, self.runner) = (
-            stack, waves, pruned, options, runner
-        )
-        progress = .init(author: runner.author, startedAt: snapshot.wallTime(of: snapshot.now))
-        progress.waves = waves.count
+        self.stack = stack
+        self.plan = plan
+        self.isForced = isForced
+        self.owner = owner
+        self.text = text
+        planText = plan.waves.isEmpty ? nil : try? OrderedJSON.compact(plan)
+        progress = .init(author: owner.author, startedAt: owner.startedAt)
+        progress.waves = plan.waves.count
         progressText = progress.text
     }
 
     /// Undoes the recorded deployment of a stack, even if another skep is still running it.
-    package init(undoing stack: String, runner: Runner, in snapshot: ClusterSnapshot) {
-        var options = RolloutOptions()
-        options.isForced = true
-        self.init(of: stack, waves: [], options: options, runner: runner, in: snapshot)
-        stage = .undoing(restored: [])
+    package init(
+        undoing stack: String,
+        allowsNoEligibleNode: Bool = false,
+        owner: OperationOwner,
+        describedBy text: (any RolloutDescribing)?
+    ) {
+        var plan = DeploymentPlan(waves: [])
+        plan.allowsNoEligibleNode = allowsNoEligibleNode
+        self.init(of: stack, plan, isForced: true, owner: owner, describedBy: text)
+        beginUndo()
     }
+
+    private var waves: [[DeploymentPlan.Item]] { plan.waves }
+
+    package var claim: Claim.Kind? { .deployment }
+    package var isOver: Bool { outcome != nil }
 
     package var services: [ServiceWatch] {
         if case .waiting = stage {
@@ -107,30 +99,21 @@ package struct StagedDeployment: RolloutFollowing {
         }
     }
 
-    package var line: String {
+    package var status: String {
         switch stage {
-        case .waiting: "wave \(progress.wave) of \(progress.waves): \(watch.line)"
-        case .undoing, .waitingForUndo: "rolling back: \(watch.line)"
-        default:
-            gate.lastError.map { "retrying after an error: \($0)" }
-                ?? "wave \(progress.wave) of \(progress.waves)"
+        case .waiting: "wave \(progress.wave) of \(progress.waves): \(watch.status)"
+        case .undoing, .waitingForUndo: "rolling back: \(watch.status)"
+        default: "wave \(progress.wave) of \(progress.waves)"
         }
-    }
-
-    /// The command that unlocks the stack when this process is interrupted.
-    package func release(in store: Store) -> ClusterCommand? {
-        guard let record = DeploymentRecord(of: stack, in: store), record.owner == runner.owner
-        else { return nil }
-        return DeploymentRecord.write(record.text, owner: "", of: stack, in: store)
     }
 
     // MARK: - Steps
 
-    package mutating func supervise(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
-        let (store, now) = (snapshot.store, snapshot.now)
-        guard outcome == nil, gate.isOpen(store, now: now) else { return [] }
+    package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        let store = snapshot.store
+        guard outcome == nil else { return [] }
         (sendsStackSpecs, isWatchSending) = (false, false)
-        if let commands = recordCommands(snapshot) { return gate.send(commands, now: now) }
+        if let commands = recordCommands(snapshot) { return commands }
         switch stage {
         case .starting: startWave(snapshot)
         case .sending(var sender):
@@ -142,16 +125,16 @@ package struct StagedDeployment: RolloutFollowing {
                 break
             }
             sendsStackSpecs = true
-            return gate.send(commands, now: now)
+            return commands
         case .waiting, .waitingForUndo:
             isWatchSending = true
-            return gate.send(watch.supervise(snapshot), now: now)
+            return watch.step(snapshot)
         case .pruning:
-            let left = pruned.compactMap { store.service($0) }
+            let left = plan.pruned.compactMap { store.service($0) }
             if left.isEmpty { stage = .ending(.done, keepsRecord: false) }
-            events += left.map { .note("Removing service \($0.name)") }
-            return gate.send(left.map { .removeService($0.id) }, now: now)
-        case .undoing(let restored): return gate.send(undo(besides: restored, snapshot), now: now)
+            notes += left.map { .note("Removing service \($0.name)") }
+            return left.map { .removeService($0.id) }
+        case .undoing(let restored): return undo(besides: restored, snapshot)
         case .ending: break
         }
         return []
@@ -160,13 +143,15 @@ package struct StagedDeployment: RolloutFollowing {
     /// Returns the commands that take, update or release the record, or `nil` if it is current.
     private mutating func recordCommands(_ snapshot: ClusterSnapshot) -> [ClusterCommand]? {
         let record = DeploymentRecord(of: stack, in: snapshot.store)
-        let isOwn = record?.owner == runner.owner
+        let isOwn = record?.lease.owner == owner.id
         if case .ending(let result, let keepsRecord) = stage {
             guard let record, isOwn else {
                 outcome = result
                 return []
             }
-            return [keepsRecord ? release(in: snapshot.store) : record.removal].compactMap(\.self)
+            return [
+                keepsRecord ? write(record.text, owner: "", in: snapshot.store) : record.removal
+            ]
         }
         if !isOwn, hasLock {
             failure = "another client has taken over, aborted or removed the deployment"
@@ -174,8 +159,8 @@ package struct StagedDeployment: RolloutFollowing {
             return []
         }
         if !isOwn, let record {
-            guard options.isForced || !record.isActive(at: snapshot.now) else {
-                failure = record.conflict
+            if !isForced, let refusal = Admission(snapshot).refusal(ofDeploying: stack) {
+                failure = refusal.message
                 end(.failed, keepsRecord: true)
                 return []
             }
@@ -184,13 +169,15 @@ package struct StagedDeployment: RolloutFollowing {
         }
         hasLock = isOwn
         if let record, isOwn, record.text == progressText,
-            snapshot.now - record.config.meta.updatedAt < MaintenanceRecord.heartbeatInterval
+            !record.lease.needsRenewal(at: snapshot.now)
         {
             return nil
         }
-        return [
-            DeploymentRecord.write(progressText, owner: runner.owner, of: stack, in: snapshot.store)
-        ]
+        return [write(progressText, owner: owner.id, in: snapshot.store)]
+    }
+
+    private func write(_ text: String, owner: String, in store: Store) -> ClusterCommand {
+        DeploymentRecord.write(text, plan: planText, owner: owner, of: stack, in: store)
     }
 
     private mutating func startWave(_ snapshot: ClusterSnapshot) {
@@ -220,13 +207,13 @@ package struct StagedDeployment: RolloutFollowing {
         }
         progressText = progress.text
         if waves.count > 1 {
-            events.append(
+            notes.append(
                 .note(
                     "Wave \(progress.wave) of \(waves.count): \(wave.map(\.name).joined(separator: ", "))"
                 )
             )
         }
-        events += specs.map {
+        notes += specs.map {
             .note(
                 "\(store.service(named: $0.name) == nil ? "Creating" : "Updating") service \($0.name)"
             )
@@ -249,11 +236,11 @@ package struct StagedDeployment: RolloutFollowing {
                     $0,
                     after: changed.contains($0.name) ? .change : .presence,
                     now: snapshot.now,
-                    describedBy: runner.text
+                    describedBy: text
                 )
             }
         )
-        if allowsNoEligibleNode { watch.allowNoEligibleNode() }
+        if plan.allowsNoEligibleNode { watch.allowNoEligibleNode() }
     }
 
     private mutating func undo(besides restored: Set<String>, _ snapshot: ClusterSnapshot)
@@ -266,7 +253,7 @@ package struct StagedDeployment: RolloutFollowing {
         }
         guard steps.isEmpty else {
             for (baseline, _) in steps where !restored.contains(baseline.name) {
-                events.append(
+                notes.append(
                     .note(
                         "\(baseline.spec == nil ? "Removing" : "Restoring") service \(baseline.name)"
                     )
@@ -276,7 +263,7 @@ package struct StagedDeployment: RolloutFollowing {
             return steps.map(\.1)
         }
         let superseded = progress.baselines.filter { $0.isSuperseded(in: store) }.map(\.name)
-        events += superseded.map {
+        notes += superseded.map {
             .note("Keeping service \($0): another client has deployed it since")
         }
         wait(
@@ -290,10 +277,9 @@ package struct StagedDeployment: RolloutFollowing {
 
     // MARK: - Results
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        gate.receive(result, now: now)
-        if isWatchSending { return watch.receive(result, now: now) }
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>) {
         guard case .failure(let error) = result else { return }
+        if isWatchSending, !error.isPermanent { return }
         if case .sending(var sender) = stage {
             sender.noteFailure()
             stage = .sending(sender)
@@ -306,10 +292,10 @@ package struct StagedDeployment: RolloutFollowing {
     }
 
     package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
-        defer { events = [] }
+        defer { notes = [] }
         switch stage {
-        case .waiting, .waitingForUndo: events += watch.look(at: snapshot)
-        default: return events
+        case .waiting, .waitingForUndo: notes += watch.look(at: snapshot)
+        default: return notes
         }
         let stopped = watch.services.first { $0.state.isOver && $0.state != .done }
         switch watch.outcome {
@@ -330,7 +316,7 @@ package struct StagedDeployment: RolloutFollowing {
                 fail("a task keeps failing: \(task.message)")
             }
         }
-        return events
+        return notes
     }
 
     private func crashingTask(in store: Store) -> TaskFailure? {
@@ -344,6 +330,13 @@ package struct StagedDeployment: RolloutFollowing {
         return nil
     }
 
+    /// An interruption only unlocks the stack, so that the user can resume or undo the deployment.
+    package mutating func stop(_ reason: StopReason) {
+        if case .ending = stage { return }
+        if reason == .interrupted { return end(.failed, keepsRecord: true) }
+        if failure == nil { fail(reason.description) }
+    }
+
     /// Stops the deployment, and undoes it if it is atomic.
     package mutating func fail(_ reason: String) {
         switch stage {
@@ -355,10 +348,17 @@ package struct StagedDeployment: RolloutFollowing {
             failure = reason
             // A pruned service cannot be restored, and all waves have succeeded by then.
             if case .pruning = stage { return end(.failed, keepsRecord: true) }
-            guard options.isAtomic, hasLock else { return end(.failed, keepsRecord: true) }
-            (ended, stage) = (services, .undoing(restored: []))
-            events.append(.note("Rolling back stack \(stack): \(reason)"))
+            guard plan.isAtomic, hasLock else { return end(.failed, keepsRecord: true) }
+            ended = services
+            beginUndo()
+            notes.append(.note("Rolling back stack \(stack): \(reason)"))
         }
+    }
+
+    private mutating func beginUndo() {
+        stage = .undoing(restored: [])
+        progress.isUndoing = true
+        progressText = progress.text
     }
 
     private mutating func end(_ result: RolloutWatch.Outcome, keepsRecord: Bool) {

@@ -75,7 +75,9 @@ package struct RobustnessAction: Sendable {
         Self("staged", "ordered") {
             $0.release()
             $0.addMigration()
-            return $0.staged(planned: "--ordered").adding(.mustSucceed)
+            return $0.staged(planned: "--ordered").adding(.mustSucceed).listed(
+                as: "deployment/shop"
+            )
         },
         Self("staged", "atomic") {
             $0.release()
@@ -107,7 +109,7 @@ package struct RobustnessAction: Sendable {
         Self("canary", "passing") {
             $0.release()
             return $0.canary("--steps 1,50%,100% --bake 1s", "--gate true")
-                .adding(.waits, .mustSucceed)
+                .adding(.waits, .mustSucceed).listed(as: "canary/\($0.service)", "--gate true")
         },
         Self("canary", "failing-command") {
             $0.release()
@@ -197,7 +199,7 @@ package struct RobustnessAction: Sendable {
         Self("safe-drain", "accepting") {
             $0.drain("--safe --parallel 2 --accept data --accept constraint").adding(
                 .acceptsDataLoss
-            )
+            ).listed(as: "drain/\($0.node)")
         },
         Self(
             "activate",
@@ -239,6 +241,7 @@ package struct RobustnessAction: Sendable {
         },
         Self("move", "options", on: ShopService.databases) {
             $0.moveVolume(to: $0.spare ?? $0.home, "--from \($0.home) --ignore-binds ")
+                .listed(as: "volume-move/\($0.service)")
         },
         Self(
             "move",
@@ -294,4 +297,19 @@ package struct RobustnessAction: Sendable {
                 .with { $0.goals = goals }
         },
     ]
+}
+
+extension ShellStep {
+    /// Resumes and cancels the step with `skep operations`, before its usual cancellation.
+    fileprivate func listed(as name: String, _ options: String...) -> ShellStep {
+        with { step in
+            step.resume = (["skep operations resume", name] + options).joined(separator: " ")
+            let cancel = ShellStep("skep operations cancel \(name)").with {
+                $0.traits = step.cancel.first?.traits ?? []
+                $0.mayChange = step.cancel.first?.mayChange ?? []
+                $0.mayChange.formUnion(step.goals.keys)
+            }
+            step.cancel.insert(cancel, at: 0)
+        }
+    }
 }

@@ -1,5 +1,4 @@
 import Localization
-package import Operations
 
 // The progress of a safe drain as the subcommands print it.
 extension SafeDrain {
@@ -26,6 +25,8 @@ extension SafeDrain {
         case .failed(let reason): return reason.text.english
         }
     }
+
+    package var status: String { "\(name): \(summary)" }
 
     /// One line for each service that could not move.
     package var obstacles: [String] {

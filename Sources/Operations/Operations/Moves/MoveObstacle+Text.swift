@@ -1,11 +1,9 @@
-import Cells
-import Localization
-package import Operations
+package import Localization
 import Scheduling
 
 extension MoveObstacle {
     /// The reason that a service's tasks cannot move, worded to follow the service's name.
-    var text: LocalizedText {
+    package var text: LocalizedText {
         switch self {
         case .globalService: "a global service runs one task on each node"
         case .job: "moving a job would run it twice"
@@ -16,11 +14,12 @@ extension MoveObstacle {
             "its tasks must stop before they move; rebalance it by name to allow that"
         case .hostPort(let port): "it publishes port \(port) in host mode on its current node"
         case .spreadPreference(let label): "it is spread by \(label) instead of by node"
+        case .canary: "it is in a canary release; promote or abort it first"
         case .pausedByOperator: "its update is paused by an operator"
         case .pausedByFailure: "its update is paused after a failure"
         case .updateInProgress: "it is being updated"
         case .updateStalled: "its update is stalled"
-        case .otherOperation: "another skep operation has a marker on it; see skep status"
+        case .otherOperation: "another skep operation has a marker on it; see skep operations"
         case .changedMeanwhile: "it changed after the rebalance was planned"
         case .noRoom(.notReady, _): "no other node is available"
         case .noRoom(.unmetConstraints, _): "no other node meets its constraints"
@@ -43,30 +42,20 @@ extension MoveObstacle {
 }
 
 extension SafeDrain.Failure {
-    var text: LocalizedText {
+    package var text: LocalizedText {
         switch self {
         case .nodeGone: "the node no longer exists"
         case .otherMoment: "the cluster moved to another point in time: start the operation again"
+        case .stopped(let reason): LocalizedText(named: reason)
         }
     }
 }
 
 extension TaskMove {
     /// A warning if Swarm replaced more tasks than the move required.
-    var replacementWarning: LocalizedText? {
+    package var replacementWarning: LocalizedText? {
         guard replacedOtherTasks, obstacle != .replacesAllTasks else { return nil }
         return
             "\(name): Swarm also replaced tasks on other nodes, probably because the registry credentials changed"
-    }
-}
-
-extension TaskMove.State {
-    var symbol: Span {
-        switch self {
-        case .waiting: Span("  · ", .dim)
-        case .moving, .restoring(nil): Span("  … ", .progress)
-        case .moved: Span("  ✓ ", .ok)
-        case .restoring, .blocked: Span("  ✗ ", .bad)
-        }
     }
 }

@@ -1,0 +1,23 @@
+package import ArgumentParser
+import Operations
+
+/// The `--accept` option of the commands that ``Admission`` can refuse.
+struct AcceptOption: ParsableArguments {
+    @Option(
+        parsing: .singleValue,
+        help: ArgumentHelp(
+            "Continue despite a refusal: operation or data. Add :NAME to limit it to one service or node. Can be repeated.",
+            valueName: "risk"
+        ),
+        completion: .list([RiskKind.operation, .data].map(\.rawValue))
+    )
+    var accept: [RiskAcceptance] = []
+}
+
+extension RiskAcceptance: ExpressibleByArgument {
+    package init?(argument: String) { self.init(argument) }
+
+    package static var defaultCompletionKind: CompletionKind {
+        .list(RiskKind.allCases.filter { $0 != .downtime }.map(\.rawValue))
+    }
+}

@@ -1,0 +1,163 @@
+import Basics
+import ClusterSession
+import Operations
+import POSIX
+import StackDeployment
+import SwarmModel
+import Synchronization
+
+/// Connects an ``OperationRunner`` to a session: sends its commands and performs its effects.
+struct OperationLoop<Work: ClusterOperation> {
+    let session: any ClusterSession
+    let progress: ProgressLine
+    /// The time between steps. The default is half a second of cluster time.
+    var interval: Duration?
+    /// Performs an effect, or returns `nil` if this process cannot.
+    var perform: @Sendable (OperationEffect, Work) async -> OperationEffect.Result? = { _, _ in nil
+    }
+    var requestOptions: (Work) -> RequestOptions = { _ in RequestOptions() }
+    /// Runs before the commands and effects of each step.
+    var save: (Work) throws -> Void = { _ in }
+    /// Runs after each step, instead of showing the operation's status.
+    var report: ((inout OperationRunner<Work>, ClusterSnapshot) async -> Void)?
+
+    init(session: any ClusterSession, progress: ProgressLine) {
+        self.session = session
+        self.progress = progress
+    }
+
+    /// Runs an operation that needs no effects, and returns its final state.
+    @discardableResult
+    func run(_ operation: Work, accepting accepted: [RiskAcceptance] = []) async throws -> Work {
+        var runner = OperationRunner(operation, accepted: accepted)
+        try await run(&runner)
+        // These operations end early only if the cluster rejects a command.
+        if let error = runner.rejection { throw Failure(error) }
+        return runner.operation
+    }
+
+    /// Runs an operation until it is over.
+    ///
+    /// - Throws: `CancellationError` or the error of `save`, after the operation has cleaned up.
+    func run(_ runner: inout OperationRunner<Work>) async throws {
+        var effects = EffectTasks()
+        var interruption: (any Error)?
+        var lastError: String?
+        repeat {
+            if Task.isCancelled, interruption == nil {
+                interruption = CancellationError()
+                runner.stop(.interrupted)
+            }
+            let snapshot = await session.snapshot()
+            for (effect, result) in effects.takeResults() {
+                runner.operation.finish(effect, result, now: snapshot.now)
+            }
+            let commands = runner.step(snapshot, at: .now)
+            do {
+                try save(runner.operation)
+            } catch {
+                interruption = interruption ?? error
+                runner.stop(.interrupted)
+            }
+            for command in commands {
+                let result = await send(command, options: requestOptions(runner.operation))
+                runner.receive(result, now: await session.snapshot().now)
+            }
+            if let error = runner.lastError, error != lastError, runner.rejection == nil {
+                progress.note("retrying after an error: \(error)")
+            }
+            lastError = runner.lastError
+            if let report { await report(&runner, snapshot) } else { show(runner, snapshot) }
+            effects.update(to: runner.effects) { [perform, work = runner.operation] in
+                await perform($0, work)
+            }
+            if !runner.isOver { await pause(interval ?? snapshot.pollingInterval) }
+        } while !runner.isOver
+        await effects.stop()
+        if let interruption { throw interruption }
+    }
+
+    /// Shows the operation's status, or why it cannot continue.
+    func show(_ runner: OperationRunner<Work>, _ snapshot: ClusterSnapshot) {
+        let lost = snapshot.lostContact.map { "waiting for the cluster to respond: \($0.reason)" }
+        progress.show(lost ?? runner.status)
+    }
+
+    /// An unstructured task is not canceled, so an interrupted operation can still clean up.
+    private func send(_ command: ClusterCommand, options: RequestOptions) async
+        -> Result<CommandOutcome, EngineError>
+    {
+        await Task { [session] in
+            do throws(EngineError) {
+                return .success(try await session.performRecorded(command, options: options))
+            } catch {
+                return .failure(error)
+            }
+        }.value
+    }
+}
+
+/// Sleeps even in a canceled task, which would otherwise spin.
+private func pause(_ time: Duration) async {
+    await Task { try? await Task.sleep(for: time) }.value
+}
+
+extension ClusterSnapshot {
+    /// Half a second of cluster time, which can run faster than real time.
+    var pollingInterval: Duration { .milliseconds(500) / max(1, min(clock.speed, 50)) }
+}
+
+/// The effects that are being performed, each in its own task.
+private struct EffectTasks {
+    private final class Outcome: Sendable {
+        let state = Mutex<(isOver: Bool, result: OperationEffect.Result?)>((false, nil))
+    }
+
+    /// How long a canceled effect may take to end. A request to a lost node can take much longer.
+    private static let stopTimeout = Duration.seconds(4)
+
+    private var running: [OperationEffect: (task: Task<Void, Never>, outcome: Outcome)] = [:]
+    private var canceled: [Outcome] = []
+
+    mutating func takeResults() -> [(OperationEffect, OperationEffect.Result)] {
+        let results = running.compactMap { effect, entry in
+            entry.outcome.state.withLock { $0.result }.map { (effect, $0) }
+        }
+        for (effect, _) in results { running[effect] = nil }
+        return results
+    }
+
+    /// Starts the new effects, and cancels those that the operation no longer needs.
+    mutating func update(
+        to effects: [OperationEffect],
+        perform: @escaping @Sendable (OperationEffect) async -> OperationEffect.Result?
+    ) {
+        for (effect, entry) in running where !effects.contains(effect) {
+            entry.task.cancel()
+            canceled.append(entry.outcome)
+            running[effect] = nil
+        }
+        for effect in effects where running[effect] == nil {
+            let outcome = Outcome()
+            let task = Task { [canceled] in
+                // A cleanup must not overlap with the work that it cleans up.
+                await Self.wait(for: canceled)
+                let result = await perform(effect)
+                outcome.state.withLock { $0 = (true, result) }
+            }
+            running[effect] = (task, outcome)
+        }
+    }
+
+    mutating func stop() async {
+        update(to: []) { _ in nil }
+        await Self.wait(for: canceled)
+    }
+
+    private static func wait(for outcomes: [Outcome]) async {
+        let deadline = ContinuousClock.now + stopTimeout
+        while .now < deadline, !outcomes.allSatisfy({ $0.state.withLock { $0.isOver } }) {
+            await pause(.milliseconds(20))
+        }
+    }
+}

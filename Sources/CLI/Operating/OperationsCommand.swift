@@ -1,0 +1,146 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// `skep operations`: lists, resumes and cancels the unfinished operations of every skep.
+struct OperationsCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "operations",
+        abstract: "List, resume or cancel unfinished operations.",
+        discussion: """
+            Covers the operations that any skep has started on this swarm, from any machine.
+
+            Examples:
+              skep operations
+              skep operations resume drain/node3
+              skep operations cancel volume-move/shop_db
+            """,
+        subcommands: [
+            OperationsListCommand.self, OperationsWaitCommand.self, OperationsResumeCommand.self,
+            OperationsCancelCommand.self,
+        ],
+        defaultSubcommand: OperationsListCommand.self
+    )
+}
+
+struct OperationsListCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "list",
+        abstract: "List the operations that are running or were interrupted.",
+        discussion: """
+            An operation whose skep was killed shows as running for up to a minute.
+
+            Examples:
+              skep operations list
+              skep operations list --format json
+            """,
+        aliases: ["ls"]
+    )
+
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func run() async throws {
+        let progress = output.progress
+        try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
+            let snapshot = await session.snapshot()
+            let claims = Claim.all(in: snapshot.store, now: snapshot.now)
+            var report = CommandReport(
+                schema: "skep.operations/1",
+                list: "Operations",
+                titles: claims.isEmpty ? [] : ["NAME", "STATE", "OWNER", "STARTED", "PROGRESS"]
+            )
+            report.rows = claims.map(Self.row)
+            if claims.isEmpty { report.remarks = [.init("No unfinished operations")] }
+            try output.print(report, after: progress)
+            return .done
+        }
+    }
+
+    private static func row(_ claim: Claim) -> CommandReport.Row {
+        let author = claim.owner?.author
+        let time = claim.owner?.startedAt.toTheSecond.rfc3339
+        return CommandReport.Row(
+            name: claim.name,
+            json: [
+                "Name": .string(claim.name), "Kind": .string(claim.kind.rawValue),
+                "State": .string(claim.state.rawValue),
+                "Owner": author.map { .string($0) } ?? .null,
+                "StartedAt": time.map { .string($0) } ?? .null, "Progress": .string(claim.progress),
+            ],
+            cells: [
+                .init(claim.name),
+                .init(claim.state.rawValue, claim.state == .interrupted ? .warning : nil),
+                .init(author ?? "unknown"), .init(time ?? "unknown"), .init(claim.progress),
+            ]
+        )
+    }
+}
+
+struct OperationsWaitCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "wait",
+        abstract: "Wait until an operation has ended.",
+        discussion: """
+            Exits with 0 when the operation no longer exists, whatever its result. Exits with 1 \
+            if it is interrupted or paused, because it then needs an operator.
+
+            Examples:
+              skep operations wait volume-move/shop_db
+              skep operations wait --timeout 30m && skep deploy -c stack.yml shop
+            """
+    )
+
+    @Argument(
+        help: ArgumentHelp(
+            "Operation from `skep operations`. (default: all)",
+            valueName: "operation"
+        )
+    )
+    var name: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Time out after this long, such as 90s or 5m. (default: no limit)",
+            valueName: "duration"
+        )
+    )
+    var timeout: TimeLimit?
+
+    @Flag(name: .shortAndLong, help: "Print errors only.")
+    var quiet = false
+
+    @OptionGroup var target: TargetOptions
+
+    func validate() throws {
+        guard let name, Claim.Kind(rawValue: String(name.prefix { $0 != "/" })) == nil else {
+            return
+        }
+        throw ValidationError("invalid operation \(name): use a name from skep operations")
+    }
+
+    func run() async throws {
+        let progress = ProgressLine(isQuiet: quiet)
+        let run = ScriptRun(target: target, progress: progress, timeout: timeout, onlyReads: true)
+        try await run.run { session in
+            try await NodeWork(session: session, progress: progress).wait { snapshot in
+                guard snapshot.lostContact == nil else { return false }
+                let claims = Claim.all(in: snapshot.store, now: snapshot.now)
+                    .filter { $0.name == name ?? $0.name }
+                if let stopped = claims.first(where: { [.interrupted, .paused].contains($0.state) })
+                {
+                    throw Failure(
+                        "\(stopped.description) does not end by itself. \(stopped.remedy)"
+                    )
+                }
+                if let first = claims.first { progress.show("\(first.name): \(first.progress)") }
+                return claims.isEmpty
+            }
+            return .done
+        }
+    }
+}

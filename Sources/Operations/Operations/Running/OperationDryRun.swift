@@ -1,0 +1,53 @@
+package import Basics
+package import ClusterSession
+package import SwarmModel
+package import SwarmStore
+
+/// Runs an operation on a copy of the cluster to forecast its result.
+package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
+    private let accepted: [RiskAcceptance]
+    private let makeOperation: @Sendable (Store) -> Operation?
+    private var runner: OperationRunner<Operation>?
+    private var hasBegun = false
+
+    /// - Parameters:
+    ///   - accepted: The risks that the user has accepted.
+    ///   - makeOperation: Creates the operation for the copy, or returns `nil` if its object is gone.
+    package init(
+        accepted: [RiskAcceptance] = [],
+        _ makeOperation: @escaping @Sendable (Store) -> Operation?
+    ) {
+        self.accepted = accepted
+        self.makeOperation = makeOperation
+    }
+
+    package mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
+        if !hasBegun {
+            runner = makeOperation(store).map { OperationRunner($0, accepted: accepted) }
+            hasBegun = true
+        }
+        return runner?.step(ClusterSnapshot(of: store, now: now)) ?? []
+    }
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        runner?.receive(result, now: now)
+    }
+
+    package var isThrough: Bool { runner.map { $0.isOver || $0.needsDecision } ?? hasBegun }
+    /// The polling interval, which matches the console's.
+    package var pause: Duration? { .seconds(1) }
+    package var obstacles: [String] { runner?.obstacles ?? [] }
+}
+
+extension ClusterSnapshot {
+    /// Wraps a store that belongs to no session.
+    package init(of store: Store, now: Moment) {
+        self.init(
+            store: store,
+            now: now,
+            epoch: WallTime(nanoseconds: 0),
+            source: .simulated(name: "dry run"),
+            managers: ManagersSummary(nodes: store.nodes)
+        )
+    }
+}

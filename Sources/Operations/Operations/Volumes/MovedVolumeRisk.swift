@@ -1,0 +1,104 @@
+import Basics
+import Localization
+package import SwarmModel
+package import SwarmStore
+
+/// How a new spec would endanger a volume that has a ``VolumeRecord``.
+struct MovedVolumeRisk {
+    let reason: LocalizedText
+    let remedy: LocalizedText
+
+    /// Returns `nil` if the spec adds no risk to those that the service already has.
+    init?(of spec: ServiceSpec, replacing service: Service?, in store: Store) {
+        guard spec.mode.replicas != 0 else { return nil }
+        for record in VolumeRecord.all(of: spec, in: store) {
+            let old = service?.userSpec
+            let running = old.flatMap {
+                $0.mode.replicas != 0 && $0.namedVolumes.contains(record.volume) ? $0 : nil
+            }
+            let node = (record.partial + record.stale + store.nodes).first { node in
+                record.lacksData(on: node.id) && spec.allows(node) && running?.allows(node) != true
+            }
+            if let node {
+                self.init(spec, startingOn: node, record, in: store)
+                return
+            }
+            let addsReplica = spec.mode.replicas ?? 0 > max(1, old?.mode.replicas ?? 0)
+            if record.isMoved, addsReplica, spec.task.placement.maxReplicas != 1,
+                DataUse.exclusiveVolumes(of: spec).contains(record.volume)
+            {
+                self.init(sharing: record, spec)
+                return
+            }
+        }
+        return nil
+    }
+
+    private init(
+        _ spec: ServiceSpec,
+        startingOn node: Node,
+        _ record: VolumeRecord,
+        in store: Store
+    ) {
+        let (name, volume, home) = (node.displayName, record.volume, record.homeName)
+        if record.partial.contains(where: { $0.id == node.id }) {
+            reason =
+                "\(spec.name) could start on \(name), which has a partial copy of volume \(volume). The current data is on \(home)."
+        } else if record.stale.contains(where: { $0.id == node.id }) {
+            reason =
+                "\(spec.name) could start on \(name), which has a stale copy of volume \(volume). The current data is on \(home)."
+        } else {
+            reason =
+                "\(spec.name) could start on \(name) without its data. skep moved volume \(volume) to \(home)."
+        }
+        let pin = record.home.map { VolumeMovePlan.constraint(selecting: $0, in: store) }
+        let current = spec.task.placement.constraints.first(where: VolumeMovePlan.selectsOneNode)
+        switch (current, pin) {
+        case (let current?, let pin?): remedy = "Change the constraint '\(current)' to '\(pin)'."
+        case (nil, let pin?): remedy = "Use the constraint '\(pin)'."
+        case (_, nil): remedy = "Join \(home) to the swarm again."
+        }
+    }
+
+    private init(sharing record: VolumeRecord, _ spec: ServiceSpec) {
+        reason =
+            "Several replicas of \(spec.name) would write to volume \(record.volume), which skep moved to \(record.homeName)."
+        remedy = "Keep one replica, or set the label \(DataUse.overlapLabel)=allow."
+    }
+}
+
+extension ServiceSpec {
+    /// Returns the spec of an earlier release with the service's current constraints, if its own
+    /// would start the service away from a moved volume.
+    package func keepingVolumes(of service: Service, in store: Store) -> ServiceSpec {
+        let records = VolumeRecord.all(of: self, in: store).filter(\.isMoved)
+        guard !records.isEmpty else { return self }
+        let isAway = store.nodes.contains { node in
+            allows(node) && records.contains { $0.lacksData(on: node.id) }
+        }
+        guard isAway else { return self }
+        var spec = self
+        spec.task.placement.constraints = service.userSpec.task.placement.constraints
+        return spec
+    }
+
+    /// Returns a spec from a file with the constraint that a volume move added, if the file has no
+    /// constraint that contradicts it.
+    package func pinnedToMovedVolumes(replacing service: Service?, in store: Store) -> ServiceSpec {
+        guard let home = VolumeRecord.all(of: self, in: store).first(where: \.isMoved)?.home,
+            case .replicated = mode, allows(home),
+            store.nodes.contains(where: { $0.id != home.id && allows($0) })
+        else { return self }
+        // If another client has already moved the service, a pin would abandon its newer writes.
+        let tasks = service.map { store.tasks(of: $0.id) } ?? []
+        let isElsewhere = tasks.contains {
+            $0.isLive && $0.isDesired && $0.nodeID ?? home.id != home.id
+        }
+        guard !isElsewhere else { return self }
+        var spec = self
+        spec.task.placement.constraints.append(
+            VolumeMovePlan.constraint(selecting: home, in: store)
+        )
+        return spec
+    }
+}
