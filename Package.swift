@@ -174,18 +174,23 @@ let console = layer(
         library("Theming", ["Cells", "Basics", "EmbeddedFiles", "POSIX", "TOMLKit"]),
         library("Curses", ["CNcurses", "Theming", "Cells", "Basics"]),
         library(
+            "Reports",
+            session + [
+                "Cells", "DockerCommands", "Localization", "NodeCalls", "Operations", "Scheduling",
+            ]
+        ),
+        library(
             "Console",
             session + [
                 "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls", "Operations",
-                "Scheduling",
+                "Reports", "Scheduling",
             ]
         ),
         library(
             "ConsoleLoop",
             session + [
                 "Console", "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls",
-                "POSIX",
-                "StackDeployment",
+                "POSIX", "Reports", "StackDeployment",
             ]
         ),
         library(

@@ -5,6 +5,7 @@ import SwarmWorld
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct DataDriverTests {
     @Test func `a simulated cluster lacks a secret driver, and a forecast assumes that it exists`()

@@ -8,6 +8,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests that the tables, `status`, `why`, `wait` and `watch` agree about generated services.
 struct DiagnosisAgreementTests {

@@ -1,8 +1,8 @@
 import Basics
 import ClusterSession
-import Console
 import Forecasting
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -109,7 +109,7 @@ struct DrainRiskTests {
         }
         swarm.run(.seconds(10))
         let service = try #require(swarm.world.store.service(named: "web"))
-        let hold = ServiceChange(.hold, of: service.id, in: swarm.snapshot)
+        let hold = ServiceChange(.pause, of: service, in: swarm.snapshot)
         try swarm.perform(try #require(hold.command))
         swarm.run(.seconds(10))
         #expect(
@@ -121,7 +121,8 @@ struct DrainRiskTests {
         var drain = OperationRunner(
             SafeDrain(try swarm.node("node2"), .init(), in: swarm.world.store)
         )
-        let resume = ServiceChange(.resume, of: service.id, in: swarm.snapshot)
+        let paused = try #require(swarm.world.store.service(service.id))
+        let resume = ServiceChange(.resume, of: paused, in: swarm.snapshot)
         try swarm.perform(try #require(resume.command))
         swarm.run(.seconds(1))
         try step(&drain, &swarm)

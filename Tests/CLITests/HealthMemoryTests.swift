@@ -1,6 +1,6 @@
 import Basics
 @testable import CLI
-import Console
+import Reports
 import SwarmModel
 import Testing
 

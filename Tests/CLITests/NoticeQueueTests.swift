@@ -1,6 +1,6 @@
 import Basics
 @testable import CLI
-import Console
+import Reports
 import Testing
 
 /// Tests that notices reach each receiver once and in order, however long a receiver is down.

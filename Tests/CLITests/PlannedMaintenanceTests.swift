@@ -1,5 +1,5 @@
 import Basics
-import Console
+import Reports
 import SwarmModel
 import SwarmStore
 import SwarmWorld

@@ -1,8 +1,8 @@
 import Basics
 import ClusterSession
-import Console
 import Hosting
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 import Testing
@@ -115,7 +115,7 @@ import Testing
         let lines = await cluster.follow(&watch, for: .seconds(120))
         #expect(watch.outcome == nil)
         #expect(lines.count == 1, "one line for as long as nothing changes: \(lines)")
-        #expect(watch.line.hasPrefix("web 0/3 no suitable node"))
+        #expect(watch.status.hasPrefix("web 0/3 no suitable node"))
     }
 
     @Test func `keeps waiting during a crash loop and reports each exit`() async throws {
@@ -294,6 +294,6 @@ import Testing
         try await cluster.update { $0.update?.delay = .seconds(30 * 24 * 3_600) }
         _ = await cluster.follow(&watch, for: .seconds(60))
         #expect(watch.outcome == nil)
-        #expect(watch.line.contains("the update is paused"))
+        #expect(watch.status.contains("the update is paused"))
     }
 }

@@ -1,6 +1,6 @@
 import ClusterSession
-import Console
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -11,7 +11,7 @@ struct ServiceChangeTests {
     private func rollback(in swarm: TestSwarm) throws -> ServiceChange {
         let snapshot = swarm.snapshot
         let web = try #require(snapshot.store.service(named: "web"))
-        return ServiceChange(.rollback, of: web.id, in: snapshot)
+        return ServiceChange(.rollback(to: nil), of: web, in: snapshot)
     }
 
     @Test func `a rollback after a safe drain restores the previous release`()

@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
-import Console
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 import Testing

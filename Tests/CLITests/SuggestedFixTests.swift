@@ -7,6 +7,7 @@ import SwarmWorld
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Provokes each problem, runs the docker commands that skep prints for it, and checks that the
 /// problem is gone.

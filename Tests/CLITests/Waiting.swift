@@ -1,9 +1,9 @@
 import Agents
 import Basics
 import ClusterSession
-import Console
 import Hosting
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 import Testing

@@ -2,6 +2,8 @@ import Basics
 import ClusterSession
 import Console
 import Forecasting
+import Localization
+import Reports
 
 import SwarmModel
 import SwarmStore
@@ -67,8 +69,8 @@ struct WhatIfQuestionTests {
             basis: .exact
         )
         let warnings = ForecastWarning.all(in: forecast, before: swarm.world.store)
-        let verdict = WhatIfQuestion.verdict(on: forecast, warnings: warnings)
-        #expect(verdict.message == summary && verdict.severity == .warning)
+        let verdict = ForecastResponse(forecast, warnings: warnings)
+        #expect(verdict.text.english == summary && verdict.severity == .warning)
     }
 
     @Test(arguments: [true, false])
@@ -117,7 +119,7 @@ struct WhatIfQuestionTests {
         let warnings = ForecastWarning.all(in: forecast, before: swarm.world.store)
         #expect(forecast.isStuck)
         #expect(warnings.contains { $0.kind == .update } == isPending)
-        let summary = WhatIfQuestion.verdict(on: forecast, warnings: warnings).message
+        let summary = ForecastResponse(forecast, warnings: warnings).text.english
         #expect((summary == "The update has a long delay and ends after the forecast") != isPending)
     }
 

@@ -3,6 +3,7 @@ import Cells
 import ConfigFile
 import Console
 import NodeCalls
+import Reports
 import Testing
 
 struct ConfigReaderTests {

@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Console
 import ConsoleLoop
+import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Console
+import Reports
 import SwarmModel
 import Testing
 

@@ -3,6 +3,7 @@ import Console
 import EngineClient
 import Foundation
 import NodeCalls
+import Reports
 import SwarmModel
 import Testing
 

@@ -7,6 +7,7 @@ import Glibc
 import Hosting
 @testable import NodeAccess
 import NodeCalls
+import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization

@@ -5,6 +5,7 @@ import Console
 import Hosting
 @testable import NodeAccess
 import NodeCalls
+import Reports
 import SwarmModel
 import SwarmStore
 import Testing

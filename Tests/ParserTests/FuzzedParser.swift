@@ -15,6 +15,7 @@ import SwarmStore
 @testable import DockerCommands
 @testable import EngineClient
 @testable import Recording
+@testable import Reports
 @testable import Theming
 
 /// A group of parsers that read the same kind of input.

@@ -12,7 +12,7 @@ import Testing
         "Allocation", "Orchestration", "Overlay", "Agents", "SwarmWorld", "Forecasting",
         "ClusterFuzzer", "EngineAPI", "Cells", "Localization", "Console", "Operations", "NodeCalls",
         "Recording/Asciicasts", "Recording/Format", "GoTemplate", "ContainerShell", "Machines",
-        "Lessons",
+        "Lessons", "Reports",
     ]
 
     /// The directory of each target, by name.
@@ -107,6 +107,14 @@ import Testing
                 }
             }
         }
+    }
+
+    /// `what-if` accepts any console command, so it runs a console without a screen.
+    @Test func `script commands other than what-if do not import the console`() throws {
+        let scripts = ["Backup", "Deploy", "Inspect", "Maintenance", "Operating", "Watch"]
+        let files = try scripts.flatMap { try Self.sources(of: "CLI/\($0)") }
+        let importers = files.filter { $0.text.contains("import Console") }.map(\.path)
+        #expect(importers == ["CLI/WhatIfCommand.swift"])
     }
 
     /// A test whose guard fails must record a failure instead of passing.

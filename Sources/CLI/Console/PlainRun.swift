@@ -4,6 +4,7 @@ import Console
 import ConsoleLoop
 import Glibc
 import POSIX
+import Reports
 
 /// A `--plain` run, which prints events to stdout line by line.
 struct PlainRun {

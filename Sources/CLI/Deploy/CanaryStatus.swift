@@ -1,11 +1,11 @@
 import Basics
 import ClusterSession
-import Console
 import Localization
 import NodeAccess
 import NodeCalls
 import Operations
 import POSIX
+import Reports
 import SwarmModel
 import SwarmStore
 

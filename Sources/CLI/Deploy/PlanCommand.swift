@@ -1,7 +1,7 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore

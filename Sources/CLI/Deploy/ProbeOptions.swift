@@ -1,12 +1,12 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import EngineClient
 import Localization
 import NodeAccess
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 
 /// The options of commands that can measure lost requests.

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import NodeCalls
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,8 +1,8 @@
 import Basics
 import ClusterSession
-import Console
 import NodeAccess
 import NodeCalls
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore

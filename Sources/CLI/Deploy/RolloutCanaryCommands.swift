@@ -1,8 +1,9 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
+import Localization
 import Operations
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore
@@ -119,7 +120,11 @@ extension ServiceWork {
                     return services
                 }
             }
-            if attempt == 1 { for line in change.lines { progress.note(line) } }
+            if attempt == 1 {
+                for line in change.warnings + change.lines + change.details {
+                    progress.note(line.english)
+                }
+            }
             let admission = Admission(snapshot, accepting: accepted)
             let commands = try change.commands.map { try admission.admit($0).command }
             pending = try await conflicts(sending: commands).compactMap {

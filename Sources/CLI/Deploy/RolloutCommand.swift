@@ -1,8 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import Operations
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore
@@ -95,7 +95,7 @@ struct RolloutPauseCommand: AsyncParsableCommand {
         try await ScriptRun(target: options.target, progress: progress).run { session in
             let work = ServiceWork(session: session, progress: progress)
             for service in try await options.services(in: session, where: UpdatePause.canPause) {
-                try await work.change(service, .hold)
+                try await work.change(service, .pause)
                 progress.note("\(service.name) is paused")
             }
             return .done
@@ -237,8 +237,7 @@ struct RolloutUndoCommand: AsyncParsableCommand {
                 let service = try? ServiceSelection.one(name, in: store)
             {
                 let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
-                let change = to.map { ServiceChange.Kind.rollbackTo(release: $0) } ?? .rollback
-                try await work.change(service, change, announces: true)
+                try await work.change(service, .rollback(to: to))
                 let watch = try await work.watch([service])
                 let mustWait = await wait.needsSupervision(watch)
                 return try await output.finish(watch, waits: self.wait || mustWait, wait)

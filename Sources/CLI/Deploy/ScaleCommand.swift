@@ -1,8 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import Operations
+import Reports
 import SwarmModel
 
 /// `skep scale SERVICE=N…`: sets the replica counts of services.

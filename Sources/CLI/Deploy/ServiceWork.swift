@@ -1,13 +1,13 @@
 import Basics
 import ClusterSession
-import Console
 import Localization
 import Operations
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore
 
-/// Changes services in the same way as the console's dialogs.
+/// Changes services with the same checks as the console's dialogs.
 struct ServiceWork: Sendable {
     static let attempts = 5
 
@@ -31,7 +31,7 @@ struct ServiceWork: Sendable {
     /// - Returns: whether the service needed a change.
     /// - Throws: an error if the change is rejected.
     @discardableResult
-    func change(_ service: Service, _ kind: ServiceChange.Kind, announces: Bool = false)
+    func change(_ service: Service, _ kind: ServiceChange.Kind)
         async throws -> Bool
     {
         var attempt = 1
@@ -39,12 +39,10 @@ struct ServiceWork: Sendable {
             let snapshot =
                 attempt == 1
                 ? await session.snapshot() : try await session.snapshot(showing: [service.id])
-            let change = ServiceChange(
-                kind,
-                of: service.id,
-                by: OperationOwner.currentAuthor,
-                in: snapshot
-            )
+            guard let current = snapshot.store.service(service.id) else {
+                throw Failure("\(service.name): the service no longer exists")
+            }
+            let change = ServiceChange(kind, of: current, by: .current(), in: snapshot)
             if let rejection = change.rejection { throw Failure("\(service.name): \(rejection)") }
             guard let requested = change.command else { return false }
             let (command, note) = try Admission(snapshot, accepting: accepted).admit(requested)
@@ -52,9 +50,9 @@ struct ServiceWork: Sendable {
                 if let note { progress.warn(note.english) }
                 for warning in change.warnings { progress.warn("\(service.name): \(warning)") }
                 // Every moment before a pause lets the update replace more tasks.
-                if kind != .hold { await warn(about: command, of: service, in: snapshot.store) }
-                if announces {
-                    for line in change.details { progress.note("\(service.name): \(line)") }
+                if kind != .pause { await warn(about: command, of: service, in: snapshot.store) }
+                if case .rollback(let number) = kind, let rollback = change.rollback {
+                    announce(rollback, of: current, isChosen: number != nil, in: snapshot.store)
                 }
             }
             do throws(EngineError) {
@@ -68,6 +66,22 @@ struct ServiceWork: Sendable {
                 }
             }
         }
+    }
+
+    private func announce(
+        _ rollback: Rollback,
+        of service: Service,
+        isChosen: Bool,
+        in store: Store
+    ) {
+        let changes = SpecDifference.between(service.userSpec, rollback.spec) {
+            store.network($0)?.name ?? $0.short
+        }
+        var lines =
+            [rollback.headline.english]
+            + changes.map { "  \($0.field) \($0.oldText) → \($0.newText)" }
+        if !isChosen, let skipped = rollback.skippedText { lines.append(skipped.english) }
+        for line in lines { progress.note("\(service.name): \(line)") }
     }
 
     /// Prints the warnings from a command's forecast, if the forecast is ready in time.

@@ -1,10 +1,9 @@
 import Basics
 import ClusterSession
 import Compose
-import Console
-import ConsoleLoop
 import Operations
 import POSIX
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore

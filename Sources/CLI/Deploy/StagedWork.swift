@@ -1,10 +1,10 @@
 import Basics
 import ClusterSession
 import Compose
-import Console
 import Localization
 import Operations
 import POSIX
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore

@@ -2,10 +2,10 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import ConfigFile
-import Console
 import Localization
 import NodeAccess
 import NodeCalls
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,9 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import POSIX
+import Reports
 import SwarmModel
 
 /// `skep events`: streams cluster events, one per line.

@@ -1,8 +1,6 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import DockerCommands
 import EngineAPI
 import EngineClient
@@ -10,6 +8,7 @@ import FoundationEssentials
 import Glibc
 import NodeAccess
 import POSIX
+import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization

@@ -1,11 +1,10 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import NodeAccess
 import NodeCalls
 import POSIX
+import Reports
 import SwarmModel
 
 /// `skep port-forward`: forwards local ports to a task's container.

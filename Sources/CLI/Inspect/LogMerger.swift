@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
-import Console
 import POSIX
+import Reports
 
 /// Reads several log streams at once and delivers their lines in time order.
 struct LogMerger: Sendable {

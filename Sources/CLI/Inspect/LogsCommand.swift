@@ -1,8 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import POSIX
+import Reports
 import SwarmModel
 
 /// `skep logs`: prints the merged logs of stacks, services, nodes or tasks.

@@ -1,10 +1,10 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import NodeAccess
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,7 +1,7 @@
 import Basics
 import Cells
-import Console
 import Localization
+import Reports
 import SwarmModel
 
 /// Prints the console's text pages to stdout for non-interactive commands.

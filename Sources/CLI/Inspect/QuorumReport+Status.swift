@@ -1,7 +1,7 @@
 import ClusterSession
-import Console
 import EngineClient
 import Localization
+import Reports
 import SwarmModel
 
 extension QuorumReport {

@@ -1,12 +1,11 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import Localization
 import NodeAccess
 import NodeCalls
 import POSIX
+import Reports
 import SwarmModel
 
 /// `skep status`: lists the cluster's problems and their causes.

@@ -1,11 +1,10 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import NodeAccess
 import NodeCalls
 import POSIX
+import Reports
 import SwarmModel
 
 /// `skep top`: ranks resource usage across all nodes.

@@ -2,7 +2,6 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import Console
-import ConsoleLoop
 import POSIX
 import SwarmModel
 import SwarmStore

@@ -1,11 +1,10 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import NodeAccess
 import NodeCalls
 import POSIX
+import Reports
 import SwarmModel
 
 /// `skep why`: explains why a task failed, is pending or was placed on its node.

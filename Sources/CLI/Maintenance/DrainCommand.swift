@@ -1,9 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
+import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -16,7 +16,8 @@ struct ExpectedResult {
         self.forecast = forecast
         self.store = store
         warnings = ForecastWarning.all(in: forecast, before: store)
-        verdict = WhatIfQuestion.verdict(on: forecast, warnings: warnings)
+        let response = ForecastResponse(forecast, warnings: warnings)
+        verdict = (response.text.english, response.severity)
     }
 
     /// Computes a forecast for a command that works without one.

@@ -1,8 +1,7 @@
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,8 +1,6 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import FoundationEssentials
 import Localization
 import Operations

@@ -1,6 +1,5 @@
 import Basics
 import ClusterSession
-import Console
 import Operations
 import POSIX
 import SwarmModel

@@ -1,10 +1,9 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import EngineClient
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,9 +1,8 @@
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import Operations
 import POSIX
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import Localization
 import NodeAccess
 import NodeCalls
@@ -121,7 +120,7 @@ struct PruneResponse {
                     ],
                     cells: [
                         .init(node), .init(item.kind.rawValue),
-                        .init(PrunePlan.text(forSize: item.size)), .init(item.name),
+                        .init(Amount.bytes(item.size)), .init(item.name),
                     ]
                 )
             }
@@ -133,7 +132,7 @@ struct PruneResponse {
             plan.isEmpty
                 ? .init("no unused data found", .good)
                 : .init(
-                    "\(PrunePlan.text(forSize: plan.size)) can be freed on "
+                    "\(Amount.bytes(plan.size)) can be freed on "
                         + Self.text(of: plan.nodes.count),
                     .accent
                 )
@@ -212,7 +211,7 @@ struct PruneWork: Sendable {
         }
         let freed = all.values.reduce(0) { $0 + $1.freed }
         progress.note(
-            "\(PrunePlan.text(forSize: freed)) freed on \(PruneResponse.text(of: total))"
+            "\(Amount.bytes(freed)) freed on \(PruneResponse.text(of: total))"
         )
         return all.count == total && all.values.allSatisfy { $0.failures.isEmpty }
     }

@@ -1,11 +1,10 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import Localization
 import Operations
 import POSIX
+import Reports
 import SwarmModel
 import SwarmStore
 

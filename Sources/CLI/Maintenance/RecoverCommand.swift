@@ -1,11 +1,11 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import EngineClient
 import Localization
 import NodeAccess
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,8 +1,8 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import Console
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,6 +1,6 @@
 import Basics
 import ClusterSession
-import Console
+import Localization
 import NodeAccess
 import NodeCalls
 import Operations
@@ -27,7 +27,7 @@ struct VolumeWork: Sendable {
     }
 
     private var progress: ProgressLine { nodes.progress }
-    private static func text(_ bytes: Int64) -> String { PrunePlan.text(forSize: bytes) }
+    private static func text(_ bytes: Int64) -> String { Amount.bytes(bytes) }
 
     private static func text(_ time: Duration) -> String {
         GoDuration.format(.seconds(max(1, (time / .seconds(1)).rounded())))

@@ -6,6 +6,7 @@ import ConsoleLoop
 import Glibc
 import POSIX
 import Recording
+import Reports
 import Synchronization
 
 /// Records the cluster changes and keystrokes of one tab.

@@ -1,5 +1,5 @@
 import Basics
-import Console
+import Reports
 
 /// Tracks a watched cluster's problems, when they began and whether they have been reported.
 ///

@@ -1,5 +1,5 @@
 import Basics
-import Console
+import Reports
 import SwarmModel
 
 /// A notification that lists a cluster's new problems and resolved problems.

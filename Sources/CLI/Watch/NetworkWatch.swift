@@ -1,9 +1,9 @@
 import Basics
 import ClusterSession
-import Console
 import NodeAccess
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization

@@ -1,7 +1,6 @@
 import Basics
-import Console
-import ConsoleLoop
 import POSIX
+import Reports
 import SwarmModel
 
 /// Turns the cluster's current problems into notifications, prints them and delivers them to the

@@ -1,10 +1,9 @@
 import Basics
 import ClusterSession
-import Console
-import ConsoleLoop
 import EngineClient
 import Localization
 import POSIX
+import Reports
 import SwarmModel
 import SwarmStore
 

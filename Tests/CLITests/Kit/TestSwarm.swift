@@ -1,8 +1,8 @@
 import Agents
 import Basics
 import ClusterSession
-import Console
 import Forecasting
+import Reports
 import SwarmModel
 import SwarmStore
 import SwarmWorld

@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct EventLineTests {
     @Test func `prints the current status first and events afterward`() {

@@ -5,6 +5,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests stopping multi-step operations.
 struct StoppingTests {

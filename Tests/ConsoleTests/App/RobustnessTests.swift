@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests invariants that hold for any external text, key sequence and cluster size.
 struct HostileTextTests {

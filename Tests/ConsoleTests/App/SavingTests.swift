@@ -3,6 +3,7 @@ import Cells
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests which files the console writes and which it does not overwrite.
 struct SavingTests {

@@ -3,6 +3,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct ViewAddressTests {
     let demo = DemoCluster()

@@ -9,6 +9,7 @@ import SwarmWorld
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct CanaryScreenTests {
     private var live: LiveCluster

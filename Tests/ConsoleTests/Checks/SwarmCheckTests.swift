@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the findings of each check, and that a healthy swarm has none.
 struct SwarmCheckTests {

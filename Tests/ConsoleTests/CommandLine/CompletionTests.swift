@@ -3,6 +3,7 @@ import Cells
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests tab completion of each command's arguments.
 struct CompletionTests {

@@ -5,6 +5,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct LabelDialogTests {
     let demo = DemoCluster()

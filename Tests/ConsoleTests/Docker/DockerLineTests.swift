@@ -7,6 +7,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the output and confirmation dialogs of Docker commands typed at the prompt.
 struct DockerLineTests {

@@ -3,6 +3,7 @@ import Cells
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Compares frames that reuse parts of the previous frame with frames drawn from scratch.
 @Suite struct DrawingMemoryTests {

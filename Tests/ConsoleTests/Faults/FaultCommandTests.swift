@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests fault injection commands and their dialogs.
 struct FaultCommandTests {

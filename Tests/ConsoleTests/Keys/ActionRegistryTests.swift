@@ -8,6 +8,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct ActionRegistryTests {
     @Test func `no two actions share a key on the same screen`() {

@@ -8,6 +8,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Sends keys to a console and collects the resulting effects.
 struct ConsoleDriver {

@@ -10,6 +10,7 @@ import SwarmWorld
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// A running simulated cluster with a console attached, so screens reflect the real rules.
 struct LiveCluster {

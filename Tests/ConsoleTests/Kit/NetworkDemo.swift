@@ -4,6 +4,7 @@ import SwarmModel
 import SwarmStore
 
 @testable import Console
+@testable import Reports
 
 /// The default test cluster with addresses: `shop_web` and `shop_api` are on `shop_default`, and
 /// the web service publishes port 8010.

@@ -4,6 +4,7 @@ import SwarmModel
 import SwarmStore
 
 @testable import Console
+@testable import Reports
 
 /// The default test cluster across three data centers, with each manager's Raft state.
 ///

@@ -4,6 +4,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct MergedLogTests {
     @Test(arguments: [

@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests node logs and logs viewed at a past time.
 struct NodeLogTests {

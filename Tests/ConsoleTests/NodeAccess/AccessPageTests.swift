@@ -8,6 +8,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the node connections page and detached shells.
 struct AccessPageTests {

@@ -8,6 +8,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the screens for the nodes' images, volumes and disks.
 @Suite struct NodeStorageTests {

@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests commands after a node has left and rejoined under the same name.
 struct SharedNameTests {

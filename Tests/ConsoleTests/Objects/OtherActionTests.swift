@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct TaskActionTests {
     let demo = DemoCluster()

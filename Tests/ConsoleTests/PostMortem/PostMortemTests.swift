@@ -7,6 +7,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the page that explains why a task died.
 struct PostMortemTests {

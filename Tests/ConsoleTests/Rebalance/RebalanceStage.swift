@@ -8,6 +8,7 @@ import SwarmWorld
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Runs a rebalance on a World and observes every instant of it.
 struct RebalanceStage {

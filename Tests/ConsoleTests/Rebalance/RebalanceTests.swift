@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests that a rebalance uses the fewest moves and never reduces the running replicas.
 struct RebalanceTests {

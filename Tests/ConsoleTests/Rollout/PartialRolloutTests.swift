@@ -5,6 +5,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests rollouts where old and new tasks share an image, both simulated and through an engine.
 struct PartialRolloutTests {

@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct RolloutChartTests {
     private func updating(to image: String, order: UpdateConfig.Order = .stopFirst) throws

@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests how the console runs and displays a safe drain.
 struct DrainScreenTests {

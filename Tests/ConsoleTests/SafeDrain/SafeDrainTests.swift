@@ -8,6 +8,7 @@ import Testing
 
 @testable import Console
 @testable import Operations
+@testable import Reports
 
 /// Runs safe drains on a World, applying their commands and observing every instant.
 struct SafeDrainTests {

@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Job tasks have the desired state complete, not running.
 ///

@@ -8,6 +8,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct EventTests {
     var demo = DemoCluster()

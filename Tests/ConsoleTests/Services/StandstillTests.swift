@@ -4,6 +4,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the status of services that have stopped making progress or keep restarting.
 struct StandstillTests {

@@ -5,6 +5,7 @@ import Localization
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct PluginTests {
     private func driver(_ plugin: Plugin, readOnly: Bool = false) -> ConsoleDriver {

@@ -5,6 +5,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the stack plan page and its actions.
 struct StackPageTests {

@@ -5,6 +5,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct EmptyTableTests {
     private func driver(_ command: String, _ builder: ClusterBuilder) -> ConsoleDriver {

@@ -5,6 +5,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests filtering and sorting with unusual input and cell values.
 struct FilterTests {

@@ -5,6 +5,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Compares incrementally updated task lists with lists built from scratch.
 struct ListUpdateTests {

@@ -8,6 +8,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the view settings that persist across restarts, and reloading the configuration.
 struct ViewMemoryTests {

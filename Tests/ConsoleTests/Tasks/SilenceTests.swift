@@ -5,6 +5,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests that skep explains waits for which Swarm gives no reason.
 struct SilenceTests {

@@ -4,6 +4,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests that a dialog predicts a replacement task only if the restart policy creates one.
 struct UnreplacedTests {

@@ -3,6 +3,7 @@ import Localization
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct LineTests {
     @Test func `truncates a line once, even if a wide character leaves a column free`() {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Console
+@testable import Reports
 
 struct PatternTests {
     @Test(arguments: [

@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests raw views of data that the console already has, and navigation from them.
 struct RawTextTests {

@@ -7,6 +7,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests viewing history and branching from a past time.
 struct PastTests {

@@ -5,6 +5,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the console while it replays a recording.
 struct ReplayTests {

@@ -4,6 +4,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 @Suite struct UsageReadingTests {
     @Test func `computes usage from an engine's response as docker stats does`() throws {
@@ -57,7 +58,7 @@ import Testing
         for _ in 0..<1_000 { sum += usage }
         #expect(sum.containers == 1_000)
         #expect(sum.memoryLimit > 0)
-        #expect(!RowReader.pair(sum.sent, sum.received).isEmpty)
+        #expect(!UsageCells.pair(sum.sent, sum.received).isEmpty)
         #expect(!UsageText.cores(sum.processors).isEmpty)
     }
 

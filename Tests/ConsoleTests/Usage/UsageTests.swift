@@ -6,6 +6,7 @@ import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Reports
 
 @Suite struct UsageTests {
     // MARK: - Polling
@@ -84,7 +85,7 @@ import Testing
         driver.measure(demo.builder.store) { _ in (0.25, 10 << 20) }
         // node4 runs five tasks on four CPUs.
         let tasks = demo.builder.store.tally(on: demo.nodes[3]).running
-        let share = RowReader.percent(0.25 * Double(tasks) / 4)
+        let share = UsageCells.percent(0.25 * Double(tasks) / 4)
         #expect(driver.line("node4")?.contains(share) == true)
     }
 

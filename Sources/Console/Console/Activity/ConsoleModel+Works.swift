@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Reports
 import SwarmModel
 
 // Handles the progress of multi-step operations: stack deployment, stack removal, and config or

@@ -1,5 +1,6 @@
 package import Basics
 import Localization
+import Reports
 
 /// An operation that was requested outside the console, such as by the demo.
 package struct ExternalOperation: Hashable, Codable, Sendable {

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 import SwarmModel
 
 /// Formats the operation log: each request, its origin and its result.

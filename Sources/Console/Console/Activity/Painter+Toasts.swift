@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Reports
 
 extension Painter {
     private static let toastLines = 3

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 
 /// A message that disappears after a few seconds.
 struct Toast: Hashable, Sendable {

@@ -1,4 +1,5 @@
 import Basics
+import Reports
 import SwarmStore
 
 /// The state of one feature, and the function that updates it.

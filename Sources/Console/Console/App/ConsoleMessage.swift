@@ -4,6 +4,7 @@ package import ClusterSession
 package import DockerCommands
 package import Localization
 package import NodeCalls
+import Reports
 package import SwarmModel
 
 /// An event that the console must process.

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 
 extension ConsoleModel {
     mutating func handle(_ event: InputEvent) -> [ConsoleEffect] {

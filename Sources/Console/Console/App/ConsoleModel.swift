@@ -4,6 +4,7 @@ import ClusterSession
 import Localization
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 
 /// The console's state: the cluster, the open screens and the user's current input.

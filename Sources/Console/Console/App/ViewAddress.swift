@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 
 /// A shareable address of a view, such as `services/web/logs` or `tasks?failed`.

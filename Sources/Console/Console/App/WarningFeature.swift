@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 
 /// The problems with the engine that were already reported.
 struct WarningFeature: ConsoleFeature {

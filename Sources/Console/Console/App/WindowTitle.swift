@@ -1,6 +1,7 @@
 package import Basics
 import ClusterSession
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

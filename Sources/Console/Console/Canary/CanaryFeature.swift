@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -54,14 +55,5 @@ extension ConsoleModel {
             let store = cluster?.store
         else { return [] }
         return store.canaries(of: page.subject).prefix(RolloutView.comparedServices).map(\.id)
-    }
-}
-
-extension Store {
-    /// The service, or the services of a stack, that are in a canary release.
-    func canaries(of subject: ObjectReference) -> [Service] {
-        var found = [subject.service.flatMap { service($0) }].compactMap(\.self)
-        if case .stack(let name) = subject { found = services.filter { $0.stack == name } }
-        return found.filter { $0.spec.canary != nil }
     }
 }

@@ -1,8 +1,9 @@
 import Basics
 import Cells
 import ClusterSession
-package import Localization
+import Localization
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -77,65 +78,42 @@ extension DialogBuilder {
         return contents
     }
 
-    private func canaries(of subject: ObjectReference) -> [Canary] {
-        Canary.all(of: store.canaries(of: subject), in: store, now: cluster.snapshot.now)
-    }
-
     func promoteContents(_ subject: ObjectReference, isFull: Bool) -> DialogContent {
-        var contents = DialogContent(
-            title: "Promote the canary of \(cluster.name(of: subject))",
-            docker: "",
-            verb: "Promote"
+        let title: LocalizedText = "Promote the canary of \(cluster.name(of: subject))"
+        return contents(
+            title,
+            verb: "Promote",
+            CanaryChange(.promote(isFull: isFull), of: subject, in: cluster.snapshot)
         )
-        let canaries = canaries(of: subject)
-        guard !canaries.isEmpty else { return contents.rejected("no canary is in progress") }
-        for canary in canaries {
-            if case .failed = canary.phase {
-                return contents.rejected(
-                    "\(canary.statusText()). Abort the canary, and then deploy again."
-                )
-            }
-            guard canary.isHolding || isFull else {
-                return contents.rejected(
-                    "the new tasks of this step are not running yet; wait, or promote with --full"
-                )
-            }
-            let next = isFull ? canary.plan.count - 1 : canary.step + 1
-            for member in canary.members {
-                let count = max(member.updated, member.target(at: next))
-                contents.addLine(
-                    "\(member.service.name): \(member.updated) → \(count) of \(member.total) tasks run the new release."
-                )
-            }
-            if canary.hasGates {
-                contents.warn("The gates of this step are skipped if they have not run yet.")
-            }
-            if case .baking(let left) = canary.phase, !canary.isManual {
-                contents.addLine("The remaining bake time of \(Age.clock(left)) is skipped.", .dim)
-            }
-        }
-        return contents.sending(canaries.flatMap { $0.promotion(isFull: isFull) }, in: store)
     }
 
     func abortContents(_ subject: ObjectReference) -> DialogContent {
         if case .stack(let name) = subject, let record = DeploymentRecord(of: name, in: store) {
             return undoContents(record)
         }
-        var contents = DialogContent(
-            title: "Abort the canary of \(cluster.name(of: subject))",
-            docker: "",
-            verb: "Abort"
+        let title: LocalizedText = "Abort the canary of \(cluster.name(of: subject))"
+        return contents(
+            title,
+            verb: "Abort",
+            CanaryChange(.abort, of: subject, in: cluster.snapshot)
         )
-        var commands: [ClusterCommand] = []
-        for member in canaries(of: subject).flatMap(\.members) {
-            guard let rollback = member.rollback(in: store, now: cluster.snapshot.now) else {
-                return contents.rejected("the service has no earlier release to roll back to")
-            }
-            contents.addLine("\(member.service.name) returns to \(Self.name(of: rollback.target)).")
-            commands.append(rollback.command)
-        }
-        return commands.isEmpty
-            ? contents.rejected("no canary is in progress") : contents.sending(commands, in: store)
+    }
+
+    private func contents(_ title: LocalizedText, verb: LocalizedText, _ change: CanaryChange)
+        -> DialogContent
+    {
+        var contents = DialogContent(title: title, docker: "", verb: verb)
+        contents.rejection = change.rejection
+        guard change.rejection == nil else { return contents }
+        for warning in change.warnings { contents.warn(warning) }
+        for line in change.lines { contents.addLine(line) }
+        for detail in change.details { contents.addLine(detail, .dim) }
+        contents.action = .commands(change.commands)
+        contents.docker = .joining(
+            change.commands.map { QuotedCommand(step: $0, in: store) },
+            with: " && "
+        )
+        return contents
     }
 
     private func undoContents(_ record: DeploymentRecord) -> DialogContent {
@@ -161,30 +139,6 @@ extension DialogBuilder {
         }
         if !progress.jobs.isEmpty { contents.warn(progress.jobsText) }
         contents.action = .undoDeployment(record.stack)
-        return contents
-    }
-}
-
-extension DeploymentRecord.Progress {
-    package var jobsText: LocalizedText {
-        "Jobs are not rerun, and their migrations are not undone: \(Amount.list(jobs))"
-    }
-}
-
-extension DialogContent {
-    fileprivate func rejected(_ reason: LocalizedText) -> DialogContent {
-        var contents = self
-        contents.rejection = reason
-        return contents
-    }
-
-    fileprivate func sending(_ commands: [ClusterCommand], in store: Store) -> DialogContent {
-        var contents = self
-        contents.action = .commands(commands)
-        contents.docker = .joining(
-            commands.map { QuotedCommand(step: $0, in: store) },
-            with: " && "
-        )
         return contents
     }
 }

@@ -1,6 +1,7 @@
 import Cells
 import Localization
 import Operations
+import Reports
 import SwarmModel
 
 extension Painter {

@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 
 /// A console command, with its arguments and implementation.
 struct Command: Sendable {

@@ -1,3 +1,5 @@
+import Reports
+
 // Configuration checks that run before the console starts.
 
 extension ConsoleModel {

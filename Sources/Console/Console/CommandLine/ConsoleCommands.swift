@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 
 /// Commands that control the console, and the generic `rm` command.

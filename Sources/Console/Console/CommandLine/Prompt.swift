@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import DockerCommands
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 

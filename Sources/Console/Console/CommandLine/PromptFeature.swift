@@ -1,4 +1,5 @@
 import Cells
+import Reports
 import SwarmModel
 
 /// The commands that were entered at the prompt.

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 
 /// Commands that open a view.

@@ -1,4 +1,5 @@
 import Cells
+import Reports
 
 /// The geometry and scroll range of the replica map.
 struct MapLayout {

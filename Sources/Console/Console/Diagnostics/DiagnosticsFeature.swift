@@ -4,6 +4,7 @@ import ClusterSession
 import Localization
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 
 /// The pages that ask the nodes' engines about overlay networks and about a lost quorum.

@@ -4,6 +4,7 @@ import ClusterSession
 import Localization
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 
 /// A change that needs the user's confirmation: an action and its target.

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 
 /// One change in a dialog, with the version of its object that the user saw.
 struct DialogItem: Sendable {

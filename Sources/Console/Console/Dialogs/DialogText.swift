@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 
 /// The text of a dialog: a verdict, the risks, and then either the impact or the details.
 struct DialogText {

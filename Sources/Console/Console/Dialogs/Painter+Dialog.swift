@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 
 extension Painter {
     /// A dialog's text and the positions of its parts.

@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import DockerCommands
 import Localization
+import Reports
 import SwarmModel
 
 /// The docker command lines that were typed at the prompt.

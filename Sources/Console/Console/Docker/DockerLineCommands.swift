@@ -2,6 +2,7 @@ import Basics
 import Cells
 import DockerCommands
 package import Localization
+import Reports
 
 /// Docker commands typed at the console prompt.
 enum DockerLineCommands {

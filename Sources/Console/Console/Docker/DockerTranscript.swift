@@ -2,6 +2,7 @@ import Basics
 import Cells
 import DockerCommands
 import Localization
+import Reports
 
 /// The scrollback of typed docker command lines and their output.
 struct DockerTranscript: Sendable {

@@ -1,5 +1,6 @@
 import Basics
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

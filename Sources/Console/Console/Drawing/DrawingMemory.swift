@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 import SwarmStore
 
 /// A cache of the previous frame's parts, which are reused while their content is unchanged.

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Reports
 import SwarmModel
 
 /// A machine or link fault to inject into a simulated cluster, or to remove from it.

@@ -1,6 +1,7 @@
 import Cells
 import ClusterSession
 import Localization
+import Reports
 
 /// Actions for managers, zones and faults.
 enum ZoneActions {

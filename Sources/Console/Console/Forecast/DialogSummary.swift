@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 
 /// The short form of a forecast in a dialog: one verdict, the risks and a table of the impact.
 struct DialogSummary {

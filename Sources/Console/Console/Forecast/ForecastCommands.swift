@@ -1,6 +1,7 @@
 import ClusterSession
 import Localization
 import Operations
+import Reports
 import SwarmModel
 
 /// Commands for forecasts and placement explanations.

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -269,16 +270,5 @@ extension ConsoleModel {
     ) {
         forecasts.placements[question] = PlacementResponse(result: result)
         refreshText()
-    }
-}
-
-extension ClusterState {
-    /// Returns the task whose placement to explain: the service's first unassigned task, or else
-    /// its next replica.
-    func openQuestion(about service: ServiceID) -> PlacementQuestion {
-        let waiting = store.tasks(of: service).first {
-            $0.nodeID == nil && $0.isLive && $0.isDesired
-        }
-        return waiting.map { .task($0.id) } ?? .next(service)
     }
 }

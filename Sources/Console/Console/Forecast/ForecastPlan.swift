@@ -2,6 +2,7 @@ package import Basics
 package import ClusterSession
 import Localization
 package import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -228,7 +229,7 @@ struct ForecastText {
                 isDown ? " → none" : " → at least \(outlook.lowest)",
                 isDown ? .bad : .warn
             )
-            line += Span(" for \(Self.length(outlook.below))", .warn)
+            line += Span(" for \(Age.length(outlook.below))", .warn)
         }
         let isLess = outlook.after < outlook.before
         if outlook.after != outlook.before || outlook.isShort {
@@ -272,7 +273,7 @@ struct ForecastText {
         }
         if let time = back.map(\.time).max() {
             let names = Amount.list(back.map(\.before.displayName))
-            lines.append(Line("  Ready again after about \(Self.length(time)): \(names)", .ok))
+            lines.append(Line("  Ready again after about \(Age.length(time)): \(names)", .ok))
         }
         return lines
     }
@@ -291,12 +292,12 @@ struct ForecastText {
     func ending(_ forecast: Forecast) -> Line {
         if forecast.isCut {
             return Line(
-                "  ▲ Only the first \(Self.length(span(forecast))) simulated: the change is too large",
+                "  ▲ Only the first \(Age.length(span(forecast))) simulated: the change is too large",
                 .warn
             )
         }
         if forecast.endsPaused {
-            let length = Self.length(forecast.lastMove)
+            let length = Age.length(forecast.lastMove)
             if forecast.endsInCanary {
                 return Line("  Reaches the canary step in about \(length)", .ok)
             }
@@ -307,7 +308,7 @@ struct ForecastText {
         }
         if forecast.isStuck {
             let names = forecast.services.filter { $0.update?.isActive == true }.map(\.name)
-            let length = Self.length(forecast.lastMove)
+            let length = Age.length(forecast.lastMove)
             return names.isEmpty
                 ? Line("  ▲ Stalls after \(length) without converging", .warn)
                 : Line(
@@ -316,9 +317,9 @@ struct ForecastText {
                 )
         }
         guard forecast.isSettled else {
-            return Line("  ▲ Does not converge within \(Self.length(span(forecast)))", .warn)
+            return Line("  ▲ Does not converge within \(Age.length(span(forecast)))", .warn)
         }
-        let length = Self.length(forecast.duration)
+        let length = Age.length(forecast.duration)
         let isJobAtWork = forecast.services.contains {
             $0.after > 0 && cluster.store.service($0.service)?.spec.mode.isJob == true
         }
@@ -330,12 +331,7 @@ struct ForecastText {
     private func span(_ forecast: Forecast) -> Duration { forecast.end - forecast.start }
 
     private static func time(_ duration: Duration) -> SafeText {
-        localized("after \(length(duration))").safe
-    }
-
-    /// Formats a duration as `3.2s` below one minute, and as `02:03` otherwise.
-    static func length(_ duration: Duration) -> String {
-        duration < .seconds(60) ? Age.tenths(duration) + "s" : Age.clock(duration)
+        localized("after \(Age.length(duration))").safe
     }
 }
 

@@ -1,6 +1,7 @@
 import Basics
 import Localization
 import NodeCalls
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import NodeCalls
+import Reports
 import SwarmModel
 
 /// The local ports that this console forwards to containers.

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 
 /// Generates the help page, which lists the current screen's keys and all commands.
 enum HelpText {

@@ -1,5 +1,6 @@
 import Cells
 import Localization
+import Reports
 
 /// Generates the key and command reference from the lists of actions and commands, so that it
 /// matches the code.

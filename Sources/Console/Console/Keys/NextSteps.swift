@@ -1,5 +1,6 @@
 import ClusterSession
 import Operations
+import Reports
 import SwarmModel
 
 /// Suggests actions based on the status of the selected object.

@@ -2,6 +2,7 @@ import Basics
 package import Cells
 package import Lessons
 import Localization
+import Reports
 
 /// Key bindings for an open lesson.
 enum LessonActions {

@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Lessons
 import Localization
+import Reports
 import SwarmModel
 
 /// The open lesson.

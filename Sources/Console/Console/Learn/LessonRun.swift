@@ -2,6 +2,7 @@ package import Basics
 import Cells
 import ClusterSession
 package import Lessons
+import Reports
 import SwarmModel
 
 /// A request from a lesson that is handled outside the console model.

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Lessons
 import Localization
+import Reports
 
 /// The text of the lesson panel, wrapped to its width.
 struct LessonStripText {

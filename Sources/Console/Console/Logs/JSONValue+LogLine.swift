@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Reports
 import SwarmModel
 
 // Displays log lines that are JSON objects.

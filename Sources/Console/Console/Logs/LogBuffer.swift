@@ -167,11 +167,6 @@ struct LogBuffer: Sendable {
         if !late.isEmpty { late = late.filter { $0 >= dropped } }
         scan.drop(before: dropped)
     }
-
-    /// Returns the text of a line without color codes.
-    static func text(of line: LogLine) -> String {
-        line.text.utf8.contains(0x1B) ? StyledText(sanitizing: line.text).text.string : line.text
-    }
 }
 
 extension LogNames {

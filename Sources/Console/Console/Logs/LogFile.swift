@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -35,7 +36,7 @@ struct LogFile {
             bytes += name(of: line.task)
             bytes.append(Self.blank)
         }
-        bytes += LogBuffer.text(of: line).safe.string.utf8
+        bytes += line.plainText.safe.string.utf8
         bytes.append(Self.newline)
     }
 

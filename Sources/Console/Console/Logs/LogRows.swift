@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 import SwarmModel
 
 /// One screen row of a log line, with either the line's own colors or the theme's styles.

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Reports
 
 /// The progress and results of filtering and searching a log.
 ///
@@ -110,7 +111,7 @@ extension LogBuffer {
         while number > dropped, budget > 0 {
             number -= 1
             let line = self[number].line
-            let message = Self.text(of: line)
+            let message = line.plainText
             budget -= message.utf8.count + 32
             if scan.filter.keeps(line, message: message, names: names) { found.append(number) }
         }
@@ -128,7 +129,7 @@ extension LogBuffer {
         var index = scan.searchedTo
         while index > lowest, budget > 0 {
             index -= 1
-            let message = Self.text(of: entry(at: index).line)
+            let message = entry(at: index).line.plainText
             budget -= message.utf8.count + 32
             if scan.search.isFound(in: message) { found.append(index) }
         }
@@ -146,7 +147,7 @@ extension LogBuffer {
         }
         for number in first..<max(first, endNumber) {
             let line = self[number].line
-            let message = Self.text(of: line)
+            let message = line.plainText
             var index = number
             if !scan.filter.isEmpty {
                 guard scan.filter.keeps(line, message: message, names: names) else { continue }

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Reports
 import SwarmModel
 
 /// Computes the visible rows of a log from the scroll position and the available width.

@@ -1,4 +1,5 @@
 import Localization
+import Reports
 import SwarmModel
 
 /// Commands for node connections and detached shells.

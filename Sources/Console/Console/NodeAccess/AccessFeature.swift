@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import NodeCalls
+import Reports
 import SwarmModel
 
 /// The subject of a page that shows node connection tests or detached shells.

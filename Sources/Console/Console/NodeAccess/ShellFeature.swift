@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import NodeCalls
+import Reports
 import SwarmModel
 
 /// The shells that were left running in containers.

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import NodeCalls
+import Reports
 import SwarmModel
 
 /// Renders a prune's plan and result for each node.
@@ -97,9 +98,4 @@ extension PrunePlan.Kind {
         case .cache: "cache"
         }
     }
-}
-
-extension PrunePlan {
-    /// Formats a size as the console does, such as `1.5G`.
-    package static func text(forSize size: Int64) -> String { Amount.bytes(size) }
 }

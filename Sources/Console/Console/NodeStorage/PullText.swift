@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import NodeCalls
+import Reports
 import SwarmModel
 
 /// Renders the progress of an image pull on each node.

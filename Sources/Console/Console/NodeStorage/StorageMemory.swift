@@ -1,5 +1,6 @@
 import Basics
 import NodeCalls
+import Reports
 import SwarmModel
 
 /// The console's state for disk usage, pulls and prunes.

@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -54,12 +55,5 @@ extension ConsoleModel {
             emptying.nodes[id] = nil
             toast("\(node.title): done", .success)
         }
-    }
-}
-
-extension ClusterState {
-    /// Returns the number of tasks on a node that may have a container.
-    func runningTasks(on node: NodeID) -> Int {
-        store.tasks(on: node).count { $0.isLive && $0.state >= .assigned }
     }
 }

@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Reports
 import SwarmModel
 
 /// Commands for nodes.

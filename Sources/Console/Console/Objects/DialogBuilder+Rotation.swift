@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 package import SwarmModel
 package import SwarmStore
 

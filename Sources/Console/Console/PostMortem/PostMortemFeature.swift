@@ -3,6 +3,7 @@ import ClusterSession
 import Localization
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -74,45 +75,5 @@ extension ConsoleModel {
         postMortem.inquiry?.response = details
         refreshText()
         return []
-    }
-}
-
-extension ClusterState {
-    /// Returns the ended task that the `why` page explains for a task or service, or `nil` if there
-    /// is none.
-    func deceased(of question: PlacementQuestion) -> SwarmTask? {
-        switch question {
-        case .task(let id): return deceased(of: id)
-        case .next(let id):
-            let tasks = store.tasks(of: id)
-            let ended = tasks.filter(\.mayHaveFailed)
-            // Prefer a slot that has had no running task since a failure.
-            let unreplaced = ended.last { task in
-                !store.tasks(of: id, in: task.slotKey).contains { $0.state == .running }
-            }
-            let isRestarting = restarts.count(of: id, at: snapshot.now) > 0
-            return unreplaced ?? (isRestarting ? ended.last : nil)
-                ?? tasks.first { $0.state == .starting && $0.isDesired }
-        }
-    }
-
-    /// Returns the task if it has ended, or else the failed task that preceded it in its slot.
-    ///
-    /// Falls back to the task itself if it is starting, because its health check may be blocking
-    /// it.
-    private func deceased(of id: TaskID) -> SwarmTask? {
-        guard let task = store.task(id) else { return nil }
-        if task.isDead { return task }
-        if let before = predecessor(of: task), before.mayHaveFailed { return before }
-        return task.state == .starting ? task : nil
-    }
-}
-
-extension SwarmTask {
-    /// Whether the task failed, or completed in a way that only its container can distinguish from
-    /// a failed health check (AGT-26).
-    fileprivate var mayHaveFailed: Bool {
-        hasFailed
-            || state == .complete && (jobIteration == nil || spec.value.container.hasHealthCheck)
     }
 }

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 
 /// Presenter mode, which shows the pressed keys and a caption in a compact layout.
 struct PresenterFeature: ConsoleFeature {

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Reports
 
 extension ProbeFeature.Run {
     /// The rows on the rollout screen: two plots, and the latest failure with its fix.

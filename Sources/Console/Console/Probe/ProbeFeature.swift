@@ -4,6 +4,7 @@ import ClusterSession
 import Localization
 import NodeCalls
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Localization
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -139,7 +140,7 @@ extension RolloutSupervisor {
         guard case .rollBack(let rollback)? = action else {
             return ("Restore the update config of \(service.name)", false)
         }
-        let release = DialogBuilder.name(of: rollback.target)
+        let release = rollback.target.name
         return ("The update of \(service.name) failed. Rolling back to \(release).", true)
     }
 }

@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -145,7 +146,7 @@ extension Painter {
         }
         return [head]
             + buffer.numbers.suffix(RolloutView.failureLines).map {
-                [Span("    │ ".safe, .bad), Span(LogBuffer.text(of: buffer[$0].line))]
+                [Span("    │ ".safe, .bad), Span(buffer[$0].line.plainText)]
             }
     }
 

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Reports
 import SwarmModel
 
 // The timeline of the slots and the graph of ready replicas, which share one time axis.

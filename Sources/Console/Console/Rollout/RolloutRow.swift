@@ -1,6 +1,7 @@
 import Basics
 import Localization
 import Operations
+import Reports
 import SwarmModel
 
 /// One row of the rollout screen, which shows the progress of one slot.
@@ -125,6 +126,15 @@ extension RolloutRow {
         // The task may have run between two polls.
         case .complete, .shutdown, .failed, .rejected, .remove, .orphaned:
             isSampled ? .watch : known
+        }
+    }
+}
+
+extension RolloutProgress {
+    /// Returns the rows for a range of slots, in order.
+    func rows(_ range: Range<Int>) -> [RolloutRow] {
+        tracker.slotKeys[range.clamped(to: 0..<tracker.slotKeys.count)].compactMap { slot in
+            tracker.slot(at: slot).map { RolloutRow($0, reading: self) }
         }
     }
 }

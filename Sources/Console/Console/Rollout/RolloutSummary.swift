@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Reports
 import SwarmModel
 
 /// The summary at the top of the rollout screen.

@@ -2,6 +2,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -13,11 +14,11 @@ extension DialogBuilder {
             verb: "Scale"
         )
         guard let old = service.spec.mode.replicas else {
-            contents.rejection = "a \(service.spec.mode.name) service cannot be scaled"
+            contents.rejection = change(.scale(0), of: service).rejection
             return contents
         }
         contents.fieldLabel = "replicas"
-        guard let new = UInt64(input), new <= 1_000_000 else {
+        guard let new = UInt64(input), new <= ServiceChange.maximumReplicas else {
             let request: LocalizedText = "enter a whole number, 0 or greater"
             // An empty field is not an error.
             if input.isEmpty {
@@ -27,18 +28,15 @@ extension DialogBuilder {
             }
             return contents
         }
-        guard new != old else {
+        let scale = change(.scale(new), of: service)
+        guard let command = scale.command else {
             contents.addLine("The replica count is already \(old).", .dim)
             return contents
         }
-        var spec = service.spec
-        spec.mode = .replicated(replicas: new)
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: spec)
-        )
-        let change: LocalizedText = new > old ? "\(new - old) more" : "\(old - new) fewer"
-        contents.addLine("\(old) → \(new) replicas: \(change)")
-        reportUpdate(service, &contents)
+        contents.action = .command(command)
+        let difference: LocalizedText = new > old ? "\(new - old) more" : "\(old - new) fewer"
+        contents.addLine("\(old) → \(new) replicas: \(difference)")
+        for warning in scale.warnings { contents.warn(warning) }
         return contents
     }
 
@@ -173,35 +171,30 @@ extension DialogBuilder {
         return contents
     }
 
-    /// Describes how the tasks will be replaced.
+    /// Describes how the tasks will be replaced, and warns about an unfinished update.
     func reportRollout(
         _ service: Service,
         config: UpdateConfig,
         isRollback: Bool = false,
         _ contents: inout DialogContent
     ) {
+        reportTasks(of: service, config: config, isRollback: isRollback, &contents)
+        if let warning = ServiceChange.updateWarning(for: service, isRollback: isRollback) {
+            contents.warn(warning)
+        }
+    }
+
+    func reportTasks(
+        of service: Service,
+        config: UpdateConfig,
+        isRollback: Bool,
+        _ contents: inout DialogContent
+    ) {
         if service.spec.mode.isJob { return reportNextRun(of: service, &contents) }
         let count = ReplicaCounts(of: service, in: store).slots
         contents.addLine("\(Amount.count(count, "task")): \(config.arguments)")
-        reportUpdate(service, isRollback: isRollback, &contents)
-    }
-
-    func reportUpdate(
-        _ service: Service,
-        isRollback: Bool = false,
-        _ contents: inout DialogContent
-    ) {
-        if service.spec.isPausedByOperator, !isRollback {
-            return contents.warn("The update stays paused, but Swarm replaces one more task.")
-        }
-        switch service.updateStatus?.state {
-        case .updating where isRollback, .paused where isRollback:
+        if isRollback, [.updating, .paused].contains(service.updateStatus?.state) {
             contents.addLine("The unfinished update is canceled.")
-        case .updating, .rollbackStarted:
-            contents.warn("an update is in progress and will restart with the new spec")
-        case .paused, .rollbackPaused:
-            contents.warn("this change resumes the paused update")
-        case .completed, .rollbackCompleted, nil: break
         }
     }
 }

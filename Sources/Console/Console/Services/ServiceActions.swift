@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Reports
 import SwarmModel
 
 /// Key bindings for services.
@@ -89,7 +90,7 @@ enum ServiceActions {
             "pause",
             .character("p"),
             "docker service update --update-delay 720h SERVICE",
-            rejection: { $0.service.flatMap(DialogBuilder.rejection(ofPausing:)) },
+            rejection: { $0.service.flatMap(ServiceChange.rejection(ofPausing:)) },
             { .holdUpdate($0) }
         ),
         change(
@@ -100,7 +101,7 @@ enum ServiceActions {
             "docker service update SERVICE",
             rejection: {
                 guard let service = $0.service else { return nil }
-                if service.spec.canary != nil { return DialogBuilder.canaryRejection }
+                if service.spec.canary != nil { return ServiceChange.canaryRejection }
                 return UpdatePause.isPaused(service) ? nil : "the service has no paused update"
             },
             { .resumeUpdate($0) }

@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Reports
 import SwarmModel
 
 /// Console commands for services.

@@ -1,6 +1,7 @@
 import Cells
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,5 +1,6 @@
 import Cells
 import Localization
+import Reports
 
 /// Tips that teach new users the basic keys.
 ///

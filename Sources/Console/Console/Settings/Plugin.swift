@@ -2,6 +2,7 @@ import Basics
 package import Cells
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 

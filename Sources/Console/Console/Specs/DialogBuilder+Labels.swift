@@ -1,5 +1,6 @@
 import Cells
 import Localization
+import Reports
 import SwarmModel
 
 extension DialogContent {
@@ -55,7 +56,7 @@ extension DialogBuilder {
             reportNextRun(of: service, &contents)
         } else {
             contents.addLine("Service labels do not apply to containers.", .dim)
-            reportUpdate(service, &contents)
+            if let warning = ServiceChange.updateWarning(for: service) { contents.warn(warning) }
         }
         if let name = service.stack, labels[StackLabel.namespace] != name {
             contents.warn("the service will no longer belong to stack \(name)")

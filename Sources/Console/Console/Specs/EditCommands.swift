@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 
 /// The console command that opens a spec in an editor.

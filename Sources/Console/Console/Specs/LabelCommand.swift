@@ -1,4 +1,5 @@
 import Localization
+import Reports
 import SwarmModel
 
 /// The command that changes the labels of a node or a service.

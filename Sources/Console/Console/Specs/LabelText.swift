@@ -1,4 +1,5 @@
 import Localization
+import Reports
 
 /// Labels as one line of text: `zone=a "note=two words"`.
 enum LabelText {

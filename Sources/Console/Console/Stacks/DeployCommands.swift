@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 import SwarmModel
 
 /// Renders a stack's deployment plan and its progress.

@@ -1,6 +1,7 @@
 package import ClusterSession
 import Localization
 package import Operations
+package import Reports
 package import SwarmModel
 
 /// A request to deploy a stack.

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 
 /// The stack plans and the progress of their deployments.

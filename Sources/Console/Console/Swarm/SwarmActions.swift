@@ -1,5 +1,6 @@
 import Cells
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 
 /// Console commands for managers, join tokens and autolock.

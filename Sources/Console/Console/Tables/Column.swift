@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Reports
 
 /// Identifies a column across all tables that have it.
 enum ColumnID: String, Hashable, Sendable, CaseIterable {
@@ -69,45 +70,6 @@ struct Column: Sendable {
         self.isAge = isAge
         self.usualValue = usualValue
         self.label = label
-    }
-}
-
-/// The text and style of a cell.
-struct CellText: Hashable, Sendable {
-    var text: SafeText
-    var slot: StyleRole
-    /// A gauge or sparkline before the text, which exports and filters ignore.
-    var graph = SafeText()
-
-    init(_ text: SafeText, _ slot: StyleRole = .text) {
-        self.text = text
-        self.slot = slot
-    }
-
-    init(_ text: String, _ slot: StyleRole = .text) { self.init(text.safe, slot) }
-
-    static let empty = CellText(SafeText())
-}
-
-/// The value by which a row is sorted.
-///
-/// Numbers sort numerically and text sorts in natural order.
-enum SortKey: Sendable {
-    case number(Int64)
-    case text(String)
-
-    fileprivate var isEmpty: Bool {
-        if case .text(let text) = self { return text.isEmpty }
-        return false
-    }
-
-    static func isLess(_ left: SortKey, _ right: SortKey) -> Bool {
-        switch (left, right) {
-        case (.number(let one), .number(let other)): one < other
-        case (.text(let one), .text(let other)): NaturalOrder.isLess(one, other)
-        case (.number, .text): true
-        case (.text, .number): false
-        }
     }
 }
 

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Reports
 
 /// The columns that fit on the screen, and their positions.
 struct ColumnLayout {

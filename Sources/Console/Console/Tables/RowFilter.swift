@@ -1,4 +1,5 @@
 import Localization
+import Reports
 import SwarmModel
 
 /// A table filter that the user typed.

@@ -1,5 +1,7 @@
 import Basics
 import ClusterSession
+import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -51,42 +53,28 @@ extension ClusterState {
     }
 
     func exists(_ reference: ObjectReference) -> Bool { version(of: reference) != nil }
-}
 
-extension ObjectReference {
-    /// The short ID that tables show, or the name of an object without an ID.
-    var shortID: String {
-        switch self {
-        case .node(let id): id.short
-        case .service(let id): id.short
-        case .task(let id): id.short
-        case .network(let id): id.short
-        case .config(let id): id.short
-        case .secret(let id): id.short
-        case .volume(let name, _): name
-        case .stack(let name), .image(let name): name
-        case .container(let id, _): id.short
+    /// Describes how an object changed, so that the user can review an open confirmation dialog.
+    func differences(from old: RowSubject?, to new: RowSubject) -> [String] {
+        switch (old, new) {
+        case (.service(let old)?, .service(let new)):
+            return differences(from: old.spec, to: new.spec).map(\.summary)
+                + Self.changed(
+                    "update",
+                    old.updateStatus?.state.rawValue,
+                    new.updateStatus?.state.rawValue
+                )
+        case (.node(let old)?, .node(let new)):
+            return SpecDifference.between(old.spec, new.spec).map(\.summary)
+                + Self.changed("status", old.status.state.rawValue, new.status.state.rawValue)
+                + Self.changed("observed role", old.role.rawValue, new.role.rawValue)
+        case (.task(let old)?, .task(let new)):
+            return Self.changed("state", old.state.word, new.state.word)
+        default: return []
         }
     }
 
-    /// The full ID, or the name of an object without an ID.
-    var fullID: String {
-        switch self {
-        case .node(let id): id.description
-        case .service(let id): id.description
-        case .task(let id): id.description
-        case .network(let id): id.description
-        case .config(let id): id.description
-        case .secret(let id): id.description
-        case .volume(let name, _): name
-        case .stack(let name), .image(let name): name
-        case .container(let id, _): id.description
-        }
+    private static func changed(_ field: String, _ old: String?, _ new: String?) -> [String] {
+        old == new ? [] : ["\(field) \(old ?? localized("none")) → \(new ?? localized("none"))"]
     }
-}
-
-extension ObjectReference {
-    var node: NodeID? { if case .node(let id) = self { id } else { nil } }
-    var service: ServiceID? { if case .service(let id) = self { id } else { nil } }
-    var task: TaskID? { if case .task(let id) = self { id } else { nil } }
 }

@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Reports
 import SwarmModel
 
 /// Exports all columns of a table's filtered rows, in display order.

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -90,38 +91,5 @@ extension TableKind {
     var showsFinishedAtFirst: Bool {
         if case .tasks(.service) = self { return true }
         return false
-    }
-}
-
-extension ClusterState {
-    /// Returns an object's name, or its short ID if it no longer exists.
-    func name(of reference: ObjectReference) -> SafeText {
-        switch reference {
-        case .node(let id): nodeName(id)
-        case .service(let id): (store.service(id)?.name ?? id.short).safe
-        case .task(let id): store.task(id).map { slotName(of: $0) } ?? id.short.safe
-        case .network(let id): (store.network(id)?.name ?? id.short).safe
-        case .secret(let id): (store.secret(id)?.name ?? id.short).safe
-        case .config(let id): (store.config(id)?.name ?? id.short).safe
-        case .volume(let name, _): name.safe
-        case .stack(let name), .image(let name): name.safe
-        case .container(let id, _): (singleContainer(id)?.name ?? id.short).safe
-        }
-    }
-
-    /// Returns an object's kind, such as `service`.
-    static func kindWord(of reference: ObjectReference) -> String {
-        switch reference {
-        case .node: "node"
-        case .service: "service"
-        case .task: "task"
-        case .network: "network"
-        case .secret: "secret"
-        case .config: "config"
-        case .volume: "volume"
-        case .stack: "stack"
-        case .image: "image"
-        case .container: "container"
-        }
     }
 }

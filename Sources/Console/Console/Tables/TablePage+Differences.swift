@@ -1,3 +1,4 @@
+import Reports
 import SwarmModel
 import SwarmStore
 

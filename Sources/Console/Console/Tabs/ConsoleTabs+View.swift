@@ -1,6 +1,7 @@
 import Basics
 package import Cells
 import Localization
+import Reports
 
 /// Draws the tab bar with one or two consoles below it.
 ///

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 
 /// The content of one tab's entry in the bar.
 struct TabSummary: Hashable, Sendable {

@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 
 /// Console commands for tabs.
 enum TabCommands {

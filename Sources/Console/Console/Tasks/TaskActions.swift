@@ -1,5 +1,6 @@
 import Cells
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -87,15 +88,4 @@ enum TaskActions {
             }
         ),
     ]
-}
-
-extension ClusterState {
-    /// Returns the previous task in the same slot, or `nil` if the task history has none.
-    func predecessor(of task: SwarmTask) -> SwarmTask? {
-        let slot = store.tasks(of: task.serviceID, in: task.slotKey)
-        guard let index = slot.firstIndex(where: { $0.id == task.id }), index > 0 else {
-            return nil
-        }
-        return slot[index - 1]
-    }
 }

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -185,26 +186,5 @@ struct TaskListing {
         }
         if one.slotKey != other.slotKey { return one.slotKey < other.slotKey }
         return (one.meta.createdAt, one.id) < (other.meta.createdAt, other.id)
-    }
-}
-
-extension ClusterState {
-    /// Returns a service's slots ordered by number, or by node name.
-    ///
-    /// O(slots log slots).
-    func slots(of id: ServiceID) -> [TaskSlot] {
-        let slots = store.slotKeys(of: id)
-        guard case .node? = slots.last else { return slots }
-        let names = Dictionary(
-            uniqueKeysWithValues: slots.map { slot in
-                if case .node(let node) = slot { return (slot, nodeName(node).string) }
-                return (slot, "")
-            }
-        )
-        return slots.sorted { one, other in
-            let left = names[one] ?? ""
-            let right = names[other] ?? ""
-            return left == right ? one < other : NaturalOrder.isLess(left, right)
-        }
     }
 }

@@ -1,4 +1,5 @@
 import Basics
+import Reports
 import SwarmModel
 
 /// Task rows with the data that determines their order.

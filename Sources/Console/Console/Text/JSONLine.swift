@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Reports
 import SwarmModel
 
 /// Highlights the key in a line of indented JSON.

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Reports
 
 /// A single-line text input with a cursor.
 struct LineEditor: Hashable, Sendable {

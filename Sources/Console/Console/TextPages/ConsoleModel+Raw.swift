@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -22,8 +23,8 @@ extension ConsoleModel {
         case .swarm(let reveals):
             guard writesSwarm, let swarm = reader.swarm() else { return nil }
             return RawReader.lines(reveals ? swarm : RawReader.hidingTokens(in: swarm))
-        case .event(let event): return RawReader.lines(reader.event(event))
-        case .events: return shownEvents.map { RawReader.line(reader.event($0)) }
+        case .event(let event): return RawReader.lines(event.json(in: cluster))
+        case .events: return shownEvents.map { RawReader.line($0.json(in: cluster)) }
         case .operations: return RawReader.lines(RawReader.operations(operations.operations))
         case .aliases: return RawReader.lines(RawReader.aliases(settings.aliases))
         }

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -120,28 +121,6 @@ struct RawReader {
                 }
             ),
             "Nodes": .array(order.map { ["ID": .string($0.1), "Hostname": .string($0.0)] }),
-        ]
-    }
-
-    // MARK: - Events
-
-    /// Returns an event in the format of `docker events --format '{{json .}}'`.
-    ///
-    /// The engine emits no task events, so skep gives them the type `task` and uses their state as
-    /// the action.
-    func event(_ event: ClusterEvent) -> JSONValue {
-        let time = cluster.snapshot.wallTime(of: event.moment).nanoseconds
-        let attributes = event.attributes.sorted { $0.key < $1.key }
-            .map { JSONValue.Member(key: $0.key, value: .string($0.value)) }
-        return [
-            "Type": .string(ClusterState.kindWord(of: event.subject)),
-            "Action": .string(event.action),
-            "Actor": [
-                "ID": .string(event.subject.fullID), "Attributes": .object(attributes),
-            ],
-            "scope": "swarm",
-            "time": .number("\(time / 1_000_000_000)"),
-            "timeNano": .number("\(time)"),
         ]
     }
 

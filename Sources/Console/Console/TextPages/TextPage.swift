@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Reports
 import SwarmModel
 
 /// A page of scrollable, searchable text.

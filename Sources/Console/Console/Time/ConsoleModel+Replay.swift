@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Reports
 import SwarmModel
 
 // Playback of a recording. The history keys navigate the whole recording.

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 
 /// The bar of keys that controls a simulated cluster: its clock, faults and test requests.
 struct TrainingBar: Sendable {

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Reports
 
 extension Painter {
     /// Returns a prominent header that identifies the cluster as a recording.

@@ -1,6 +1,7 @@
 import Cells
 import ClusterSession
 import Localization
+import Reports
 
 /// Key bindings for browsing the history.
 enum PastActions {

@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 
 /// Opens the screens that were open when a recording was made.
 struct ReplayFeature: ConsoleFeature {

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Reports
 import SwarmStore
 
 /// A stored snapshot and the rollout progress at that time.

@@ -1,5 +1,6 @@
 import ClusterSession
 import Localization
+import Reports
 
 /// Console commands for the simulation clock and recordings.
 enum TimeCommands {

@@ -1,5 +1,6 @@
 import Cells
 import Localization
+import Reports
 
 /// The console command that ranks objects by resource usage.
 enum UsageCommands {

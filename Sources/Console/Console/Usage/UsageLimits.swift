@@ -1,4 +1,5 @@
 import Basics
+import Reports
 
 /// Suggested resource limits: the observed peak plus headroom, rounded up.
 struct UsageLimits: Hashable, Sendable {

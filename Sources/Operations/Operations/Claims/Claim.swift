@@ -53,9 +53,9 @@ package struct Claim: Hashable, Sendable {
 
     /// A sentence that names the operation and its owner.
     package var description: LocalizedText {
-        guard let owner else { return "operation \(name) (\(word: state.rawValue))" }
+        guard let owner else { return "operation \(name) (\(state.rawValue))" }
         let time = owner.startedAt.toTheSecond.rfc3339
-        return "operation \(name) (\(word: state.rawValue), started by \(owner.author) at \(time))"
+        return "operation \(name) (\(state.rawValue), started by \(owner.author) at \(time))"
     }
 
     /// How to get the operation out of the way.

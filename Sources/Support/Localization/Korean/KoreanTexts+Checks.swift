@@ -178,5 +178,21 @@ extension KoreanTexts {
             진행 중이거나 중단된 볼륨 이동 때문에 %@에 고정됨
         To keep the data, first run: skep volume move %@ --to NODE
             데이터를 유지하려면 먼저 실행하세요: skep volume move %@ --to NODE
+        Updates that run two tasks on one volume
+            한 볼륨에서 두 태스크를 실행하는 업데이트
+        with start-first, the new task can open a local volume while the old task still writes to it
+            start-first에서는 이전 태스크가 아직 쓰고 있는 로컬 볼륨을 새 태스크가 열 수 있습니다
+        stop the old task first
+            이전 태스크를 먼저 중지하세요
+        is pinned to %@, where its volumes were at the time of the backup
+            백업 당시 볼륨이 있던 %@에 고정되어 있음
+        runs on %@ with a partial copy of volume %@
+            %@에서 볼륨 %@의 일부 사본으로 실행 중
+        runs on %@ with a stale copy of volume %@
+            %@에서 볼륨 %@의 오래된 사본으로 실행 중
+        runs on %@ without the data of volume %@
+            %@에서 볼륨 %@의 데이터 없이 실행 중
+        an unfinished move may have left a partial copy of volume %@ on %@
+            끝나지 않은 이동 때문에 볼륨 %@의 일부 사본이 %@에 남아 있을 수 있음
         """#
 }

@@ -74,5 +74,7 @@ extension KoreanTexts {
             입력한 글자로는 확인되지 않습니다. Tab으로 버튼을 고르세요.
         %@ is selected, because %@ %@.
             %@ 버튼을 선택했습니다. %@: %@.
+        Tab: choose a button · Esc: cancel
+            Tab: 버튼 선택 · Esc: 취소
         """#
 }

@@ -96,5 +96,7 @@ extension KoreanTexts {
             %@ 역할과 투표권은 그대로입니다.
         Replacements start first, %@ at a time per service, except for services that write data.
             데이터를 쓰는 서비스를 제외하고 대체 태스크를 서비스마다 %@개씩 먼저 시작합니다.
+        A safe drain does not move the volumes of %@.
+            안전 드레인은 %@의 볼륨을 옮기지 않습니다.
         """#
 }

@@ -94,8 +94,8 @@ extension KoreanTexts {
             %@: Swarm이 다른 노드의 태스크도 교체했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
         Swarm began to replace its tasks on other nodes, probably because its registry credentials changed
             Swarm이 다른 노드의 태스크까지 교체하기 시작했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
-        another skep operation has a marker on it; see skep status
-            다른 skep 작업의 임시 변경이 있습니다. skep status를 확인하세요
+        another skep operation has a marker on it; see skep operations
+            다른 skep 작업의 임시 변경이 있습니다. skep operations를 확인하세요
         it changed after the rebalance was planned
             리밸런스를 계획한 뒤에 변경되었습니다
         its host-mode port %@ is in use on the other nodes
@@ -124,5 +124,7 @@ extension KoreanTexts {
             다른 노드에 필요한 플러그인이 없습니다
         no other node has a platform that it supports
             지원하는 플랫폼을 가진 다른 노드가 없습니다
+        it is in a canary release; promote or abort it first
+            카나리 릴리스 중입니다. 먼저 승격하거나 중단하세요
         """#
 }

@@ -212,5 +212,7 @@ extension KoreanTexts {
             %@ 노드가 다운되었고, 재시작 정책이 그 태스크를 교체하지 않습니다
         the container is starting, or is not healthy yet if its image has a health check
             컨테이너가 시작 중이거나, 이미지에 헬스 체크가 있다면 아직 통과하지 못했습니다
+        a service can have at most %@ replicas
+            서비스의 레플리카는 최대 %@개입니다
         """#
 }

@@ -5,6 +5,7 @@
 enum KoreanTexts {
     static let all = [
         activity,
+        admission,
         app,
         checks,
         commandLine,

@@ -1,0 +1,103 @@
+package import Basics
+import Cells
+package import ClusterSession
+import Localization
+package import Reports
+import SwarmModel
+
+/// A what-if query from a subcommand, answered by the same code as the console's `:whatif` page.
+package struct WhatIfQuestion: Sendable {
+    /// How the result is predicted: by simulating fixed commands, or a multi-step operation.
+    package enum Work: Sendable {
+        case forecast(ForecastRequest)
+        case rehearsal(any ForecastScript)
+    }
+
+    package let work: Work
+    /// The change in question, such as `Drain node node2`.
+    package let title: String
+    /// The reason why the console would reject the change, or `nil` if it would not.
+    package let rejection: String?
+    private let model: ConsoleModel
+    private let id: ForecastID
+
+    /// - Parameters:
+    ///   - line: The arguments of `:whatif`, or a phrase such as `node3 fails`.
+    ///   - snapshot: The cluster state.
+    ///   - now: The current real time.
+    /// - Throws: An error if the line is not a valid question.
+    package init(
+        _ line: String,
+        in snapshot: ClusterSnapshot,
+        at now: WallTime
+    ) throws(CommandRejection) {
+        var model = ConsoleModel(settings: ConsoleSettings())
+        _ = model.update(.time(now))
+        _ = model.update(.snapshot(snapshot))
+        let message = Self.command(from: CommandArguments.split(line))
+            .map { $0.contains(" ") ? "\"\($0)\"" : $0 }.joined(separator: " ")
+        guard !["deploy", "stack"].contains(message.prefix { $0 != " " }) else {
+            throw CommandRejection("what-if does not support deployments; use skep plan instead")
+        }
+        var effects: [ConsoleEffect] = []
+        do throws(CommandRejection) {
+            effects = try model.run(line: "whatif \(message)")
+        } catch {
+            throw error.forShells
+        }
+        var found: (ForecastID, Work)?
+        for effect in effects {
+            switch effect {
+            case .forecast(let request, let id): found = (id, .forecast(request))
+            case .rehearse(let rehearsal, let id):
+                if let script = rehearsal.script { found = (id, .rehearsal(script)) }
+            default: break
+            }
+        }
+        guard let (id, work) = found, let question = model.forecasts.whatIfs[id] else {
+            throw CommandRejection(
+                "what-if supports only commands that change the cluster, such as drain NODE"
+            )
+        }
+        self.model = model
+        self.id = id
+        self.work = work
+        title = question.title.english
+        rejection = question.rejection?.english
+    }
+
+    /// Renders the answer as a page.
+    package func page(_ forecast: Forecast, width: Int) -> [PageLine] {
+        guard let cluster = model.cluster, let question = model.forecasts.whatIfs[id],
+            var entry = model.forecasts.requests[id]
+        else { return [] }
+        entry.forecast = forecast
+        entry.warnings = ForecastWarning.all(in: forecast, before: cluster.store)
+        return ForecastText(cluster: cluster, entry: entry, width: width).pageLines(of: question)
+            .map { PageLine($0) }
+    }
+
+    /// Converts phrases such as `node3 fails` and `node1 and node2 fail` to console commands.
+    private static func command(from arguments: [String]) -> [String] {
+        let ends = ["fails", "fail", "dies", "die", "crashes", "crash"]
+        let begins = ["returns", "return"]
+        guard arguments.count > 1, let verb = arguments.last else { return arguments }
+        let command = ends.contains(verb) ? "kill" : begins.contains(verb) ? "start" : nil
+        guard let command else { return arguments }
+        let names = arguments.dropLast().filter { $0 != "and" }
+            .map { $0.hasSuffix(",") ? String($0.dropLast()) : $0 }
+        return ["fault", command, names.joined(separator: ",")]
+    }
+}
+
+extension CommandRejection {
+    /// The error with console key hints replaced, because they do not apply in a shell.
+    fileprivate var forShells: CommandRejection {
+        CommandRejection(
+            message.replacing(
+                "; press ^a to list all commands",
+                with: "; try NODE fails, drain NODE, scale SERVICE N, or image SERVICE IMAGE"
+            )
+        )
+    }
+}

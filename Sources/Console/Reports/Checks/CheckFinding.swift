@@ -1,0 +1,45 @@
+package import Localization
+package import SwarmModel
+
+/// A problem in a swarm, with its reason and fix.
+///
+/// It groups all objects that fail one check. A ``ClusterFinding`` is the current condition of one
+/// object, which `skep watch` tracks over time. Each has its own released JSON form.
+package struct CheckFinding: Hashable, Sendable {
+    /// An object that the problem affects.
+    package struct Subject: Hashable, Sendable {
+        /// The object's kind: `node`, `service`, `task` or `network`.
+        package let kind: String
+        package let id: String
+        package let name: String
+        /// Details about this object.
+        ///
+        /// May be empty.
+        package let detail: LocalizedText
+        /// The command that fixes this object, if the finding's fix has no general command.
+        package let command: QuotedCommand
+
+        package init(
+            _ reference: ObjectReference,
+            _ name: String,
+            _ detail: LocalizedText = "",
+            command: QuotedCommand = ""
+        ) {
+            kind = ClusterState.kindWord(of: reference)
+            id = reference.fullID
+            self.name = name
+            self.detail = detail
+            self.command = command
+        }
+    }
+
+    /// The name of the check, such as `moving-tag`, or the kind of a current problem.
+    package let check: String
+    package let severity: ClusterFinding.Severity
+    package let message: LocalizedText
+    package let reason: LocalizedText
+    package let fix: LocalizedText
+    package let subjects: [Subject]
+    /// Whether `SERVICE` in the fix stands for an affected service.
+    var hasPlaceholder = true
+}

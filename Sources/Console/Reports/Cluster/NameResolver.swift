@@ -1,0 +1,197 @@
+import Basics
+package import Localization
+package import SwarmModel
+import SwarmStore
+
+/// The reason that a command line was rejected.
+package struct CommandRejection: Error, Hashable, Sendable {
+    package let message: String
+    package init(_ phrase: LocalizedText) { message = localized(phrase) }
+
+    @_disfavoredOverload
+    package init(_ message: some StringProtocol) { self.message = String(message) }
+}
+
+/// Finds objects by full ID, then by name, then by a unique prefix of an ID or name.
+package struct NameResolver {
+    package let cluster: ClusterState
+
+    package init(cluster: ClusterState) {
+        self.cluster = cluster
+    }
+
+    private var store: Store { cluster.store }
+
+    package func node(_ text: String) throws(CommandRejection) -> Node {
+        try rejectSharedName(text)
+        let nodes = cluster.nodeOrder.compactMap { store.node($0) }
+        return try find(
+            text,
+            "node",
+            in: nodes,
+            id: { $0.id.description },
+            name: { $0.displayName }
+        )
+    }
+
+    /// Finds a node for an argument that may also name another kind of object.
+    ///
+    /// - Throws: An error if several nodes have the name, so that the caller does not match a
+    ///   different object instead.
+    package func nodeIfAny(_ text: String) throws(CommandRejection) -> Node? {
+        try rejectSharedName(text)
+        return try? node(text)
+    }
+
+    /// Whether the text names one or more nodes.
+    package func isNode(_ text: String) -> Bool {
+        do { return try nodeIfAny(text) != nil } catch { return true }
+    }
+
+    /// Throws an error that lists the nodes with a name, if there are several.
+    package func rejectSharedName(_ text: String) throws(CommandRejection) {
+        let nodes = store.nodesSharing(name: text)
+        guard !nodes.isEmpty else { return }
+        let ids = nodes.map(\.idAndStatus).joined(separator: ", ")
+        throw CommandRejection("node \(text) is ambiguous; use an ID: \(ids)")
+    }
+
+    package func service(_ text: String) throws(CommandRejection) -> Service {
+        let services = cluster.serviceOrder.compactMap { store.service($0) }
+        return try find(
+            text,
+            "service",
+            in: services,
+            id: { $0.id.description },
+            name: { $0.name }
+        )
+    }
+
+    /// Finds a task by ID or ID prefix, or the newest task for `SERVICE.SLOT` or `SERVICE@NODE`.
+    package func task(_ text: String) throws(CommandRejection) -> SwarmTask {
+        if let id = TaskID(text), let task = store.task(id) { return task }
+        if let task = try taskOfSlot(text) { return task }
+        let found = store.allTasks.filter { $0.id.description.hasPrefix(text) }
+        guard let first = found.first, !text.isEmpty else {
+            throw CommandRejection("task \(text) not found")
+        }
+        guard found.count == 1 else { throw Self.ambiguous("task", text, found.count) }
+        return first
+    }
+
+    private func taskOfSlot(_ text: String) throws(CommandRejection) -> SwarmTask? {
+        // Tasks of global services are named like `agent@node2`.
+        if let at = text.lastIndex(of: "@"),
+            let node = try nodeIfAny(String(text[text.index(after: at)...])),
+            let service = store.service(named: String(text[..<at]))
+        {
+            return store.currentTask(of: service.id, in: .node(node.id))
+        }
+        guard let dot = text.lastIndex(of: "."), let slot = Int(text[text.index(after: dot)...]),
+            let service = store.service(named: String(text[..<dot]))
+        else { return nil }
+        return store.currentTask(of: service.id, in: .slot(slot))
+    }
+
+    package func network(_ text: String) throws(CommandRejection) -> Network {
+        try find(
+            text,
+            "network",
+            in: store.networks,
+            id: { $0.id.description },
+            name: { $0.name }
+        )
+    }
+
+    package func config(_ text: String) throws(CommandRejection) -> Config {
+        try find(text, "config", in: store.configs, id: { $0.id.description }, name: { $0.name })
+    }
+
+    package func secret(_ text: String) throws(CommandRejection) -> Secret {
+        try find(text, "secret", in: store.secrets, id: { $0.id.description }, name: { $0.name })
+    }
+
+    /// Finds a volume by name, or by `NAME@NODE` if several nodes have a volume with that name.
+    package func volume(_ text: String) throws(CommandRejection) -> Volume {
+        let found = store.volumes.filter {
+            [$0.name, "\($0.name)@\(cluster.nodeName($0.node))", "\($0.name)@\($0.node)"]
+                .contains(text)
+        }
+        if found.count > 1, let at = text.lastIndex(of: "@") {
+            try rejectSharedName(String(text[text.index(after: at)...]))
+        }
+        guard let first = found.first else { throw CommandRejection("volume \(text) not found") }
+        guard found.count == 1 else {
+            throw CommandRejection(
+                "volume \(text) exists on \(found.count) nodes; use \(text)@NODE"
+            )
+        }
+        return first
+    }
+
+    /// Returns the stack with exactly this name, unless a service has it too.
+    package func stackIfAny(_ text: String) -> ObjectReference? {
+        cluster.store.service(named: text) == nil && cluster.stack(named: text) != nil
+            ? .stack(text) : nil
+    }
+
+    /// Finds a stack, service, node or task.
+    package func logSource(_ text: String) throws(CommandRejection) -> ObjectReference {
+        if let stack = stackIfAny(text) { return stack }
+        if let service = try? service(text) { return .service(service.id) }
+        if let node = try nodeIfAny(text) { return .node(node.id) }
+        do {
+            return .task(try task(text).id)
+        } catch  where text.contains(where: ".@".contains) {
+            throw error
+        } catch {
+            throw CommandRejection("no service, stack, task or node matches \(text)")
+        }
+    }
+
+    package func stack(_ text: String) throws(CommandRejection) -> String {
+        let names = cluster.stacks.names
+        return try find(text, "stack", in: names, id: { _ in "" }, name: { $0 })
+    }
+
+    /// Finds an image that a service uses, with or without its digest.
+    package func image(_ text: String) throws(CommandRejection) -> String {
+        try find(text, "image", in: cluster.usage.images, id: { _ in "" }, name: { $0 })
+    }
+
+    private func find<Object>(
+        _ text: String,
+        _ kind: String,
+        in objects: [Object],
+        id: @escaping (Object) -> String,
+        name: @escaping (Object) -> String
+    ) throws(CommandRejection) -> Object {
+        let matchers: [(Object) -> Bool] = [
+            { id($0) == text }, { name($0) == text },
+            { name($0).lowercased() == text.lowercased() },
+            { !id($0).isEmpty && id($0).hasPrefix(text) }, { name($0).hasPrefix(text) },
+        ]
+        guard !text.isEmpty else { throw CommandRejection("missing \(word: kind) name") }
+        for matcher in matchers {
+            let found = objects.filter(matcher)
+            guard let first = found.first else { continue }
+            guard found.count == 1 else { throw Self.ambiguous(kind, text, found.count) }
+            return first
+        }
+        throw CommandRejection("\(word: kind) \(text) not found")
+    }
+
+    private static func ambiguous(_ kind: String, _ text: String, _ count: Int) -> CommandRejection
+    {
+        CommandRejection("\(word: kind) \(text) is ambiguous (\(count) matches found)")
+    }
+}
+
+extension ClusterState {
+    /// The name of each node, or its ID if the name is shared.
+    package var nodeArguments: [String] {
+        let names = nodeOrder.map { nodeName($0).string }
+        let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
+        return zip(nodeOrder, names).map { counts[$1] == 1 ? $1 : $0.description }
+    }
+}

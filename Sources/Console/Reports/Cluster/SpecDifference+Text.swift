@@ -1,0 +1,25 @@
+import Basics
+import Localization
+package import SwarmModel
+import SwarmStore
+
+extension SpecDifference {
+    /// The old value, or "none" if it is empty.
+    package var oldText: String { old.isEmpty ? localized("none") : old }
+    package var newText: String { new.isEmpty ? localized("none") : new }
+
+    package var summary: String { "\(field) \(oldText) → \(newText)" }
+}
+
+extension ClusterState {
+    /// Returns the fields that differ between two service specs.
+    ///
+    /// Networks are shown by name.
+    package func differences(from old: ServiceSpec, to new: ServiceSpec) -> [SpecDifference] {
+        SpecDifference.between(old, new) { store.network($0)?.name ?? $0.short }
+            // The literal value "none" looks the same as an empty value, so hide that difference.
+            .filter { $0.oldText != $0.newText }
+            // The update config already shows each change of the canary's state.
+            .filter { $0.field != "deploy.labels skep.canary" }
+    }
+}

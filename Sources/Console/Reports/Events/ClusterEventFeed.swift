@@ -1,0 +1,78 @@
+package import Basics
+import Cells
+package import ClusterSession
+import Localization
+package import SwarmModel
+import SwarmStore
+
+/// Derives a stream of events from cluster snapshots.
+///
+/// The first snapshot is the baseline and produces no events.
+package struct ClusterEventFeed: Sendable {
+    package struct Event: Sendable {
+        /// The event as text with a UTC time, such as `12:03:07 node node3 is down`.
+        package let message: SafeText
+        package let isBad: Bool
+        /// The event in the format of `docker events --format '{{json .}}'`, with its text in
+        /// `Message`.
+        package let json: JSONValue
+    }
+
+    private var cluster: ClusterState?
+    private var lines = EventLines()
+
+    package init() {}
+
+    /// Returns the events since the previous snapshot.
+    package mutating func read(_ snapshot: ClusterSnapshot, at now: WallTime) -> [Event] {
+        guard var next = cluster else {
+            cluster = ClusterState(snapshot, receivedAt: now)
+            return []
+        }
+        let before = next
+        let differences = next.advance(to: snapshot, receivedAt: now)
+        cluster = next
+        let events = ClusterEventBuilder.events(of: differences, in: next).map { event in
+            var json = event.json(in: next)
+            json["Message"] = .string(event.message.string)
+            return Event(
+                message: EventLines.time(event.moment, in: next) + " " + event.message,
+                isBad: event.slot == .bad,
+                json: json
+            )
+        }
+        let isHelpless = !snapshot.managers.hasQuorum
+        let isLost = snapshot.lostContact != nil
+        let managers = lines.managerLines(before, next).map {
+            Self.event($0, isHelpless, "managers", snapshot)
+        }
+        let contact = lines.contactLines(snapshot, in: next).map {
+            Self.event($0, isLost, "contact", snapshot)
+        }
+        return events + managers + contact
+    }
+
+    /// Creates an event about the whole cluster, which has no equivalent in `docker events`.
+    private static func event(
+        _ message: SafeText,
+        _ isBad: Bool,
+        _ action: String,
+        _ snapshot: ClusterSnapshot
+    ) -> Event {
+        let time = snapshot.wallTime(of: snapshot.now).nanoseconds
+        return Event(
+            message: message,
+            isBad: isBad,
+            json: [
+                "Type": "swarm", "Action": .string(action),
+                "Actor": [
+                    "ID": .string(snapshot.store.cluster.id.description), "Attributes": .object([]),
+                ],
+                "scope": "swarm", "time": .number("\(time / 1_000_000_000)"),
+                "timeNano": .number("\(time)"),
+                // Strip the leading time of day.
+                "Message": .string(String(message.string.drop { $0 != " " }.dropFirst())),
+            ]
+        )
+    }
+}

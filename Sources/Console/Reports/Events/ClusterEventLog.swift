@@ -1,0 +1,67 @@
+package import Basics
+package import Cells
+import ClusterSession
+import Localization
+package import SwarmModel
+
+/// A change in the cluster, with a readable description.
+package struct ClusterEvent: Hashable, Sendable {
+    package let moment: Moment
+    /// The node, service or task that the event is about.
+    package let subject: ObjectReference
+    let phrase: LocalizedText
+    package let slot: StyleRole
+    /// The action, as in `docker events`.
+    ///
+    /// For a task, this is its new state.
+    package var action = "update"
+    /// The object's name and changed fields, as in `docker events`.
+    package var attributes: [String: String] = [:]
+
+    /// The description in the user's language.
+    package var message: SafeText { phrase.safe }
+}
+
+/// The most recent events, oldest first.
+package struct ClusterEventLog: Sendable {
+    package private(set) var events: [ClusterEvent] = []
+    /// The number of old events that were discarded.
+    package private(set) var dropped = 0
+
+    private static let limit = 1_000
+
+    package init() {}
+
+    /// Removes the events after `moment`, because the cluster was rewound to that time.
+    package mutating func forget(after moment: Moment) { events.removeAll { $0.moment > moment } }
+
+    package mutating func add(_ new: [ClusterEvent]) {
+        events.append(contentsOf: new)
+        let surplus = events.count - Self.limit
+        guard surplus > 0 else { return }
+        events.removeFirst(surplus)
+        dropped += surplus
+    }
+}
+
+extension ClusterEvent {
+    /// Returns an event in the format of `docker events --format '{{json .}}'`.
+    ///
+    /// The engine emits no task events, so skep gives them the type `task` and uses their state as
+    /// the action.
+    package func json(in cluster: ClusterState) -> JSONValue {
+        let time = cluster.snapshot.wallTime(of: moment).nanoseconds
+        let attributes = self.attributes.sorted { $0.key < $1.key }
+            .map { JSONValue.Member(key: $0.key, value: .string($0.value)) }
+        return [
+            "Type": .string(ClusterState.kindWord(of: subject)),
+            "Action": .string(action),
+            "Actor": [
+                "ID": .string(subject.fullID), "Attributes": .object(attributes),
+            ],
+            "scope": "swarm",
+            "time": .number("\(time / 1_000_000_000)"),
+            "timeNano": .number("\(time)"),
+        ]
+    }
+}

@@ -1,0 +1,277 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+package import Operations
+import SwarmModel
+package import SwarmStore
+
+/// Renders a ``NetworkReport`` as findings and a node-by-node matrix.
+package struct NetworkText {
+    private static let matrixLimit = 10
+
+    private let report: NetworkReport
+    private let store: Store
+
+    package init(_ report: NetworkReport, store: Store) {
+        (self.report, self.store) = (report, store)
+    }
+
+    private func name(_ node: NodeID) -> String { store.node(node)?.displayName ?? "\(node)" }
+    private func name(_ network: NetworkID) -> String {
+        store.network(network)?.name ?? "\(network)"
+    }
+
+    /// The problems, followed by notes about the nodes that were not checked.
+    package var findings: [CheckFinding] {
+        let unchecked = [
+            note(
+                report.unchecked,
+                "network-unchecked",
+                "Service discovery was not checked on these nodes",
+                fix: "run skep access for help with the connection"
+            ),
+            note(
+                report.unprobed,
+                "network-unprobed",
+                "The probe could not run on these nodes",
+                fix: "use --image to name an image with BusyBox that the nodes have"
+            ),
+        ]
+        return report.findings.map(finding) + overlaps + unchecked.compactMap(\.self)
+    }
+
+    /// The problems in the form that `skep watch` tracks.
+    package var alerts: [ClusterFinding] {
+        report.findings.map { found in
+            let finding = finding(found)
+            var alert = ClusterFinding(
+                .network,
+                .failure,
+                id: "\(found.node)",
+                name: name(found.node),
+                message: finding.message,
+                reason: finding.reason.english
+            )
+            alert.fix = finding.fix
+            return alert
+        }
+            + Dictionary(grouping: report.overlaps, by: \.network).sorted { $0.key < $1.key }.map {
+                id,
+                overlaps in
+                ClusterFinding(
+                    .subnet,
+                    .warning,
+                    id: "\(id)",
+                    name: name(id),
+                    message: detail(overlaps[0])
+                )
+            }
+    }
+
+    private func note(
+        _ reasons: [NodeID: String],
+        _ check: String,
+        _ message: LocalizedText,
+        fix: LocalizedText
+    ) -> CheckFinding? {
+        let subjects = reasons.map {
+            CheckFinding.Subject(.node($0), name($0), LocalizedText(named: $1))
+        }.sorted { $0.name < $1.name }
+        return subjects.isEmpty
+            ? nil
+            : CheckFinding(
+                check: check,
+                severity: .note,
+                message: message,
+                reason: "",
+                fix: fix,
+                subjects: subjects
+            )
+    }
+
+    private func finding(_ found: NetworkReport.Finding) -> CheckFinding {
+        let (node, peers) = (name(found.node), Amount.list(found.peers.map(name), limit: 5))
+        let networks = found.failures.map(\.network).uniqued().sorted { name($0) < name($1) }
+        let (message, reason, fix): (LocalizedText, LocalizedText, LocalizedText)
+        switch found.cause {
+        case .discovery:
+            message = "Service discovery is broken between \(node) and \(peers)"
+            reason = "the engines do not share their records, usually because port 7946 is blocked"
+            fix =
+                "allow TCP and UDP port 7946 between the nodes. If the port is open, drain \(node) and restart its Docker."
+        case .vxlan
+        where networks.allSatisfy { store.network($0)?.spec.driver.options["encrypted"] != nil }:
+            message = "IP protocol 50 (ESP) or UDP 4789 is blocked between \(node) and \(peers)"
+            reason = "names resolve, but no packet passes between the tasks"
+            fix = "allow both between the nodes, in host firewalls and in security groups"
+        case .vxlan:
+            message = "UDP 4789 is blocked between \(node) and \(peers)"
+            reason = "names resolve, but no packet passes between the tasks"
+            fix =
+                "allow UDP 4789, or the swarm's --data-path-port, in host firewalls and in security groups"
+        case .mtu:
+            let mtu = found.failures.compactMap(\.workingMTU).min().map { "\($0)" } ?? "MTU"
+            message = "The MTU is too small between \(node) and \(peers)"
+            reason = "small packets pass, but full-size packets are lost, so large responses hang"
+            fix =
+                "recreate the network with --opt \(NetworkSpec.mtuOption)=\(mtu), or raise the MTU between the nodes"
+        case .offload:
+            message = "TCP fails between \(node) and \(peers), although ping works"
+            reason = "checksum offload often corrupts overlay packets, especially on VMware"
+            fix = "run ethtool -K INTERFACE tx-checksum-ip-generic off on the nodes"
+        case .staleEntry:
+            message = "Some tasks are unreachable between \(node) and \(peers)"
+            reason =
+                "other tasks on the same node respond, so a kernel forwarding entry is probably stale"
+            fix = "replace the tasks with docker service update --force"
+        case .staleRecord:
+            message = "Stopped tasks are still in service discovery between \(node) and \(peers)"
+            reason = "some requests go to addresses that no task has"
+            fix =
+                "check port 7946. If the records stay, drain the node that has them and restart its Docker."
+        }
+        let subjects = networks.map { network in
+            let tasks = found.failures.filter { $0.network == network }.flatMap(\.tasks).uniqued()
+            let names = Amount.list(
+                tasks.map { store.task($0)?.rowName ?? $0.short }.sorted(),
+                limit: 4
+            )
+            return CheckFinding.Subject(
+                .network(network),
+                name(network),
+                tasks.isEmpty ? "overlay network" : "affected tasks: \(names)"
+            )
+        }
+        return CheckFinding(
+            check: "network-" + found.cause.rawValue,
+            severity: .failure,
+            message: message,
+            reason: reason,
+            fix: fix,
+            subjects: subjects
+        )
+    }
+
+    private var overlaps: [CheckFinding] {
+        guard !report.overlaps.isEmpty else { return [] }
+        return [
+            CheckFinding(
+                check: "network-subnet",
+                severity: .warning,
+                message: "Overlapping subnets",
+                reason: "tasks on these networks are rejected, or cannot reach the other addresses",
+                fix: "recreate the network with a --subnet that nothing else uses",
+                subjects: report.overlaps.map {
+                    CheckFinding.Subject(.network($0.network), name($0.network), detail($0))
+                }
+            )
+        ]
+    }
+
+    private func detail(_ overlap: NetworkReport.Overlap) -> LocalizedText {
+        switch overlap.other {
+        case .nodeAddress(let node): "\(overlap.subnet) contains the address of \(name(node))"
+        case .overlay(let other): "\(overlap.subnet) overlaps network \(name(other))"
+        case .localNetwork(let other, let node):
+            "\(overlap.subnet) overlaps network \(other) on \(name(node))"
+        }
+    }
+
+    // MARK: - Page
+
+    package func page(width: Int) -> [PageLine] { lines(width: width).map { PageLine($0) } }
+
+    package func lines(width: Int) -> [Line] {
+        var text = Description()
+        let findings = findings
+        let problems = findings.count { $0.severity > .note }
+        if problems > 0 {
+            text.respond("Network problems found: \(problems)", .bad)
+        } else if !findings.isEmpty {
+            text.respond("No problems found, but some nodes were not checked", .warn)
+        } else {
+            text.respond("No network problems found", .ok)
+        }
+        for finding in findings { ChecksText.write(finding, into: &text) }
+        text.line(Line())
+        matrix(into: &text, width: width)
+        text.line(Line())
+        if report.isProbed {
+            text.line(
+                Line(
+                    "Probed \(report.probed.count) paths with a name lookup, a small packet, a full-size packet and TCP.",
+                    .dim
+                )
+            )
+        } else {
+            text.line(
+                Line(
+                    "Only service discovery and subnets were checked. Add --probe to send test packets.",
+                    .dim
+                )
+            )
+        }
+        if report.isProbeSample {
+            text.line(
+                Line(
+                    "This is a sample: each node probed \(PathTest.sampledPeers) other nodes.",
+                    .dim
+                )
+            )
+        }
+        if report.skippedNodes > 0 {
+            text.line(
+                Line(
+                    "This is a sample: \(report.skippedNodes) of \(report.nodes.count) engines were not read.",
+                    .dim
+                )
+            )
+        }
+        if report.isSimulated { text.line(Line("These results are simulated.", .dim)) }
+        return text.lines(width: width)
+    }
+
+    private func matrix(into text: inout Description, width: Int) {
+        let causes = report.causes
+        let failing =
+            (report.findings.map(\.node) + report.findings.flatMap(\.peers) + report.nodes)
+            .uniqued()
+        let cell = min(14, max(5, report.nodes.map { name($0).safe.width }.max() ?? 0)) + 2
+        let shown = Set(failing.prefix(min(Self.matrixLimit, max(2, (width - 2) / cell - 1))))
+        let nodes = report.nodes.filter(shown.contains)
+        func span(_ text: String, _ slot: StyleRole) -> Span {
+            Span(text.safe.padded(toWidth: cell - 2) + "  ", slot)
+        }
+        text.line(Line([span("", .dim)] + nodes.map { span(name($0), .heading) }))
+        for from in nodes {
+            let cells = nodes.map { to -> Span in
+                let path = NetworkReport.Path(from: from, to: to)
+                if let cause = causes[path] { return span(cause.symbol, .bad) }
+                if from == to { return span("", .dim) }
+                if report.unchecked[from] ?? report.unprobed[from] != nil {
+                    return span("?", .warn)
+                }
+                let isChecked = (report.isProbed ? report.probed : report.checked).contains(path)
+                return isChecked ? span("ok", .ok) : span("-", .dim)
+            }
+            text.line(Line([span(name(from), .heading)] + cells))
+        }
+        text.line(Line("Each row is the view from one node. ? not checked, - not tested", .dim))
+        if nodes.count < report.nodes.count {
+            text.line(Line("The matrix shows \(nodes.count) of \(report.nodes.count) nodes.", .dim))
+        }
+    }
+}
+
+extension NetworkCause {
+    fileprivate var symbol: String {
+        switch self {
+        case .discovery, .staleRecord: "DNS"
+        case .vxlan: "VXLAN"
+        case .staleEntry: "TASK"
+        case .offload: "TCP"
+        case .mtu: "MTU"
+        }
+    }
+}

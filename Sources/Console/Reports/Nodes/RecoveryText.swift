@@ -1,0 +1,139 @@
+import Basics
+import Cells
+import ClusterSession
+package import Localization
+package import Operations
+import SwarmModel
+package import SwarmStore
+
+/// Renders the managers' states, and the ways to recover in order of risk.
+package struct RecoveryText {
+    private let plan: RecoveryPlan
+    private let store: Store
+
+    /// - Parameters:
+    ///   - plan: The managers' states.
+    ///   - store: The cluster, which is used only if the swarm has a quorum.
+    package init(_ plan: RecoveryPlan, store: Store) { (self.plan, self.store) = (plan, store) }
+
+    private func names(_ managers: [RecoveryPlan.Member]) -> String {
+        managers.map(\.name).joined(separator: ", ")
+    }
+
+    /// Returns why forcing a new cluster on a manager is refused, or `nil` if it is allowed.
+    package func rejection(ofForcing manager: RecoveryPlan.Member?) -> LocalizedText? {
+        switch plan.rejection(ofForcing: manager) {
+        case .quorumExists:
+            "The group of \(names(plan.managers(.hasLeader))) has a quorum, so forcing a new cluster would split the swarm."
+        case .quorumPossible:
+            "\(names(plan.managers(.running))) are running and may have a quorum. Run skep recover on one of them."
+        case .notSurvivor: "A new cluster needs a manager that is running and unlocked."
+        case .autolock: "The swarm uses autolock, so Docker cannot force a new cluster."
+        case nil: nil
+        }
+    }
+
+    /// The next steps, with the safest first.
+    package var steps: [LocalizedText] {
+        var steps: [LocalizedText] = []
+        let (missing, locked) = (plan.managers(.unreachable), plan.managers(.locked))
+        if !missing.isEmpty {
+            steps.append("Start Docker on \(names(missing)). This loses nothing.")
+        }
+        if !locked.isEmpty {
+            steps.append("Run docker swarm unlock on \(names(locked)). This loses nothing.")
+        }
+        if plan.isHealthy { return steps + Self.rebuilding(store) }
+        if plan.managers(.hasLeader, .noLeader, .running).count > 1 {
+            let running = names(plan.managers(.hasLeader, .noLeader, .running))
+            steps.append(
+                "Check that \(running) can reach each other on their manager port (TCP 2377 by default)."
+            )
+        }
+        if let rejection = rejection(ofForcing: plan.bestSurvivor) { return steps + [rejection] }
+        guard let best = plan.bestSurvivor else { return steps }
+        let command = "skep recover --force-new-cluster \(QuotedCommand.quoted(best.name))"
+        let reason: LocalizedText =
+            best.wasLeader
+            ? "It was the last known leader."
+            : "It may lack the latest changes."
+        return steps + [
+            "Only if the other managers are permanently lost, run \(command). \(reason)"
+        ]
+    }
+
+    /// The steps from a working swarm back to three reachable managers.
+    package static func rebuilding(_ store: Store) -> [LocalizedText] {
+        func names(_ nodes: some Sequence<Node>) -> String {
+            nodes.map { QuotedCommand.quoted(store.argument(for: $0.id)) }.joined(separator: " ")
+        }
+        let nodes = store.nodes.sorted { $0.displayName < $1.displayName }
+        let count = nodes.count { $0.manager?.reachability == .reachable }
+        var steps: [LocalizedText] = nodes.filter {
+            $0.status.state != .ready
+                && ($0.spec.role == .manager || $0.manager == nil && count < 3)
+        }.map {
+            "If \($0.displayName) is permanently lost, remove it: \(QuotedCommand(removing: $0, in: store).text)"
+        }
+        guard count < 3 else { return steps }
+        let workers = nodes.filter { $0.spec.role == .worker && $0.status.state == .ready }.prefix(
+            3 - count
+        )
+        // Two managers tolerate no more failures than one.
+        if count + workers.count == 3 {
+            steps.append("Return to three managers: skep promote \(names(workers))")
+        } else {
+            steps.append(
+                "Add nodes until you have three managers. To get the join command, run docker swarm join-token manager."
+            )
+        }
+        return steps
+    }
+
+    package func page(width: Int) -> [PageLine] { lines(width: width).map { PageLine($0) } }
+
+    package func lines(width: Int) -> [Line] {
+        var text = Description()
+        if plan.managers.isEmpty {
+            text.respond(
+                "This engine does not know the managers",
+                .bad,
+                help: "Unlock it, or connect to another manager."
+            )
+            return text.lines(width: width)
+        }
+        if plan.isHealthy {
+            text.respond("The swarm has a quorum", .ok)
+        } else if plan.managers(.hasLeader).isEmpty {
+            text.respond(
+                "No manager that skep can reach has a leader. A quorum needs \(plan.quorum) of \(plan.managers.count) managers.",
+                .bad
+            )
+        } else {
+            text.respond("Some managers are cut off from the quorum", .warn)
+        }
+        text.section("Managers")
+        for manager in plan.managers {
+            let (message, slot) = Self.status(of: manager)
+            text.field(LocalizedText(named: manager.name), message, slot)
+        }
+        let steps = steps
+        if !steps.isEmpty { text.section("Next steps, safest first") }
+        for (index, step) in steps.enumerated() {
+            text.line([Span("  \(index + 1). ".safe, .dim), Span(step, .text)])
+        }
+        return text.lines(width: width)
+    }
+
+    private static func status(of manager: RecoveryPlan.Member) -> (LocalizedText, StyleRole) {
+        switch manager.state {
+        case .hasLeader: ("running, with a leader", .ok)
+        case .noLeader: ("running, without a leader", .warn)
+        case .locked: ("locked", .warn)
+        case .failed: ("cannot start its manager: \(manager.detail)", .bad)
+        case .notManager: ("no longer a manager of this swarm", .bad)
+        case .running: ("running, but skep cannot reach its engine: \(manager.detail)", .warn)
+        case .unreachable: ("unreachable: \(manager.detail)", .bad)
+        }
+    }
+}

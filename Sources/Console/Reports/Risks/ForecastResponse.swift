@@ -1,0 +1,169 @@
+import Basics
+package import Cells
+package import ClusterSession
+package import Localization
+import Operations
+import SwarmModel
+
+/// A one-sentence summary of a forecast that names the worst problem, or reports success.
+package struct ForecastResponse {
+    package let text: LocalizedText
+    package let slot: StyleRole
+
+    package init(_ forecast: Forecast, warnings: [ForecastWarning]) {
+        (text, slot) =
+            Self.rejection(forecast) ?? Self.loss(forecast) ?? Self.standstill(forecast)
+            ?? Self.shortage(forecast) ?? Self.harm(warnings) ?? Self.success(forecast)
+    }
+
+    package var severity: ClusterFinding.Severity? {
+        switch slot {
+        case .bad: .failure
+        case .warn: .warning
+        default: nil
+        }
+    }
+
+    /// Reports any other warning about a service, so that a summary never contradicts the warnings.
+    private static func harm(_ warnings: [ForecastWarning]) -> (LocalizedText, StyleRole)? {
+        warnings.first { $0.service != nil }.map { ($0.text, .warn) }
+    }
+
+    /// Reports a change that is rejected or stops before it completes.
+    private static func rejection(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
+        if let rejection = forecast.rejections.first {
+            return ("The change is rejected: \(rejection)", .bad)
+        }
+        return forecast.obstacles.first.map {
+            ("The operation stops and needs your decision: \($0)", .bad)
+        }
+    }
+
+    /// Reports lost quorum or a service outage.
+    private static func loss(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
+        if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
+            return ("The swarm loses its quorum and cannot accept changes", .bad)
+        }
+        let lost = forecast.services.filter { $0.before > 0 && $0.lowest == 0 }
+        let meanwhile = lost.filter { $0.after > 0 }
+        if let longest = meanwhile.map(\.below).max() {
+            let time = Age.length(longest)
+            return ("\(names(meanwhile)) will be down for up to \(time)", .bad)
+        }
+        let ended = lost.filter { outlook in
+            forecast.replicas.contains { $0.service == outlook.service && $0.outcome.isProblem }
+        }
+        return ended.isEmpty ? nil : ("\(names(ended)) will have no running replicas", .bad)
+    }
+
+    /// Reports replicas that are still missing at the end, with the reason.
+    private static func shortage(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
+        let missing = forecast.replicas.filter(\.outcome.isProblem)
+        guard let first = missing.first else {
+            if forecast.isSettled || forecast.endsPaused { return nil }
+            if forecast.isCut { return (ForecastWarning.incomplete, .warn) }
+            if forecast.endsDelayed {
+                return ("The update has a long delay and ends after the forecast", .warn)
+            }
+            let time = Age.length(forecast.end - forecast.start)
+            return ("The cluster does not converge within \(time)", .warn)
+        }
+        let name = first.name
+        switch first.outcome {
+        case .failing(let error) where missing.count == 1:
+            return ("\(name) fails repeatedly: \(error)", .bad)
+        case .failed(let error) where missing.count == 1:
+            return ("\(name) fails permanently: \(error)", .bad)
+        case .failing(let error), .failed(let error):
+            return ("\(name) and \(missing.count - 1) more fail or stay pending: \(error)", .bad)
+        default: break
+        }
+        guard let reason = first.outcome.problem else { return nil }
+        return missing.count == 1
+            ? ("\(name) cannot be scheduled: \(reason)", .warn)
+            : ("\(missing.count) tasks cannot be scheduled, including \(name): \(reason)", .warn)
+    }
+
+    /// Reports an update that pauses, rolls back or stalls.
+    private static func standstill(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
+        let stopped = forecast.services.filter { $0.failsToUpdate(in: forecast) }
+        guard !stopped.isEmpty else { return nil }
+        let reasons = forecast.replicas.lazy.compactMap(\.outcome.problem)
+        guard let reason = reasons.first else {
+            return ("The update of \(names(stopped)) does not complete", .bad)
+        }
+        return ("The update of \(names(stopped)) does not complete: \(reason)", .bad)
+    }
+
+    private static func success(_ forecast: Forecast) -> (LocalizedText, StyleRole) {
+        if forecast.managersAfter.tolerance == 0, forecast.managersBefore.tolerance > 0 {
+            return (
+                "The change succeeds, but one more manager failure would break the quorum", .warn
+            )
+        }
+        if forecast.endsInCanary { return ("The canary waits at its step", .ok) }
+        if forecast.endsPaused { return ("The update is paused until you resume it", .ok) }
+        if forecast.replicas.isEmpty { return ("No tasks move", .ok) }
+        let short = forecast.services.filter(\.isShort)
+        guard let longest = short.map(\.below).max() else {
+            return ("The change succeeds with no drop in running replicas", .ok)
+        }
+        let time = Age.length(longest)
+        return ("The change succeeds; fewer replicas of \(names(short)) run for up to \(time)", .ok)
+    }
+
+    /// Names at most two services to keep the sentence short.
+    private static func names(_ services: [Forecast.Outlook]) -> String {
+        services.count <= 2
+            ? Amount.list(services.map(\.name))
+            : localized(
+                "\(services[0].name) and \(Amount.count(services.count - 1, "more service"))"
+            )
+    }
+}
+
+extension Forecast.Replica.Outcome {
+    /// The problem that needs attention, or `nil` if there is none.
+    package var problem: String? {
+        switch self {
+        case .running, .stopped, .complete, .underWay: nil
+        case .unallocated: localized("no address or port is available")
+        case .waiting(let reason), .failing(let reason), .failed(let reason): reason
+        }
+    }
+
+    package var isProblem: Bool { problem != nil }
+}
+
+extension Forecast.Outlook {
+    /// Whether the number of running replicas temporarily drops below both its initial and final
+    /// value.
+    package var isShort: Bool { lowest < min(before, after) }
+
+    /// Whether the update ends up waiting for an operator to resume it.
+    package var isPausedByOperator: Bool { update == .updating && spec?.isPausedByOperator == true }
+
+    /// Whether the update stalls, or pauses or rolls back on a failure.
+    func failsToUpdate(in forecast: Forecast) -> Bool {
+        switch update {
+        case .paused, .rollbackPaused: true
+        case .rollbackStarted: isRolledBackBySwarm || (forecast.isStuck && !isDelayed)
+        case .rollbackCompleted: isRolledBackBySwarm
+        case .updating: forecast.isStuck && !isDelayed && !isPausedByOperator
+        case .completed, nil: false
+        }
+    }
+}
+
+extension Forecast {
+    /// Whether only updates that an operator paused keep the cluster from converging.
+    package var endsPaused: Bool { waits(\.isPausedByOperator) }
+
+    /// Whether only update delays keep the cluster from converging before the forecast ends.
+    package var endsDelayed: Bool { waits(\.isDelayed) }
+
+    private func waits(_ isWaiting: (Outlook) -> Bool) -> Bool {
+        let active = services.filter { $0.update?.isActive == true }
+        return isStuck && !active.isEmpty && active.allSatisfy(isWaiting)
+    }
+}

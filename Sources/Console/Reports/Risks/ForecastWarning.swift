@@ -1,0 +1,117 @@
+import Basics
+package import ClusterSession
+package import Localization
+import Operations
+import SwarmModel
+package import SwarmStore
+
+/// A problem that a forecast shows.
+///
+/// Dialogs, `plan`, `what-if` and dry runs all take their predictions from this list.
+package struct ForecastWarning: Hashable, Sendable {
+    /// The raw values appear in JSON output.
+    package enum Kind: String, Hashable, Sendable {
+        case rejected, blocked, unknown
+        case quorum, leader, node
+        case data, writers, downtime, pending, failing, unreplaced, ineligible, update, job
+    }
+
+    package let kind: Kind
+    /// The affected service, or `nil` if the warning is about the cluster.
+    package let service: String?
+    package let text: LocalizedText
+    /// The error of the affected tasks, which screens show in their task list instead.
+    package let reason: String?
+
+    init(_ kind: Kind, _ text: LocalizedText, service: String? = nil, reason: String? = nil) {
+        self.kind = kind
+        self.service = service
+        self.text = text
+        self.reason = reason
+    }
+
+    package var message: String { text.english + (reason.map { ": \($0)" } ?? "") }
+
+    /// Returns the warnings of a forecast, starting with the most serious.
+    ///
+    /// - Parameters:
+    ///   - forecast: The forecast.
+    ///   - store: The cluster before the change.
+    /// - Returns: The warnings.
+    package static func all(in forecast: Forecast, before store: Store) -> [ForecastWarning] {
+        var warnings =
+            forecast.rejections.uniqued().map { Self(.rejected, "rejected by the cluster: \($0)") }
+            + forecast.obstacles.map { Self(.blocked, "stops and needs your decision: \($0)") }
+        if forecast.isCut { warnings.append(Self(.unknown, incomplete)) }
+        warnings += managers(in: forecast, store)
+        let replicas = Dictionary(grouping: forecast.replicas, by: \.service)
+        let tasks = Dictionary(grouping: forecast.tasks, by: \.service)
+        let services = forecast.services.map { outlook in
+            ServiceWarnings(
+                outlook: outlook,
+                replicas: replicas[outlook.service] ?? [],
+                tasks: tasks[outlook.service] ?? [],
+                forecast: forecast,
+                store: store
+            )
+        }
+        warnings +=
+            services.flatMap(\.data) + services.flatMap(\.others) + canaries(in: forecast, store)
+        warnings += forecast.skipped.map { skipped in
+            Self(
+                .pending,
+                "\(skipped.service): Swarm no longer retries \(Amount.count(skipped.count, "pending task")) until you force an update",
+                service: skipped.service
+            )
+        }
+        return warnings + nodes(in: forecast)
+    }
+
+    package static var incomplete: LocalizedText {
+        "The full result is unknown because the change is too large to simulate"
+    }
+
+    private static func managers(in forecast: Forecast, _ store: Store) -> [ForecastWarning] {
+        let (before, after) = (forecast.managersBefore, forecast.managersAfter)
+        guard before.total > 0 else { return [] }
+        guard after.hasQuorum else {
+            let text: LocalizedText =
+                before.hasQuorum
+                ? "quorum will be lost: the swarm needs \(after.quorum) of \(after.total) managers to accept changes and replace tasks"
+                : "still no quorum: \(after.quorum) managers must be able to reach each other"
+            return [Self(.quorum, text)]
+        }
+        var warnings: [ForecastWarning] = []
+        if after.tolerance == 0, before.tolerance > 0 {
+            warnings.append(
+                Self(.quorum, "after this change, the swarm loses its quorum if any manager fails")
+            )
+        }
+        if after.total != before.total, after.total.isMultiple(of: 2) {
+            let total = after.total
+            warnings.append(
+                Self(.quorum, "\(total) managers tolerate no more failures than \(total - 1)")
+            )
+        }
+        if before.leader != after.leader, let leader = before.leader.flatMap({ store.node($0) }) {
+            warnings.append(
+                Self(.leader, "\(leader.displayName) is the leader, so another manager takes over")
+            )
+        }
+        if forecast.leaderless > .zero {
+            let time = Age.length(forecast.leaderless)
+            warnings.append(
+                Self(.leader, "no leader for \(time): the swarm cannot accept changes")
+            )
+        }
+        return warnings
+    }
+
+    private static func nodes(in forecast: Forecast) -> [ForecastWarning] {
+        forecast.nodes.filter { $0.before.status.state != .down && $0.after?.status.state == .down }
+            .map { change in
+                let (name, time) = (change.before.displayName, Age.length(change.time))
+                return Self(.node, "\(name) is marked down after about \(time)")
+            }
+    }
+}

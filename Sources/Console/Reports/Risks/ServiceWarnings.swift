@@ -1,0 +1,206 @@
+import Basics
+import ClusterSession
+import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// Derives the warnings about one service from a forecast.
+struct ServiceWarnings {
+    let outlook: Forecast.Outlook
+    let replicas: [Forecast.Replica]
+    let tasks: [Forecast.TaskEnd]
+    let forecast: Forecast
+    /// The cluster before the change.
+    let store: Store
+
+    private var name: String { outlook.name }
+
+    private func warning(
+        _ kind: ForecastWarning.Kind,
+        _ text: LocalizedText,
+        reason: String? = nil
+    ) -> ForecastWarning {
+        ForecastWarning(kind, text, service: name, reason: reason)
+    }
+
+    /// Warns if a replacement task can start on another node than the one that has its volumes.
+    ///
+    /// This includes tasks that the forecast happens to keep on their node, because nothing makes
+    /// the scheduler choose that node.
+    var data: [ForecastWarning] {
+        guard let service = store.service(outlook.service), let spec = outlook.spec,
+            case .replicated = spec.mode
+        else { return [] }
+        let kept = spec.task.container.mounts.map { $0.source.isEmpty ? $0.target : $0.source }
+        var moves = replicas.filter { $0.outcome != .stopped }.map { (from: $0.from, to: $0.to) }
+        // An update that outlasts the forecast has yet to replace the other tasks.
+        if forecast.isCut, outlook.update == .updating {
+            moves += tasks.filter { $0.state == .running }.map { ($0.node, $0.node) }
+        }
+        var (volumes, nodes, isCertain) = ([String](), [String](), false)
+        for case (let from?, let to) in moves {
+            let isMoved = to != nil && to != from
+            guard isMoved || outlook.candidates.contains(where: { $0 != from }) else { continue }
+            let local = DataUse(of: service, on: from, in: store).localVolumes.filter(kept.contains)
+            guard !local.isEmpty else { continue }
+            volumes += local
+            nodes.append(store.node(from)?.displayName ?? from.description)
+            isCertain = isCertain || isMoved && forecast.basis == .exact
+        }
+        guard !volumes.isEmpty else { return [] }
+        let (names, nodeNames) = (Amount.list(volumes.uniqued()), Amount.list(nodes.uniqued()))
+        let text: LocalizedText =
+            isCertain
+            ? "\(name): volume \(names) stays on \(nodeNames), and the task starts on another node with an empty volume"
+            : "\(name): volume \(names) stays on \(nodeNames), and the task can start on another node with an empty volume"
+        return [warning(.data, text)]
+    }
+
+    /// The warnings other than those about data, which a removed service never has.
+    var others: [ForecastWarning] {
+        guard let spec = outlook.spec else { return [] }
+        let own =
+            spec.mode.isJob ? job(spec) : [writers(spec), downtime, unreplaced(spec), exited(spec)]
+        return (own + [ineligible(spec), pending, failing, update]).compactMap(\.self)
+    }
+
+    /// Warns if the change makes two tasks write to one local volume.
+    private func writers(_ spec: ServiceSpec) -> ForecastWarning? {
+        let volumes = DataUse.exclusiveVolumes(of: spec)
+        guard !volumes.isEmpty else { return nil }
+        let isUpdated = store.service(outlook.service)?.spec.task != spec.task
+        if isUpdated, outlook.before > 0, let overlap = DataUse.overlapWarning(for: spec) {
+            return warning(.writers, overlap)
+        }
+        func isShared(_ nodes: [NodeID]) -> Bool { Set(nodes).count < nodes.count }
+        let before = store.tasks(of: outlook.service).filter { $0.isLive && $0.isDesired }
+        let after = tasks.filter { $0.state <= .running && $0.desired <= .running }
+        guard isShared(after.compactMap(\.node)), !isShared(before.compactMap(\.nodeID)),
+            !spec.namedVolumes.contains(where: { $0.contains("{{") })
+        else { return nil }
+        return warning(
+            .writers,
+            "\(name): several tasks on one node will write to volume \(Amount.list(volumes))"
+        )
+    }
+
+    private var downtime: ForecastWarning? {
+        guard outlook.before > 0, outlook.lowest == 0 else { return nil }
+        if outlook.after > 0 {
+            let time = Age.length(outlook.below)
+            return warning(.downtime, "\(name) will be down for about \(time)")
+        }
+        return forecast.isCut ? nil : warning(.downtime, "\(name) will have no running replicas")
+    }
+
+    /// Swarm creates no task for a global service without an eligible node, so none stays pending.
+    private func ineligible(_ spec: ServiceSpec) -> ForecastWarning? {
+        let isChanged = spec != store.service(outlook.service)?.spec
+        guard spec.mode == .global || spec.mode == .globalJob, !forecast.isCut,
+            isChanged || spec.mode == .global && outlook.before > 0,
+            outlook.after == 0, replicas.allSatisfy({ $0.outcome == .stopped }),
+            !tasks.contains(where: { $0.desired <= .running })
+        else { return nil }
+        return warning(.ineligible, "\(name) will have no eligible node")
+    }
+
+    private var pending: ForecastWarning? {
+        let reasons = replicas.compactMap { replica -> String? in
+            if case .waiting = replica.outcome { replica.outcome.problem } else { nil }
+        }
+        return reasons.first.map { reason in
+            let count = Amount.count(reasons.count, "task")
+            // An estimate ends while job tasks run, but their completion frees their nodes.
+            var text: LocalizedText = "\(name): \(count) will stay pending"
+            if outlook.spec?.mode.isJob == true, outlook.spec?.mode != .globalJob, outlook.after > 0
+            {
+                text = "\(name): \(count) will stay pending until other tasks of the job finish"
+            }
+            return warning(.pending, text, reason: reason)
+        }
+    }
+
+    private var failing: ForecastWarning? {
+        let errors = replicas.compactMap { replica -> String? in
+            switch replica.outcome {
+            case .failing(let error), .failed(let error): error
+            default: nil
+            }
+        }
+        return errors.first.map { error in
+            let count = Amount.count(errors.count, "task")
+            return warning(.failing, "\(name): \(count) will fail", reason: error)
+        }
+    }
+
+    /// Swarm applies the restart policy regardless of why a task stopped, including drains and node
+    /// failures (RST-3).
+    private func unreplaced(_ spec: ServiceSpec) -> ForecastWarning? {
+        guard case .replicated(let desired) = spec.mode,
+            desired >= store.service(outlook.service)?.spec.mode.replicas ?? 0
+        else { return nil }
+        let lost = replicas.count { replica in
+            switch replica.outcome {
+            case .stopped, .failed, .complete: replica.from != nil
+            default: false
+            }
+        }
+        guard lost > 0, outlook.after < desired else { return nil }
+        let count = Amount.count(lost, "task")
+        return warning(
+            .unreplaced,
+            "\(name): \(count) will not be replaced because of the restart policy"
+        )
+    }
+
+    /// An unhealthy container that exits with 0 when it is stopped counts as complete.
+    private func exited(_ spec: ServiceSpec) -> ForecastWarning? {
+        let complete = replicas.count { $0.outcome == .complete }
+        guard complete > 0, spec.task.container.hasHealthCheck else { return nil }
+        let count = Amount.count(complete, "task")
+        return warning(
+            .failing,
+            "\(name): \(count) will exit with code 0, possibly after a failed health check"
+        )
+    }
+
+    private var update: ForecastWarning? {
+        outlook.failsToUpdate(in: forecast)
+            ? warning(.update, "The update of \(name) does not complete") : nil
+    }
+
+    /// Swarm does not reconcile a job when a node changes (JOB-2), and stops its tasks when the job
+    /// is updated (JOB-6).
+    private func job(_ spec: ServiceSpec) -> [ForecastWarning?] {
+        let running = store.tasks(of: outlook.service).filter {
+            $0.state == .running && $0.isDesired
+        }
+        var warnings: [ForecastWarning] = []
+        let remaining = Set(tasks.filter { $0.desired <= .complete }.map(\.id))
+        if spec != store.service(outlook.service)?.spec,
+            running.contains(where: { !remaining.contains($0.id) })
+        {
+            warnings.append(
+                warning(.job, "\(name): running job tasks are stopped, even if unfinished")
+            )
+        }
+        for change in forecast.nodes {
+            guard let task = running.first(where: { $0.nodeID == change.before.id }) else {
+                continue
+            }
+            if change.after == nil || change.after?.status.state == .down {
+                let isReplaced = tasks.contains { store.task($0.id) == nil }
+                if isReplaced { continue }
+                warnings.append(warning(.job, "job tasks are not replaced: \(name)"))
+            } else if change.after?.spec.availability == .drain, remaining.contains(task.id) {
+                let text: LocalizedText =
+                    spec.mode == .globalJob
+                    ? "\(name): job tasks do not move, and are stopped when the job finishes on another node"
+                    : "\(name): job tasks do not move, and stay on the node until they finish"
+                warnings.append(warning(.job, text))
+            }
+        }
+        return warnings.uniqued()
+    }
+}

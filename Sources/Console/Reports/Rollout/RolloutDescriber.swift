@@ -1,0 +1,51 @@
+package import Basics
+package import Localization
+package import Operations
+package import SwarmModel
+
+/// Describes rollouts for the subcommands with the same text as `skep status`.
+package struct RolloutDescriber: RolloutDescribing {
+    package init() {}
+
+    package func cause(ofFailedUpdate diagnosis: ServiceDiagnosis) -> String {
+        diagnosis.updateCause
+    }
+
+    package func obstacle(of diagnosis: ServiceDiagnosis) -> String? {
+        if diagnosis.update == .pausedByOperator { return "the update is paused" }
+        if let stall = diagnosis.stallText { return stall }
+        let reasons = diagnosis.reasons.filter { !$0.isProgress && $0 != .notRestarted(.complete) }
+        return reasons.isEmpty
+            ? diagnosis.canaryText?.english : diagnosis.text(of: reasons).withoutKeys
+    }
+
+    package func message(_ failure: ServiceDiagnosis.Failure, of diagnosis: ServiceDiagnosis)
+        -> String
+    {
+        switch failure {
+        case .updatePaused: "\(diagnosis.statusWord): \(diagnosis.updateCause)"
+        case .noEligibleNode: "\(diagnosis.taskWord): \(diagnosis.reasonText)"
+        case .notRestarted(let task, let end):
+            "\(task.location) has ended (\(task.error)), and \(end.text.english)"
+        }
+    }
+}
+
+extension ServiceWatch {
+    package init(_ service: Service, after occasion: Occasion, replicas: UInt64? = nil, now: Moment)
+    {
+        self.init(
+            service,
+            after: occasion,
+            replicas: replicas,
+            now: now,
+            describedBy: RolloutDescriber()
+        )
+    }
+}
+
+extension DeploymentRecord.Progress {
+    package var jobsText: LocalizedText {
+        "Jobs are not rerun, and their migrations are not undone: \(Amount.list(jobs))"
+    }
+}

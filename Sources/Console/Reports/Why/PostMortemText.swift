@@ -1,0 +1,158 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+import NodeCalls
+package import SwarmModel
+
+/// Renders the part of the `why` page that explains why a task ended.
+struct PostMortemText {
+    let report: DeathReport
+    let width: Int
+
+    private static let shownProbes = 3
+    private static let shownOutput = 5
+
+    private var task: SwarmTask { report.task }
+    private var cluster: ClusterState { report.cluster }
+
+    func lines() -> [Line] {
+        var text = Description()
+        text.respond(report.headline, report.severity, help: report.help)
+        if task.hasFailed, let end = report.restartEnd { text.line(Line(end, .warn)) }
+        text.section(task.isDead ? "Termination" : "Startup")
+        text.field("Task", "\(cluster.slotName(of: task)) · \(task.id.short)")
+        if let node = task.nodeID { text.field("Node", cluster.nodeName(node).string, .accent) }
+        reportEnd(into: &text)
+        reportSlot(into: &text)
+        reportHealth(into: &text)
+        reportLog(into: &text)
+        return text.lines(width: width)
+    }
+
+    private func reportEnd(into text: inout Description) {
+        if let code = report.exitCode {
+            let meaning = ExitMeaning.text(code).map { ": \(localized($0))" } ?? ""
+            text.field("Exit code", "\(code)\(meaning)", code == 0 ? .text : .bad)
+        }
+        text.field("Error", task.status.error, .bad)
+        if let remains = report.remains {
+            if !remains.error.isEmpty, !task.status.error.contains(remains.error) {
+                text.field("Engine", remains.error, .bad)
+            }
+            if remains.wasKilledForMemory {
+                text.field("Memory", "out of memory, killed by the kernel (OOMKilled)", .bad)
+            }
+        }
+        if let lifetime = report.lifetime {
+            text.field("Ran for", DeathReport.text(lifetime))
+        }
+        if task.isDead {
+            let ago = Age.text(cluster.snapshot.now - task.status.timestamp)
+            text.field("Ended", "\(ago) ago")
+        }
+        switch report.postMortem?.container {
+        case nil: text.field("Container", "loading from the node …", .dim)
+        case .failure(let error):
+            text.field("Container", "cannot be inspected: \(error.message)", .warn)
+        case .success: break
+        }
+    }
+
+    private func reportSlot(into text: inout Description) {
+        for (index, ends) in report.earlier.enumerated() {
+            let message: LocalizedText = "\(ends.count) × \(ends.reason)"
+            text.field(index == 0 ? "Earlier failures" : "", message, .warn)
+        }
+        guard task.isDead else { return }
+        text.field("Restart policy", report.restart)
+        guard let next = report.replacement else { return }
+        let location = next.nodeID.map { cluster.nodeName($0).string } ?? "–"
+        text.field("Replacement", "\(next.state.word) · \(next.id.short) · \(location)")
+    }
+
+    private func reportHealth(into text: inout Description) {
+        guard let remains = report.remains, !remains.health.isEmpty,
+            remains.isRunning
+                ? remains.health != "healthy"
+                : report.cause == .unhealthy || remains.probes.contains(where: \.hasFailed)
+        else { return }
+        text.section("Health check")
+        if remains.isRunning || report.cause == .unhealthy {
+            text.field(
+                "Status",
+                "\(remains.health), failed \(remains.failingStreak) times in a row"
+            )
+        }
+        for probe in remains.probes.suffix(Self.shownProbes) {
+            let lines = probe.output.split(whereSeparator: \.isNewline).suffix(Self.shownOutput)
+            let time = Age.timeOfDay(nanoseconds: probe.end.nanoseconds)
+            text.line([
+                Span("  \(time) ", .dim),
+                Span("exit code \(probe.exitCode)", probe.exitCode == 0 ? .dim : .warn),
+            ])
+            for line in lines {
+                text.line(Line("    ".safe + StyledText(sanitizing: String(line)).text))
+            }
+        }
+    }
+
+    private func reportLog(into text: inout Description) {
+        guard let log = report.postMortem?.log else { return }
+        text.section("Last log lines")
+        switch log {
+        case .failure(let error): text.line(Line("  \(error.message)", .warn))
+        case .success(let lines) where lines.isEmpty:
+            text.line(Line("  no output", .dim))
+        case .success(let lines):
+            for line in lines { text.line(Line("  ".safe + StyledText(sanitizing: line).text)) }
+        }
+    }
+}
+
+// MARK: - JSON
+
+extension DeathReport {
+    package var json: JSONValue {
+        let container = postMortem?.container
+        var missing: [String] = []
+        if case .failure(let error) = container { missing.append("container: \(error.message)") }
+        if case .failure(let error) = postMortem?.log { missing.append("log: \(error.message)") }
+        let remains = remains
+        return [
+            "TaskID": .string(task.id.description),
+            "Name": .string(cluster.slotName(of: task).string),
+            "Node": .string(task.nodeID.map { cluster.nodeName($0).string } ?? ""),
+            "State": .string(task.state.word),
+            "Cause": .string(cause.rawValue),
+            "Message": .string(headline.english),
+            "Help": .string(help.english),
+            "ExitCode": exitCode.map { JSONValue($0) } ?? .null,
+            "Signal": exitCode.flatMap { ExitMeaning.signal($0) }.map { .string($0) } ?? .null,
+            "OOMKilled": remains.map { .bool($0.wasKilledForMemory) } ?? .null,
+            "Error": .string(task.status.error),
+            "Seconds": lifetime.map { .number(Age.tenths($0)) } ?? .null,
+            "StartedAt": remains?.start.map { .string($0.rfc3339) } ?? .null,
+            "FinishedAt": remains?.end.map { .string($0.rfc3339) } ?? .null,
+            "RestartPolicy": .string(restart.english),
+            "Before": .array(
+                earlier.map { ["Error": .string($0.reason), "Count": JSONValue($0.count)] }
+            ),
+            "Health": health(remains),
+            "Log": JSONValue((try? postMortem?.log.get()) ?? []),
+            "Missing": JSONValue(missing),
+        ]
+    }
+
+    private func health(_ remains: ContainerRemains?) -> JSONValue {
+        guard let remains, !remains.health.isEmpty else { return .null }
+        return [
+            "Status": .string(remains.health), "FailingStreak": JSONValue(remains.failingStreak),
+            "Log": .array(
+                remains.probes.map {
+                    ["ExitCode": JSONValue($0.exitCode), "Output": .string($0.output)]
+                }
+            ),
+        ]
+    }
+}

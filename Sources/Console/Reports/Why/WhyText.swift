@@ -1,0 +1,88 @@
+package import Basics
+import Cells
+package import ClusterSession
+package import Localization
+package import NodeCalls
+import Operations
+package import SwarmModel
+import SwarmStore
+
+/// Renders the `why` page: the reason that a task ended, followed by its placement.
+package struct WhyText {
+    package let cluster: ClusterState
+    package let question: PlacementQuestion
+    /// The ended task to explain, if any.
+    package var deceased: TaskID?
+    package var postMortem: PostMortem?
+    package var placement: Result<PlacementReport, EngineError>?
+    var whyUnanswered: LocalizedText?
+    package let width: Int
+    /// Whether the lines above this text already have the service's status.
+    var isStatusKnown = false
+
+    package init(
+        cluster: ClusterState,
+        question: PlacementQuestion,
+        deceased: TaskID? = nil,
+        postMortem: PostMortem? = nil,
+        placement: Result<PlacementReport, EngineError>? = nil,
+        whyUnanswered: LocalizedText? = nil,
+        width: Int,
+        isStatusKnown: Bool = false
+    ) {
+        self.cluster = cluster
+        self.question = question
+        self.deceased = deceased
+        self.postMortem = postMortem
+        self.placement = placement
+        self.whyUnanswered = whyUnanswered
+        self.width = width
+        self.isStatusKnown = isStatusKnown
+    }
+
+    package var report: DeathReport? {
+        deceased.flatMap { cluster.store.task($0) }
+            .map { DeathReport(task: $0, cluster: cluster, postMortem: postMortem) }
+    }
+
+    package func lines() -> [Line] { status + explanation }
+
+    /// The diagnosis of a service that has a problem, so that the page agrees with the tables.
+    private var status: [Line] {
+        guard !isStatusKnown, case .next(let id) = question,
+            let service = cluster.store.service(id),
+            case let diagnosis = cluster.diagnosis(of: service), diagnosis.taskHealth >= .degraded
+        else { return [] }
+        var text = Description()
+        let status = "\(service.name): \(diagnosis.counts.replicas), \(diagnosis.statusWord)"
+        text.respond(LocalizedText(named: status), diagnosis.role)
+        return text.lines(width: width)
+    }
+
+    private var explanation: [Line] {
+        var text = PlacementText(
+            cluster: cluster,
+            question: question,
+            result: placement,
+            whyUnanswered: whyUnanswered,
+            width: width
+        )
+        text.isReasonKnown = isStatusKnown
+        guard let report else { return text.lines() }
+        text.wasUnhealthy = report.cause == .unhealthy
+        text.isSubjectKnown = question == .task(report.task.id)
+        let death = PostMortemText(report: report, width: width).lines()
+        if isWaiting { return text.lines() + [Line(), Line("Previous task", .heading)] + death }
+        return death + [Line(), Line("Placement", .heading)] + text.lines()
+    }
+
+    /// Whether a task cannot be scheduled, which is more urgent than an earlier task's failure.
+    private var isWaiting: Bool {
+        let tasks =
+            switch question {
+            case .task(let id): [cluster.store.task(id)].compactMap(\.self)
+            case .next(let id): cluster.store.tasks(of: id)
+            }
+        return tasks.contains { $0.isRefused && $0.isDesired }
+    }
+}
