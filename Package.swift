@@ -323,7 +323,7 @@ let suites: [Target] = [
     tests("LocalReplicas", ["LocalReplicas", "ProgramKit", "ReplicaRunner"]),
     tests("PortBalancing", ["PortBalancing", nioEmbedded]),
 
-    tests("NodeAccess", ["NodeAccess", "Hosting", "ProgramKit"]),
+    tests("NodeAccess", ["NodeAccess", "Hosting", "ProgramKit", "Reports"]),
     tests("Operations", ["Operations", "SwarmWorld", "MirrorKit"]),
     tests("StackDeployment", ["StackDeployment", "Hosting", "Localization"]),
 

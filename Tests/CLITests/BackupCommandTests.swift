@@ -50,6 +50,30 @@ struct BackupCommandTests {
         #expect(try await target.skep("rollout", "history", "s", "-q").output == "1\n")
     }
 
+    @Test func `a backup passes through gzip and a pipe`() async throws {
+        let pipeline = #""$0" backup -o - | gzip | "$0" restore - --rehearse"#
+        let result = try await Command(
+            ["bash", "-o", "pipefail", "-c", pipeline, Installed.skep],
+            environment: ["DOCKER_HOST": source.address, "PATH": "/usr/bin:/bin"]
+        ).run()
+        #expect(result.code == 0, "\(result.errors)")
+    }
+
+    @Test(arguments: [("arm64", Int32(0)), ("amd64", 1)])
+    func `a rehearsal uses the platform of the saved nodes`(image: String, code: Int32) async throws
+    {
+        let script = #""$0" backup -o - | tar xO"#
+        var backup = try await Command(
+            ["bash", "-c", script, Installed.skep],
+            environment: ["DOCKER_HOST": source.address, "PATH": "/usr/bin:/bin"]
+        ).run().output
+        backup.replace("x86_64", with: "aarch64")
+        let platform = #""Platforms": [{"Architecture": "\#(image)", "OS": "linux"}], "#
+        backup.replace(#""MaxReplicas""#, with: platform + #""MaxReplicas""#)
+        let edited = try source.write(backup, to: "arm.json")
+        #expect(try await source.skep("restore", edited, "--rehearse").code == code)
+    }
+
     @Test func `the plan of an exported stack is empty`() async throws {
         #expect(try await source.skep("stack", "export", "s", "-o", file + ".d").code == 0)
         let plan = try await source.skep("plan", "-c", file + ".d/stack.yml", "s")

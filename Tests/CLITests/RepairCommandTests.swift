@@ -34,11 +34,12 @@ struct RepairCommandTests {
         var request = EngineRequest(method, "/containers/copy/archive", query: [("path", "/v")])
         request.archive = archive
         let response = try await engine.send(request)
+        _ = try await engine.send(EngineRequest(.delete, "/containers/copy"))
         await engine.close()
         return response
     }
 
-    @Test func `a moved volume has its data, and an existing volume is never overwritten`()
+    @Test func `a moved volume has its data, and only a stale copy is ever overwritten`()
         async throws
     {
         let stack = """
@@ -70,10 +71,15 @@ struct RepairCommandTests {
             "\(move.errors)"
         )
         #expect(SingleFileArchive.file(named: "v/a", in: try await copy(.get, on: "node3")) == data)
+        let newer = Array("newer".utf8)
+        let archive = SingleFileArchive.bytes(of: newer, named: "a", at: WallTime(nanoseconds: 0))
+        for node in ["node1", "node3"] { _ = try await copy(.put, on: node, archive: archive) }
+        let other = try await swarm.skep("volume", "move", "s_data", "--to", "node1", "--force")
+        #expect(other.code == 1 && other.errors.contains("node1 already has a volume s_data"))
         let back = try await swarm.skep("volume", "move", "s_data", "--to", "node2", "--force")
+        #expect(back.code == 0, "\(back.errors)")
         #expect(
-            back.code == 1 && back.errors.contains("node2 already has a volume s_data"),
-            "\(back.errors)"
+            SingleFileArchive.file(named: "v/a", in: try await copy(.get, on: "node2")) == newer
         )
     }
 

@@ -1,5 +1,4 @@
 import Basics
-import Console
 import EngineClient
 import Foundation
 import NodeCalls

@@ -1,7 +1,6 @@
 import Agents
 import Basics
 import ClusterSession
-import Console
 import EngineClient
 import Glibc
 import Hosting

@@ -110,6 +110,7 @@ extension FuzzedParser {
             var spec = ServiceSpec(name: "shop_web", mode: .replicated(replicas: 4))
             spec.labels = labels.merging([StackLabel.namespace: "shop"]) { $1 }
             spec.task.container.image = slot < 4 ? "web:1.1" : "web:1.2"
+            spec.task.container.mounts = [Mount(source: "data", target: "/data")]
             let service = Service(id: id, spec: spec)
             var task = SwarmTask(
                 id: TaskID(using: &random),

@@ -5,7 +5,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests toasts and the message history page.
 struct MessageTests {

@@ -5,7 +5,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests stopping multi-step operations.
 struct StoppingTests {

@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests cluster failure scenarios through typed commands and screen output.
 struct FailureScenarioTests {

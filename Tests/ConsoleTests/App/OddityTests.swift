@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests objects of a live cluster that cannot be decoded.
 @Suite struct OddityTests {

@@ -3,7 +3,6 @@ import Cells
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests which files the console writes and which it does not overwrite.
 struct SavingTests {

@@ -3,7 +3,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct ViewAddressTests {
     let demo = DemoCluster()

@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the checks page and the keys that open it.
 struct CheckScreenTests {

@@ -3,7 +3,6 @@ import Cells
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests tab completion of each command's arguments.
 struct CompletionTests {

@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct DialogSummaryTests {
     /// Returns a cluster whose services all run on node2.

@@ -5,7 +5,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct LabelDialogTests {
     let demo = DemoCluster()

@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests dialogs that become ready to open while the user is typing.
 struct LateDialogTests {

@@ -3,7 +3,6 @@ import Cells
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests that truncated content is marked at 80x24 and that visible key hints are accurate.
 @Suite struct SmallScreenTests {

@@ -3,7 +3,6 @@ import Cells
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Compares frames that reuse parts of the previous frame with frames drawn from scratch.
 @Suite struct DrawingMemoryTests {

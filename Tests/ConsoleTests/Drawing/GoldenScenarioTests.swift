@@ -7,7 +7,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests screens that appear only after a sequence of events.
 struct GoldenScenarioTests {

@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Compares every screen at four sizes with human-readable golden files.
 struct GoldenScreenTests {

@@ -8,7 +8,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the remaining screens at the four sizes: descriptions, nested lists, table modes and
 /// rarely used dialogs.

@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests fault injection commands and their dialogs.
 struct FaultCommandTests {

@@ -7,7 +7,6 @@ import SwarmWorld
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests that a dialog's warnings come from the forecast of the command that Enter would send.
 struct DialogWarningTests {

@@ -7,7 +7,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests forecasts in dialogs and on pages, and explanations of task placement.
 struct ForecastScreenTests {

@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests forecasts and placement explanations on a running simulated cluster.
 struct LiveForecastTests {

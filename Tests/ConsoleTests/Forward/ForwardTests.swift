@@ -6,7 +6,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests forwarding container ports to this machine, and the page that lists forwards.
 struct ForwardTests {

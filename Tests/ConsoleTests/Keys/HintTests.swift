@@ -4,7 +4,6 @@ import ClusterSession
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct HintTests {
     private func driver(columns: Int = 120) -> ConsoleDriver {

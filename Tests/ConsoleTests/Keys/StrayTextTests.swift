@@ -3,7 +3,6 @@ import Cells
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Types text that is meant for a shell, at the speed of a person.
 struct StrayTextTests {

@@ -8,7 +8,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Sends keys to a console and collects the resulting effects.
 struct ConsoleDriver {

@@ -7,7 +7,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Compares screens with the golden files stored next to the tests.
 enum Golden {

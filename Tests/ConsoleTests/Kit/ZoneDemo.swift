@@ -4,7 +4,6 @@ import SwarmModel
 import SwarmStore
 
 @testable import Console
-@testable import Reports
 
 /// The default test cluster across three data centers, with each manager's Raft state.
 ///

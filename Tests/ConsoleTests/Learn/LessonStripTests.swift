@@ -8,7 +8,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the lesson strip's text and keys with a two-step lesson on a running cluster.
 @Suite struct LessonStripTests {

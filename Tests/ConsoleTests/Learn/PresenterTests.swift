@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct PresenterTests {
     @Test func `shows keys and a caption on a small screen, but no typed text`() throws {

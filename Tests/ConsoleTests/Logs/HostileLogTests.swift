@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests logs with hostile or malformed content.
 struct HostileLogTests {

@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the screens for DNS lookups, requests and networks.
 struct OverlayScreenTests {

@@ -5,7 +5,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Compares the drain dialog's predictions with what then happens to the tasks.
 struct LiveDrainTests {

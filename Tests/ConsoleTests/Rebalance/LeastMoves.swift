@@ -3,7 +3,6 @@ import SwarmStore
 
 @testable import Console
 @testable import Operations
-@testable import Reports
 
 /// Finds the minimum number of moves that balance a cluster as well as a rebalance did, by
 /// searching every sequence of Swarm operations.

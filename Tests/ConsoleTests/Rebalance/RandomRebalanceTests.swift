@@ -5,7 +5,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests rebalancing random clusters after a temporary node outage.
 struct RandomRebalanceTests {

@@ -7,7 +7,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests how the console confirms, runs and displays a rebalance.
 struct RebalanceScreenTests {

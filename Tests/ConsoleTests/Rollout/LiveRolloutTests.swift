@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the rollout screen on a running cluster, opened both at the start and later.
 struct LiveRolloutTests {

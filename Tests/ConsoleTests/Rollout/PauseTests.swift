@@ -7,7 +7,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct PauseTests {
     /// An update whose failure action is rollback, paused with the `p` key.

@@ -3,7 +3,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct UpdateMessageTests {
     @Test func `a paused update's message names the task's slot, node and error`() throws {

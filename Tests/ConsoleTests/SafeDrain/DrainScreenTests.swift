@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests how the console runs and displays a safe drain.
 struct DrainScreenTests {

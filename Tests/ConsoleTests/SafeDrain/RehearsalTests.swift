@@ -8,7 +8,6 @@ import SwarmWorld
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests dry runs of safe drains and rotations on a copy of a cluster.
 struct RehearsalTests {

@@ -4,7 +4,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the status shown for jobs.
 ///

@@ -5,7 +5,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Applies random changes and node failures, then checks that an idle rollout predicts no progress.
 struct RandomStatusTests {

@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests changes to services whose images come from registries.
 struct RegistryTests {

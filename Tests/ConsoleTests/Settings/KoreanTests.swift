@@ -7,7 +7,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the console in Korean.
 ///

@@ -5,7 +5,6 @@ import Localization
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct PluginTests {
     private func driver(_ plugin: Plugin, readOnly: Bool = false) -> ConsoleDriver {

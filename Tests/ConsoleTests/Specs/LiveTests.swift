@@ -7,7 +7,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests editing whole specs, pausing updates, and concurrent changes by other clients.
 struct LiveTests {

@@ -5,7 +5,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct LiveStackTests {
     /// Returns the table row of a stack with a plain service and a customized one, and whether the

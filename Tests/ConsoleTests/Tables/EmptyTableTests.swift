@@ -5,7 +5,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 struct EmptyTableTests {
     private func driver(_ command: String, _ builder: ClusterBuilder) -> ConsoleDriver {

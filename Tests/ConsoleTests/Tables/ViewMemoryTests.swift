@@ -8,7 +8,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests the view settings that persist across restarts, and reloading the configuration.
 struct ViewMemoryTests {

@@ -4,7 +4,6 @@ import SwarmModel
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests tables with more columns than fit on the screen.
 struct WideTableTests {

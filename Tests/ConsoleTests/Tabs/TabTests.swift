@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests several clusters in one console.
 struct TabTests {

@@ -4,7 +4,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests that a dialog predicts a replacement task only if the restart policy creates one.
 struct UnreplacedTests {

@@ -6,7 +6,6 @@ import SwarmStore
 import Testing
 
 @testable import Console
-@testable import Reports
 
 /// Tests raw views and copying text.
 struct RawViewTests {
