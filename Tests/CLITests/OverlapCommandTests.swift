@@ -4,6 +4,8 @@ import Testing
 
 /// Tests `skep operations`, and the commands that meet another operation or a service's data.
 struct OverlapCommandTests {
+    static let check = "volume"
+
     private let swarm: ServedSwarm
     private let sockets: ScratchDirectory
 
@@ -102,6 +104,13 @@ struct OverlapCommandTests {
         try await swarm.wait(for: "the task on node2") { try await home() == "node2" }
         let status = try await swarm.skep("status", "--exit-code")
         #expect(status.code == 1 && status.output.contains("stale copy of volume s_data"))
+
+        let fix = try #require(status.output.firstMatch(of: #/run docker (service update .*?);/#)).1
+        let line = "docker --host \(swarm.address) \(fix) --detach"
+        #expect(try await Command(["sh", "-c", line]).run().code == 0)
+        try await swarm.wait(for: "the task on node3") { try await home() == "node3" }
+        let checks = try await swarm.skep("status", "--checks", "--format", "{{.Check}}").output
+        #expect(!checks.split(separator: "\n").contains(Self.check[...]))
     }
 
     @Test(arguments: ["drain", "promote"])

@@ -156,8 +156,8 @@ struct ReleaseCommandTests {
         try await swarm.wait(for: "the canary") { try await status("{{.Image}}") == "myapp:v2\n" }
         let second = try await deploy(web("v3"))
         #expect(
-            second.code == 1 && second.errors.contains("is being deployed by")
-                && second.errors.contains("--force")
+            second.code == 1 && second.errors.contains("deployment/s (running, started by")
+                && second.errors.contains("--accept operation")
         )
         #expect(try await swarm.skep("status", "--format", "{{.Kind}}").output.contains(Self.check))
         #expect(try await swarm.skep("rollout", "abort", "s").code == 0)

@@ -27,6 +27,8 @@ struct RepairCommandTests {
         let engine = try await EngineConnection.open(
             EngineTarget(address: .socket(path: "\(sockets.path)/\(node).sock"), name: node)
         )
+        let image = [("fromImage", "redis"), ("tag", "7")]
+        _ = try await engine.send(EngineRequest(.post, "/images/create", query: image))
         let config: JSONValue = ["Image": "redis:7", "HostConfig": ["Binds": ["s_data:/v"]]]
         _ = try await engine.send(
             EngineRequest(.post, "/containers/create", query: [("name", "copy")], body: config)
@@ -73,7 +75,8 @@ struct RepairCommandTests {
         #expect(SingleFileArchive.file(named: "v/a", in: try await copy(.get, on: "node3")) == data)
         let newer = Array("newer".utf8)
         let archive = SingleFileArchive.bytes(of: newer, named: "a", at: WallTime(nanoseconds: 0))
-        for node in ["node1", "node3"] { _ = try await copy(.put, on: node, archive: archive) }
+        _ = try await copy(.put, on: "node3", archive: archive)
+        _ = try await copy(.put, on: "node1", archive: archive)
         let other = try await swarm.skep("volume", "move", "s_data", "--to", "node1", "--force")
         #expect(other.code == 1 && other.errors.contains("node1 already has a volume s_data"))
         let back = try await swarm.skep("volume", "move", "s_data", "--to", "node2", "--force")

@@ -80,6 +80,10 @@ struct SuggestedFixTests {
             cause:
                 "\(create) --update-order start-first --mode global -p mode=host,published=80,target=80 plain:1.0"
         ),
+        Problem(
+            check: "start-first-with-volume",
+            cause: "\(create) --update-order start-first --mount src=data,dst=/data plain:1.0"
+        ),
         Problem(check: "unpinned-volume", cause: "\(create) --mount src=data,dst=/data plain:1.0"),
         Problem(
             check: "unpinned-volume",
@@ -139,7 +143,7 @@ struct SuggestedFixTests {
         let notSimulated = ["ghost-tasks"]
         let tested =
             Self.problems.map(\.check) + SuggestedSkepCommandTests.checks + [
-                ReleaseCommandTests.check
+                ReleaseCommandTests.check, OverlapCommandTests.check,
             ]
         let all = SwarmCheck.all.map(\.name) + ClusterFinding.Kind.allCases.map(\.rawValue)
         #expect(Set(all) == Set(tested + withoutCommand + notSimulated))

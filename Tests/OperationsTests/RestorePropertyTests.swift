@@ -65,7 +65,6 @@ struct RestorePropertyTests {
         for node in store.nodes { try add("node \(node.displayName)", node.spec) }
         for network in store.networks {
             var spec = network.spec
-            spec.subnets = network.subnets
             spec.driver.options = spec.driver.options.filter { !$0.key.contains("vxlanid") }
             try add("network \(network.name)", spec)
         }
@@ -148,7 +147,13 @@ private struct SwarmGenerator {
             spec.driver.options = ["com.docker.network.driver.mtu": "1300"]
             try cluster.docker(.createNetwork(spec))
         }
-        for index in 1...4 { try cluster.docker(.createNetwork(network("net\(index)"))) }
+        // The Engine API reports the subnets that Swarm chose as if the user had chosen them.
+        let fixed = Int.random(in: 0...4, using: &random)
+        for index in 1...4 {
+            var spec = network("net\(index)")
+            if index <= fixed { spec.subnets = [Subnet(subnet: "10.0.\(index).0/24")] }
+            try cluster.docker(.createNetwork(spec))
+        }
         try cluster.docker(.createSecret(SecretSpec(name: "key", data: .sealed([1], size: 1))))
         try cluster.docker(
             .createConfig(ConfigSpec(name: "settings", labels: ["a": "b"], data: [2]))

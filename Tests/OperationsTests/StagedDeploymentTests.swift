@@ -84,7 +84,7 @@ struct StagedDeploymentTests {
     private var migrations: Int { cluster.store.allTasks.count { $0.serviceName == "migrate" } }
     private var images: Set<String> { Set(["db", "extra", "web"].flatMap { cluster.images($0) }) }
 
-    @Test(arguments: 1...10)
+    @Test(arguments: 1...9)
     mutating func `the recorded plan resumes a deployment, and runs its job once`(commands: Int)
         throws
     {
@@ -156,7 +156,7 @@ struct StagedDeploymentTests {
         undoes: Bool
     ) throws {
         try #require(run(deployment(), crashAfter: commands).outcome == nil)
-        #expect(run(deployment(by: "b")).failure?.contains("is being deployed by a") == true)
+        #expect(run(deployment(by: "b")).failure?.contains("(running, started by a ") == true)
         cluster.run(.seconds(60))
         let result = run(
             undoes

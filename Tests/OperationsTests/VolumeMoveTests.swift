@@ -173,16 +173,18 @@ struct VolumeMoveTests {
 
     @Test mutating func `a pin does not hide a port conflict on the target`() throws {
         let port = PortConfig(targetPort: 5432, publishedPort: 5432, publishMode: .host)
-        for (name, node) in [("other", target), ("db", source)] {
-            if name == "other" { try cluster.create(name, replicas: 1) }
-            try cluster.docker(
-                try cluster.update(name) {
-                    $0.endpoint = EndpointSpec(ports: [port])
-                    $0.task.placement.constraints = ["node.id == \(node.id)"]
-                }
-            )
-            cluster.run(.seconds(30))
+        let onTarget = "node.id == \(target.id)"
+        try cluster.create("other", replicas: 1) {
+            $0.endpoint = EndpointSpec(ports: [port])
+            $0.task.placement.constraints = [onTarget]
         }
+        try cluster.docker(
+            try cluster.update("db") {
+                $0.endpoint = EndpointSpec(ports: [port])
+                $0.task.placement.constraints = ["node.id == \(source.id)"]
+            }
+        )
+        cluster.run(.seconds(30))
         let (store, target) = (cluster.store, target)
         let error = #expect(throws: VolumeMovePlan.Rejection.self) {
             try VolumeMovePlan(volume: "data", to: target, in: store)

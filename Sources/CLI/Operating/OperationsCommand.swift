@@ -91,7 +91,7 @@ struct OperationsWaitCommand: AsyncParsableCommand {
 
             Examples:
               skep operations wait volume-move/shop_db
-              skep operations wait --timeout 30m && skep deploy -c stack.yml shop
+              skep operations wait --timeout 30m
             """
     )
 

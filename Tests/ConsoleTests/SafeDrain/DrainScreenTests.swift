@@ -9,10 +9,10 @@ import Testing
 
 /// Tests how the console runs and displays a safe drain.
 struct DrainScreenTests {
-    /// Starts a safe drain of node4 and applies its first commands.
+    /// Starts a safe drain of node4, accepts that its volume stays behind, and applies its first commands.
     private func begin(_ driver: inout ConsoleDriver, _ demo: inout DemoCluster) {
         driver.command("safe-drain node4 2")
-        driver.type("<enter>")
+        driver.type("<tab><enter>")
         follow(&driver, &demo)
         follow(&driver, &demo)
     }
@@ -42,7 +42,7 @@ struct DrainScreenTests {
         driver.command("drain node4")
         driver.type("<tab>")
         #expect(driver.dialog?.focus == .alternative)
-        driver.type("<enter>")
+        driver.type("<enter><tab><enter>")
         guard case .updateNode(demo.nodes[3], _, let spec)? = driver.takeCommands().first else {
             Issue.record("the node is not paused")
             return
@@ -88,7 +88,7 @@ struct DrainScreenTests {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("safe-drain node4 2")
-        driver.type("<enter>")
+        driver.type("<tab><enter>")
         follow(&driver, &demo)
         driver.type("<f8>")
         #expect(driver.text.contains("HISTORY"))
@@ -163,7 +163,7 @@ struct DrainScreenTests {
         var next = ConsoleDriver(demo.builder)
         #expect(next.text.contains("a safe drain of node4 was interrupted"))
         next.command("safe-drain node4")
-        next.type("<enter>")
+        next.type("<tab><enter>")
         next.type("x")
         for _ in 0..<4 { follow(&next, &demo) }
         #expect(demo.builder.store.node(demo.nodes[3])?.spec.availability == .active)
@@ -179,7 +179,7 @@ struct DrainScreenTests {
         #expect(driver.text.contains("Safe drain of node node4"))
         #expect(driver.text.contains("Replacements start first, 2 at a time per service"))
         #expect(driver.text.contains("docker node update --availability pause node4"))
-        driver.type("<left><enter>")
+        driver.type("<esc>")
         #expect(driver.dialog == nil)
         #expect(driver.takeCommands() == [])
     }
