@@ -35,6 +35,21 @@ struct RollbackTests {
         Array(repeating: image, count: count)
     }
 
+    @Test mutating func `a rollback replaces the pending tasks of a service that is down`() throws {
+        let nodes = cluster.store.nodes.map(\.displayName)
+        try cluster.create()
+        for node in nodes { try cluster.set(.drain, of: node) }
+        cluster.run(.seconds(20))
+        try deploy("plain:2.0")
+        try cluster.skep(
+            try Rollback(of: cluster.service(), in: cluster.store, now: cluster.now).command
+        )
+        cluster.run(.seconds(20))
+        for node in nodes { try cluster.set(.active, of: node) }
+        cluster.run(.seconds(60))
+        #expect(cluster.images() == Self.all("plain:1.0"))
+    }
+
     @Test(arguments: [true, false])
     mutating func `a rollback after a pause restores the previous release`(bySkep: Bool) throws {
         try cluster.create { $0.update = UpdateConfig(delay: .seconds(4)) }

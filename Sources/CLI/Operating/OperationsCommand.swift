@@ -134,7 +134,7 @@ struct OperationsWaitCommand: AsyncParsableCommand {
                 if let stopped = claims.first(where: { [.interrupted, .paused].contains($0.state) })
                 {
                     throw Failure(
-                        "\(stopped.description) does not end by itself. \(stopped.remedy)"
+                        "\(stopped.description) needs an operator. \(stopped.remedy)"
                     )
                 }
                 if let first = claims.first { progress.show("\(first.name): \(first.progress)") }

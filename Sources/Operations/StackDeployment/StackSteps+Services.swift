@@ -82,7 +82,10 @@ extension StackSteps {
             )
         }
         let stored = store.service(named: desired.name)
-        let spec = keepingVolumes(pinned(desired, stored: stored?.spec), of: stored)
+        var spec = keepingVolumes(pinned(desired, stored: stored?.spec), of: stored)
+        if request.record != nil, let stored {
+            spec = spec.replacingPendingTasks(of: stored, in: store)
+        }
         if let pin = spec.task.placement.constraints.last,
             spec.task.placement.constraints != desired.task.placement.constraints
         {

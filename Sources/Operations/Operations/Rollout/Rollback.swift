@@ -52,7 +52,7 @@ package struct Rollback: Sendable {
             return
         }
         let target = try Self.target(number, in: history)
-        let spec = history.spec(restoring: target)
+        let spec = history.spec(restoring: target).replacingPendingTasks(of: service, in: store)
         (self.target, self.spec) = (target, spec)
         if service.previousSpec == spec {
             command = swarmRollback
@@ -95,5 +95,21 @@ extension ServiceSpec {
         ServiceMarker(.rollback).applied(to: self) {
             $0 = rollback ?? UpdateConfig(order: $0.order)
         }
+    }
+
+    /// Returns the spec of an earlier release as a forced update, if the service would stay down.
+    ///
+    /// A rollback keeps that release's pending tasks, which Swarm no longer schedules (NSN-3).
+    package func replacingPendingTasks(of service: Service, in store: Store) -> ServiceSpec {
+        guard !mode.isJob, !isSameRelease(as: service.userSpec) else { return self }
+        let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
+        // A forced update would also stop the tasks that have found a node.
+        let isDown = tasks.allSatisfy { $0.nodeID == nil }
+        guard isDown, tasks.contains(where: { $0.spec.value.runsSame(as: task) }) else {
+            return self
+        }
+        var spec = self
+        spec.task.forceUpdate = max(task.forceUpdate, service.spec.task.forceUpdate) &+ 1
+        return spec
     }
 }

@@ -133,11 +133,14 @@ extension DeploymentRecord.Baseline {
         guard let spec = spec?.keepingVolumes(of: service, in: store) else {
             return .removeService(service.id)
         }
-        if service.spec.canary == nil, service.userSpec.hasNoDifferences(from: spec) { return nil }
-        if spec.isSameRelease(as: service.userSpec) { return service.updating(to: spec) }
-        return service.previousSpec == spec
+        var current = service.userSpec
+        current.task.forceUpdate = spec.task.forceUpdate
+        if service.spec.canary == nil, current.hasNoDifferences(from: spec) { return nil }
+        if spec.isSameRelease(as: current) { return service.updating(to: spec) }
+        let restored = spec.replacingPendingTasks(of: service, in: store)
+        return service.previousSpec == restored
             ? .rollbackService(service.id, version: service.meta.version)
-            : service.updating(to: spec.markedAsRollback)
+            : service.updating(to: restored.markedAsRollback)
     }
 
     /// The command that continues a paused rollback of the restored service.

@@ -6,7 +6,6 @@ struct GuaranteeViolation: Error, Sendable {
         case rollbackToBadRelease = "rollback-to-bad-release"
         case rollbackTooFar = "rollback-too-far"
         case rollbackChangesDigest = "rollback-changes-digest"
-        case canaryTooLarge = "canary-too-large"
         case canaryAdvanced = "canary-advanced"
         case falseSuccess = "false-success"
         case unpredictedRefusal = "unpredicted-refusal"
@@ -23,7 +22,7 @@ struct GuaranteeViolation: Error, Sendable {
             switch self {
             case .missingData, .secondWriter: "G1"
             case .rollbackToBadRelease, .rollbackTooFar, .rollbackChangesDigest: "G2"
-            case .canaryTooLarge, .canaryAdvanced: "G3"
+            case .canaryAdvanced: "G3"
             case .falseSuccess, .unpredictedRefusal, .noProgress: "G4"
             case .disturbedJob: "G5"
             case .undoneChange, .brokenOperation, .serviceLeftDown, .leftoverChange: "G6"

@@ -47,7 +47,7 @@ struct ReleaseModel {
         if isGated, count > 1, isGlobal ? count == cluster.nodes.count : isUndisturbed && !hasFault
         {
             isGated = false
-            throw GuaranteeViolation(.canaryTooLarge, during: isGlobal ? [canary] : steps, share)
+            throw GuaranteeViolation(.canaryAdvanced, during: isGlobal ? [canary] : steps, share)
         }
         // After an election, Swarm completes a held update that has no old task left.
         guard observed.update == "completed", !observed.isHeld, cluster.isConverged(service) else {

@@ -214,6 +214,8 @@ package struct RobustnessAction: Sendable {
         Self("maintenance", "failing") {
             $0.maintenance($0.stopsInPlace + ["--parallel 2"], command: "false").adding(.pinsData)
                 .with { $0.resume = $0.resume?.replacing(" -- ", with: " --skip-command -- ") }
+                // A dry run cannot predict that the user's command fails.
+                .with { $0.dryRun = nil }
         },
         Self("maintenance", "plain-drain") {
             $0.maintenance(["--plain-drain", "--accept constraint"])
