@@ -9,8 +9,10 @@ extension OperationWatch {
         case .createService(let spec):
             findings.expect(!spec.mode.isJob, .restoreOnlyAdds, "the restore reran \(spec.name)")
             guard let backup, let id = backup.store.service(named: spec.name)?.id,
-                let saved = backup.models[id]?.spec
+                let model = backup.models[id]
             else { break }
+            var saved = model.spec
+            saved.task.container.image = model.approvedImage ?? saved.task.container.image
             findings.expect(
                 Self.withNewIDs(saved, from: backup.store, in: store) == spec.withoutMarker,
                 .restoreMatchesBackup,

@@ -45,6 +45,8 @@ struct OperationWatch {
         var stoppedElsewhere = 0
         /// The steps of the canary that the user has started.
         var canary: CanaryPlan?
+        /// The image that an unfinished canary replaces, which a backup must have.
+        var approvedImage: String?
         /// The node on which a maintenance must start the service again.
         var stopsOn: NodeID?
         /// The source of the latest volume move, and the user's constraints before it.
@@ -120,6 +122,7 @@ struct OperationWatch {
             }
             follow(before, after, &model, changes, &findings)
             if !after.spec.isPausedByOperator { model.canary = nil }
+            if !after.hasMarkerLabel { model.approvedImage = nil }
             if model.wasRolledBackByClient { (volumes[after.id], model.stopsOn) = (nil, nil) }
             models[after.id] = model
         }
@@ -289,7 +292,9 @@ struct OperationWatch {
                 let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
                 if tasks.map(\.nodeID) == [node] { models[service.id]?.stopsOn = node }
             }
-        case .canaryStarted(let id, let plan): models[id]?.canary = plan
+        case .canaryStarted(let id, let plan):
+            models[id]?.canary = plan
+            models[id]?.approvedImage = store.service(id)?.image
         case .waveStarted(let services):
             checkWave(after: services, in: store, now: snapshot.now, &findings)
         case .deploymentUndone(let baselines): checkUndo(of: baselines, in: store, &findings)
