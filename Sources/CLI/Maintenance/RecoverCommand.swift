@@ -105,7 +105,9 @@ struct RecoverCommand: AsyncParsableCommand {
         }
     }
 
-    /// Asks for an address that Docker resets and cannot report. An empty response is the default.
+    /// Asks for an address that Docker resets and cannot report.
+    ///
+    /// An empty response is the default.
     private func address(_ kind: String, _ usual: String, _ flag: String, _ progress: ProgressLine)
         throws -> String
     {

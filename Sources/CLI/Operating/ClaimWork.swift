@@ -7,7 +7,9 @@ import SwarmStore
 
 /// Resumes or cancels one operation, with its own subcommand if it has one.
 struct ClaimWork: Sendable {
-    /// A skep command line. The operands come from the cluster, so they follow `--`.
+    /// A skep command line.
+    ///
+    /// The operands come from the cluster, so they follow `--`.
     struct Subcommand: Sendable {
         let options: [String]
         let operands: [String]

@@ -10,7 +10,9 @@ import Synchronization
 struct OperationLoop<Work: ClusterOperation> {
     let session: any ClusterSession
     let progress: ProgressLine
-    /// The time between steps. The default is half a second of cluster time.
+    /// The time between steps.
+    ///
+    /// The default is half a second of cluster time.
     var interval: Duration?
     /// Performs an effect, or returns `nil` if this process cannot.
     var perform: @Sendable (OperationEffect, Work) async -> OperationEffect.Result? = { _, _ in nil
@@ -113,7 +115,9 @@ private struct EffectTasks {
         let state = Mutex<(isOver: Bool, result: OperationEffect.Result?)>((false, nil))
     }
 
-    /// How long a canceled effect may take to end. A request to a lost node can take much longer.
+    /// How long a canceled effect may take to end.
+    ///
+    /// A request to a lost node can take much longer.
     private static let stopTimeout = Duration.seconds(4)
 
     private var running: [OperationEffect: (task: Task<Void, Never>, outcome: Outcome)] = [:]

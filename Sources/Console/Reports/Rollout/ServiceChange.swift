@@ -22,11 +22,15 @@ package struct ServiceChange: Sendable {
     package static let canaryRejection: LocalizedText =
         "the service is in a canary release; promote or abort it instead"
 
-    /// The command, or `nil` if there is nothing to send. A forecast uses it even if it is rejected.
+    /// The command, or `nil` if there is nothing to send.
+    ///
+    /// A forecast uses it even if it is rejected.
     package private(set) var command: ClusterCommand?
     package private(set) var rejection: LocalizedText?
     package private(set) var warnings: [LocalizedText] = []
-    /// The rollback that the change starts. Resuming a failed update can start one too.
+    /// The rollback that the change starts.
+    ///
+    /// Resuming a failed update can start one too.
     package private(set) var rollback: Rollback?
 
     package init(

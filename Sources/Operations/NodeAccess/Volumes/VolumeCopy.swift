@@ -86,8 +86,10 @@ package struct VolumeCopy: Sendable {
 
     private typealias End = (engine: EngineConnection, container: String)
 
-    /// The checksum compares what the two engines return. An engine leaves out, without an error, any
-    /// entry that it cannot list (go-archive: archive.go, `Tarballer.Do`).
+    /// The checksum compares what the two engines return.
+    ///
+    /// An engine leaves out, without an error, any entry that it cannot list (go-archive:
+    /// archive.go, `Tarballer.Do`).
     private func copy(from source: End, to target: End, _ report: (Stage, Int64) -> Void)
         async throws
         -> (bytes: Int64, entries: Int)

@@ -32,7 +32,9 @@ package struct Claim: Hashable, Sendable {
     /// The name of the service, stack or node, or an empty string for a maintenance run.
     package let subject: String
     package let state: State
-    /// Who started or resumed the operation. Earlier releases did not always record that.
+    /// Who started or resumed the operation.
+    ///
+    /// Earlier releases did not always record that.
     package let owner: OperationOwner?
     package let progress: String
     package var service: ServiceID?

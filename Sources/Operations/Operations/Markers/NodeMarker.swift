@@ -13,7 +13,9 @@ package struct NodeMarker: Hashable, Sendable {
         var accepted: [String] = []
         /// The only service that a rebalance may move.
         package var service: ServiceID?
-        /// Counts the heartbeats. It is `nil` after the owner has released the ``Lease``.
+        /// Counts the heartbeats.
+        ///
+        /// It is `nil` after the owner has released the ``Lease``.
         fileprivate var heartbeat: UInt64? = 0
 
         init(_ owner: OperationOwner) { self.owner = owner }

@@ -17,7 +17,9 @@ package struct RolloutWatch: Sendable {
     package var stopsAtCanaryStep = false
 
     package var events: [RolloutEvent] = []
-    /// Why the wait ended without an outcome. Swarm continues the updates.
+    /// Why the wait ended without an outcome.
+    ///
+    /// Swarm continues the updates.
     package private(set) var stopReason: StopReason?
 
     private var supervisor = RolloutSupervisor()

@@ -41,10 +41,14 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
 
     /// Whether the operation has ended, or has used up its time for cleaning up.
     package var isOver: Bool { operation.isOver || isAbandoned }
-    /// Why the last commands failed. The runner tries again.
+    /// Why the last commands failed.
+    ///
+    /// The runner tries again.
     package var lastError: String? { gate.lastError }
 
-    /// Returns the commands to send now. Call ``receive(_:now:)`` once for each of them.
+    /// Returns the commands to send now.
+    ///
+    /// Call ``receive(_:now:)`` once for each of them.
     ///
     /// - Parameters:
     ///   - snapshot: The latest state of the cluster.
@@ -75,7 +79,9 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
         operation.stop(reason)
     }
 
-    /// Returns the admitted commands. For the others, the operation receives an error.
+    /// Returns the admitted commands.
+    ///
+    /// For the others, the operation receives an error.
     private mutating func admit(_ commands: [ClusterCommand], in snapshot: ClusterSnapshot)
         -> [ClusterCommand]
     {
