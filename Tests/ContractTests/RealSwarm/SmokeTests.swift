@@ -27,7 +27,7 @@ struct SmokeTests {
     }
 
     @Test(.timeLimit(.minutes(10)))
-    func `deploys, backs up and aborts a canary, and restores the backup`() async throws {
+    func `deploys, backs up and aborts a canary, and restores the approved release`() async throws {
         try #require(Lab.obstacle == nil)
         try await RealEngine.with { engine in
             _ = try engine.file("template", "{{.Service.Name}};")
@@ -41,7 +41,7 @@ struct SmokeTests {
             ] { try await step.pass(on: engine) }
             try await engine.docker("service rm shop_web")
             try await engine.docker("config rm shop_page")
-            try await Self.step("skep restore b.tar", runs: new, new).pass(on: engine)
+            try await Self.step("skep restore b.tar", runs: old, old).pass(on: engine)
             let container = try await engine.docker("ps -q").prefix(12)
             let files = try await engine.docker("exec \(container) cat /page /run/secrets/key")
             #expect(files == "shop_web;shop_web;")
