@@ -73,6 +73,22 @@ extension LabTests {
         #expect(!lab.lines("w2", "volume", "ls", "--quiet").contains("setuid"))
     }
 
+    @Test func `a volume move refuses a volume with files that Docker cannot read`() throws {
+        // Docker cannot open a path that is longer than PATH_MAX.
+        let nest = "mkdir b; mv a b/$(printf %0200d 0); mv b a"
+        try inVolume("deep", on: "w1", "mkdir a; echo >a/row; for i in $(seq 25); do \(nest); done")
+        try createDatabase("deep")
+        defer { cleanUp(["deep"]) }
+        let task = running("deep", "{{.ID}}")
+        for option in ["--dry-run", "--force"] {
+            let report = try lab.skepOverTLS("volume", "move", "deep", "--to=w2", option, code: 1)
+            #expect(report.contains("Docker on w1 cannot read all of volume deep"), "\(report)")
+        }
+        #expect(running("deep", "{{.ID}}") == task)
+        try lab.skepOverTLS("volume", "move", "deep", "--to=w2", "--force", "--accept=data:deep")
+        #expect(running("deep", "{{.Node}}") == ["w2"])
+    }
+
     private static func destroyTwoManagers(of lab: Lab) throws {
         for node in ["m2", "m3"] { try lab.script("kill", node) }
         try lab.wait(for: "the loss of the quorum") { lab.leader() == nil }

@@ -36,7 +36,8 @@ struct VolumeWork: Sendable {
     /// Checks the move, prints its expected downtime, and returns its size if known.
     func describe(_ plan: VolumeMovePlan) async throws -> Int64? {
         let name = plan.service.name
-        let estimate = try await VolumeCopy(plan, owner: owner.id, engines: engines).inspect()
+        let estimate = try await VolumeCopy(plan, owner: owner.id, engines: engines)
+            .inspect(accepting: accepted)
         let size = estimate.bytes.map(Self.text) ?? "size unknown"
         progress.note(
             "\(name): move \(plan.volumes.joined(separator: ", ")) (\(size)) from \(plan.source.displayName) to \(plan.target.displayName)"

@@ -5,6 +5,12 @@ import SwarmModel
 
 /// Reads an engine's disk usage.
 struct DiskUsageReader {
+    struct VolumeSizes {
+        var bytes: [String: Int64] = [:]
+        /// The volumes that the engine failed to measure.
+        var unreadable: Set<String> = []
+    }
+
     /// The timeout for disk usage requests, which is long because measuring large volumes is slow.
     private static let timeout = Duration.seconds(180)
 
@@ -34,16 +40,23 @@ struct DiskUsageReader {
         return diskUsage
     }
 
-    func volumeSizes() async throws(EngineError) -> [String: Int64] {
+    /// Measures the local volumes.
+    ///
+    /// - Source: an engine reports the size -1 if it cannot list or stat an entry of the volume
+    ///   (moby: volume/service/convert.go).
+    func volumeSizes() async throws(EngineError) -> VolumeSizes {
         let usage = try await usage(of: ["volume"])
-        var sizes: [String: Int64] = [:]
+        var sizes = VolumeSizes()
         var budget = SizeBudget()
         for volume in usage.listed("Volumes", since152: "VolumeUsage") {
-            // A size of -1 means that the engine cannot measure the volume.
             guard let name = volume["Name"]?.text, let size = volume["UsageData"]?["Size"],
-                size.integer ?? -1 >= 0
+                let bytes = size.integer
             else { continue }
-            sizes[name] = budget.take(size)
+            if bytes < 0 {
+                sizes.unreadable.insert(name)
+            } else {
+                sizes.bytes[name] = budget.take(size)
+            }
         }
         return sizes
     }

@@ -47,7 +47,7 @@ extension NodeEngines {
             report(.success(diskUsage))
             guard query.measuresVolumes, !diskUsage.volumes.isEmpty else { return }
             // Keep the first report if measuring the volumes fails or times out.
-            guard let sizes = try? await reader.volumeSizes() else { return }
+            guard let sizes = try? await reader.volumeSizes().bytes else { return }
             for index in diskUsage.volumes.indices {
                 diskUsage.volumes[index].size = sizes[diskUsage.volumes[index].name]
             }

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import EngineClient
 import NodeCalls
-import Operations
+package import Operations
 package import SwarmModel
 import SwarmStore
 
@@ -16,7 +16,8 @@ extension VolumeCopy {
     }
 
     /// Checks both engines, without changing their images or volumes.
-    package func inspect() async throws(EngineError) -> Estimate {
+    package func inspect(accepting accepted: [RiskAcceptance]) async throws(EngineError) -> Estimate
+    {
         let source = try await engine(plan.source)
         let target = try await engine(plan.target)
         try await checkUserNamespace(of: source, on: plan.source)
@@ -36,7 +37,8 @@ extension VolumeCopy {
         try await checkImage(on: target)
         try await checkBindSources(on: target)
         let sizes = try? await DiskUsageReader(engine: source).volumeSizes()
-        let known = plan.volumes.compactMap { sizes?[$0] }
+        try checkReadable(unreadable: sizes?.unreadable ?? [], accepted: accepted)
+        let known = plan.volumes.compactMap { sizes?.bytes[$0] }
         let bytes = known.count == plan.volumes.count ? known.reduce(0, +) : nil
         if let bytes { try await checkSpace(for: bytes, replacing: obsolete, on: target) }
         return Estimate(bytes: bytes, rate: await sampleRate())
@@ -89,6 +91,25 @@ extension VolumeCopy {
         Self.rejection(
             "\(plan.target.displayName) already has a volume \(name), which skep did not leave there. "
                 + "If you do not need its data, run docker volume rm \(name) on that node."
+        )
+    }
+
+    /// The checksums cannot find the entries that an engine leaves out of an archive, but the same
+    /// entries keep it from measuring the volume.
+    private func checkReadable(unreadable: Set<String>, accepted: [RiskAcceptance])
+        throws(EngineError)
+    {
+        let name = plan.service.name
+        let node = plan.source.displayName
+        // An interrupted move has passed this check with its own options.
+        guard plan.service.spec.marker?.destination != plan.target.id,
+            let volume = plan.volumes.first(where: unreadable.contains),
+            !accepted.accepts(.data, service: name, node: node)
+        else { return }
+        throw Self.rejection(
+            "Docker on \(node) cannot read all of volume \(volume), so the copy could miss files. "
+                + "Find the path in Docker's log (\"Failed to determine size of volume\") and repair it. "
+                + "To continue anyway, add --accept data:\(name)."
         )
     }
 
@@ -163,7 +184,7 @@ extension VolumeCopy {
             let space = await DiskReader(engine: target).space(usage, runsCommands: true),
             space.free < bytes
         else { return }
-        let sizes = obsolete.isEmpty ? nil : try? await reader.volumeSizes()
+        let sizes = obsolete.isEmpty ? nil : try? await reader.volumeSizes().bytes
         let free = space.free + obsolete.compactMap { sizes?[$0] }.reduce(0, +)
         guard free < bytes else { return }
         throw Self.rejection(
