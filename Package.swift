@@ -324,7 +324,7 @@ let suites: [Target] = [
     tests("PortBalancing", ["PortBalancing", nioEmbedded]),
 
     tests("NodeAccess", ["NodeAccess", "Hosting", "ProgramKit", "Reports"]),
-    tests("Operations", ["Operations", "SwarmWorld", "MirrorKit"]),
+    tests("Operations", ["Operations", "StackDeployment", "SwarmWorld", "MirrorKit"]),
     tests("StackDeployment", ["StackDeployment", "Hosting", "Localization"]),
 
     tests("Cells", ["Cells"]),

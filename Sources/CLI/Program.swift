@@ -1,5 +1,7 @@
 import ArgumentParser
 import Glibc
+import Operations
+import StackDeployment
 
 /// The entry point, both for direct invocation and as a Docker CLI plugin.
 package enum Program {
@@ -7,6 +9,7 @@ package enum Program {
     package static func main() async {
         MemoryRelease.begin()
         OpenFiles.raiseLimit()
+        ReleaseAuthor.use { OperationOwner.currentAuthor }
         let commands = Skep.configuration.subcommands.flatMap { command -> [String] in
             [command._commandName] + command.configuration.aliases
         }

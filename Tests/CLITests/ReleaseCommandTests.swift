@@ -113,6 +113,70 @@ struct ReleaseCommandTests {
         )
     }
 
+    @Test func `a URL gate tests the new task, and a command gets its address`() async throws {
+        func web(_ tag: String) -> String {
+            "  web: {image: \"myapp:\(tag)\", ports: [\"1:80\"], deploy: {replicas: 4}}\n"
+        }
+        _ = try await deploy(web("v1"), "--wait")
+        let command = "case $SKEP_CANARY_URL_S_WEB in http://127.0.0.1:*) ;; *) exit 3;; esac"
+        let result = try await deploy(
+            web("v2"),
+            "--canary",
+            "1",
+            "--gate",
+            command,
+            "--gate",
+            "http://127.0.0.1:1/"
+        )
+        #expect(
+            result.errors.contains(
+                "connection refused (tested 1 new task directly; connection 1 of 1"
+            ),
+            "\(result.errors)"
+        )
+        #expect(try await status() == "myapp:v1 4\n" && result.code == 1)
+    }
+
+    @Test func `a probe without a success never promotes`() async throws {
+        _ = try await deploy(web("v1"), "--wait")
+        let result = try await deploy(
+            web("v2"),
+            "--canary",
+            "1",
+            "--bake",
+            "5s",
+            "--probe",
+            "http://127.0.0.1:1/"
+        )
+        #expect(
+            result.code == 1 && result.errors.contains("no probe request has succeeded"),
+            "\(result.errors)"
+        )
+        #expect(try await status() == "myapp:v1 4\n")
+    }
+
+    @Test func `stopping skep stops the processes of a gate`() async throws {
+        _ = try await deploy(web("v1"), "--wait")
+        let (file, path) = (
+            try swarm.write("services:\n" + web("v2"), to: "s.yml"), try swarm.write("", to: "pid")
+        )
+        let gate = "(trap '' TERM; sleep 120) & echo $! >\(path); wait"
+        let deployment = try swarm.start([
+            "deploy", "-c", file, "s", "--canary", "1", "--gate", gate,
+        ])
+        defer { deployment.end() }
+        func child() throws -> Substring {
+            try String(contentsOfFile: path, encoding: .utf8).dropLast()
+        }
+        try await swarm.wait(for: "the gate") { try !child().isEmpty }
+        kill(deployment.id, SIGTERM)
+        try await swarm.wait(for: "the gate to end") {
+            (try? String(contentsOfFile: "/proc/\(child())/stat", encoding: .utf8))?.contains(
+                ") S "
+            ) != true
+        }
+    }
+
     private func shop(db: String, migration: String, web: String) -> String {
         """
           db: {image: "myapp:\(db)"}

@@ -110,7 +110,7 @@ struct ServiceDiagnosisTests {
         func web() throws -> Service { try #require(swarm.snapshot.store.service(named: "web")) }
         try swarm.create("web", replicas: 4) { $0.update = UpdateConfig(failureAction: .rollback) }
         try swarm.update("web") { $0.task.container.image = "plain:crash" }
-        try swarm.perform(UpdatePause.pause(web()))
+        try swarm.perform(UpdatePause.pause(web(), in: swarm.snapshot.store))
         swarm.run(.seconds(30))
         let (failed, before) = (try web(), swarm.snapshot)
         try swarm.perform(UpdatePause.resume(failed, in: before.store, now: before.now))

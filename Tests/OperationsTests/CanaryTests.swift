@@ -58,7 +58,7 @@ struct CanaryTests {
         #expect(try CanaryPlan(steps: step).replicas(at: 0, of: total) == replicas)
     }
 
-    @Test(arguments: ["", "0", "101%", "2,1", "100%,1", "1,,2", "half", "-1"])
+    @Test(arguments: ["", "0", "101%", "2,1", "100%,1", "1,,2", "half", "-1", "1 2", "1,2 5%"])
     func `rejects invalid steps`(steps: String) {
         #expect(throws: CanaryPlan.Invalid.self) { try CanaryPlan(steps: steps) }
     }

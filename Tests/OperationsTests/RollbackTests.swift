@@ -16,7 +16,7 @@ struct RollbackTests {
     }
 
     private mutating func pause() throws {
-        try cluster.skep(UpdatePause.pause(try cluster.service()))
+        try cluster.skep(UpdatePause.pause(try cluster.service(), in: cluster.store))
         cluster.run(.seconds(20))
     }
 
@@ -132,6 +132,87 @@ struct RollbackTests {
         }
         try cluster.rollBack(to: 4)
         #expect(cluster.images() == Self.all("plain:3.0"))
+    }
+
+    @Test mutating func `recognizes its own release in the form that an engine returns`() throws {
+        try cluster.create()
+        try deploy("plain:2.0")
+        try cluster.docker(try cluster.update { $0.task.container.isolation = "default" })
+        cluster.run(.seconds(60))
+        let history = ReleaseHistory(of: try cluster.service(), in: cluster.store, now: cluster.now)
+        #expect(history.releases.map(\.author) == [nil, "test"])
+    }
+
+    @Test mutating func `remembers a failed release after Swarm has removed its tasks`() throws {
+        var settings = cluster.store.cluster.spec
+        settings.taskHistoryRetentionLimit = 1
+        try cluster.docker(
+            .updateCluster(version: cluster.store.cluster.meta.version, spec: settings)
+        )
+        try cluster.create { $0.update = UpdateConfig(failureAction: .rollback) }
+        try deploy(Self.broken)
+        #expect(
+            try history() == ["plain:1.0 succeeded", "plain:crash failed", "plain:1.0 succeeded"]
+        )
+    }
+
+    @Test mutating func `a release that another client replaced halfway is not good`() throws {
+        try cluster.create { $0.update = UpdateConfig(delay: .seconds(100)) }
+        for image in ["plain:2.0", "plain:3.0"] {
+            try cluster.docker(try cluster.update { $0.task.container.image = image })
+            cluster.run(.seconds(90))
+        }
+        #expect(try history().dropLast() == ["plain:1.0 succeeded", "plain:2.0 incomplete"])
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `a rollback finds a secret by name, or refuses`(isRecreated: Bool) throws {
+        let creation = ClusterCommand.createSecret(
+            SecretSpec(name: "pw", data: .sealed([1], size: 1))
+        )
+        try cluster.docker(creation)
+        let old = try #require(cluster.store.secret(named: "pw")).id
+        try cluster.create {
+            $0.task.container.secrets = [
+                SecretReference(id: old, name: "pw", file: FileTarget(name: "pw"))
+            ]
+        }
+        try cluster.skep(
+            try cluster.update {
+                ($0.task.container.image, $0.task.container.secrets) = ("plain:2.0", [])
+            }
+        )
+        cluster.run(.seconds(60))
+        try cluster.docker(.removeSecret(old))
+        guard isRecreated else {
+            let (service, store, now) = (try cluster.service(), cluster.store, cluster.now)
+            #expect(throws: Rollback.Rejection.cannotRun(1, .missingSecret("pw"))) {
+                _ = try Rollback(of: service, in: store, now: now)
+            }
+            return
+        }
+        try cluster.docker(creation)
+        try cluster.rollBack()
+        #expect(cluster.images() == Self.all("plain:1.0"))
+    }
+
+    @Test mutating func `a rollback refuses a release whose constraints match no node`() throws {
+        try cluster.docker(try cluster.node("node2").updating { $0.labels["ssd"] = "yes" })
+        try cluster.create { $0.task.placement.constraints = ["node.labels.ssd==yes"] }
+        try cluster.skep(
+            try cluster.update { $0.task = TaskSpec(container: ContainerSpec(image: "plain:2.0")) }
+        )
+        cluster.run(.seconds(60))
+        try cluster.docker(try cluster.node("node2").updating { $0.labels = [:] })
+        let (service, store, now) = (try cluster.service(), cluster.store, cluster.now)
+        #expect(
+            throws: Rollback.Rejection.cannotRun(
+                1,
+                .noMatchingNode(constraints: ["node.labels.ssd==yes"])
+            )
+        ) {
+            _ = try Rollback(of: service, in: store, now: now)
+        }
     }
 
     @Test mutating func `a rollback reverts the labels of the release and keeps later changes`()

@@ -103,8 +103,16 @@ struct TestCluster {
 
     mutating func skep(_ command: ClusterCommand) throws { _ = try recorded(command).get() }
 
-    mutating func recorded(_ command: ClusterCommand) -> Result<CommandOutcome, EngineError> {
-        let bookkeeping = ReleaseBookkeeping(around: command, in: store, now: now)
+    mutating func recorded(_ command: ClusterCommand, isRollback: Bool = false) -> Result<
+        CommandOutcome, EngineError
+    > {
+        let bookkeeping = ReleaseBookkeeping(
+            around: command,
+            isRollback: isRollback,
+            by: "test",
+            in: store,
+            now: now
+        )
         if let write = bookkeeping.write { _ = send(write) }
         defer { for removal in bookkeeping.removals { _ = send(removal) } }
         return send(command)

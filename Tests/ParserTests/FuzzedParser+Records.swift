@@ -31,7 +31,10 @@ extension FuzzedParser {
             ("shop_deploy.1", "skep.deploy", "1", text),
             ("shop_deploy.2", "skep.deploy", text, #"{"Time":"2026-01-01T00:00:00Z"}"#),
         ] {
-            let labels = [label: value, "skep.deploying.plan": text, StackLabel.namespace: "shop"]
+            let labels = [
+                label: value, "skep.deploying.plan": text, "skep.releases.conditions": text,
+                StackLabel.namespace: "shop",
+            ]
             store.put(
                 Config(
                     id: ConfigID(using: &random),

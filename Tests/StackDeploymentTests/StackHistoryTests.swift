@@ -107,20 +107,21 @@ import Testing
         #expect(try await note(session)?.number == 2)
     }
 
-    @Test func `omits the specs from a record that would exceed the config size limit`()
-        async throws
-    {
+    @Test func `splits a large record, and removes its parts with it`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
-        await change(session) { web in
-            web.spec.labels["long"] = String(repeating: "x", count: 600_000)
-        }
-        _ = try await note(session)
-        let record = try #require(StackHistory(of: "demo", in: await session.store).records.last)
-        #expect(record.services == nil && record.author == "ada@build")
-        #expect(throws: StackError.notKept(1)) {
-            try StackRequest(restoring: record, as: "demo")
-        }
+        await change(session) { $0.spec.labels["long"] = String(repeating: "x", count: 600_000) }
+        let noted = try await note(session)
+        let store = await session.store
+        #expect(
+            StackHistory(of: "demo", in: store).records == [noted] && noted?.services?.count == 2
+        )
+        #expect(store.configs.allSatisfy { $0.spec.data.count <= 500_000 })
+        await change(session) { $0.spec.labels["long"] = nil }
+        for _ in 1...StackHistory.length { _ = try await note(session) }
+        #expect(
+            await session.store.configs.count(where: StackRecord.isRecord) == StackHistory.length
+        )
     }
 
     @Test func `records belong to the stack but are not treated as leftovers`() async throws {

@@ -75,6 +75,30 @@ import Testing
         #expect(await session.image == "web:1")
     }
 
+    @Test func `keeps the digest while the registry is down`() async throws {
+        let session = try await deployed()
+        await session.register([:])
+        #expect(try await session.plan(web(), as: "s") == [])
+        _ = try await session.deploy(web("web:2"), as: "s")
+        _ = try await session.deploy(web(), as: "s")
+        #expect(await session.image == Self.pinned("web:1", "a"))
+    }
+
+    @Test func `makes no forecast for a tag that the registry does not have`() async throws {
+        let session = try await deployed()
+        let request = try await StackRequest(web("web:typo"), as: "s").lookedUp(in: session)
+        let error = #expect(throws: EngineError.self) { try StackDryRun(checkingImagesOf: request) }
+        #expect(error?.message.hasPrefix("the registry does not have web:typo") == true)
+    }
+
+    @Test func `sends no credentials to an unchanged job, which would run again`() async throws {
+        let session = try await deployed()
+        let job = try stack("services: {job: {image: \"web:1\", deploy: {mode: replicated-job}}}")
+        let options = StackOptions(sendsRegistryAuth: true)
+        _ = try await session.deploy(job, as: "t", options)
+        #expect(try await session.plan(job, as: "t", options) == [])
+    }
+
     @Test func `warns once about the registry, and only for services that change`() async throws {
         let session = StubSession()
         await session.register([:])

@@ -58,7 +58,10 @@ actor StubSession: ClusterSession {
         for _ in 0..<100 { await Task.yield() }
         lookups -= 1
         guard let found = registry[image] else {
-            throw EngineError(status: 500, message: "image \(image) could not be accessed")
+            let message =
+                image.hasSuffix(":typo")
+                ? "manifest unknown" : "image \(image) could not be accessed"
+            throw EngineError(status: 500, message: message)
         }
         return found
     }

@@ -124,7 +124,7 @@ struct CanaryStatus: Sendable {
     var json: JSONValue {
         let phase =
             switch canary.phase {
-            case .updating: "updating"
+            case .updating, .waitingForJob: "updating"
             case .baking: "baking"
             case .baked: "waiting"
             case .failed: "failed"

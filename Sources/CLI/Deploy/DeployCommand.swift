@@ -109,13 +109,15 @@ extension StackWork {
         async throws -> (RolloutResult, Outcome)
     {
         var wait = wait
-        wait.gates = request.rollout.automaticGates
+        wait.gates = request.rollout.gates
         if request.rollout.isStaged {
             return try await deployInWaves(request, message: message, wait)
         }
         let outcome = try await deploy(request, message: message)
         var watch = RolloutWatch(outcome.services)
-        if waits || !wait.gates.isEmpty { return (try await wait.wait(for: watch), outcome) }
+        if waits || !wait.automaticGates.isEmpty {
+            return (try await wait.wait(for: watch), outcome)
+        }
         // A step can take several updates, so skep must stay until the first step is reached.
         let store = await session.snapshot().store
         let canaries = outcome.services.filter { store.service($0.id)?.spec.canary != nil }

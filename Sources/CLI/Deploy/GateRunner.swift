@@ -1,6 +1,10 @@
 import ArgumentParser
+import Basics
+import ClusterSession
 import EngineClient
+import NodeAccess
 import Operations
+import Reports
 import SwarmModel
 
 /// The `--gate` option.
@@ -11,7 +15,8 @@ struct GateOptions: ParsableArguments {
         help: ArgumentHelp(
             "Check that each canary step must pass after its bake time. Can be repeated.",
             discussion: """
-                A shell command must exit with 0, and an http:// or https:// URL must return 2xx. \
+                A shell command must exit with 0, and an http:// or https:// URL must return 2xx \
+                from the new tasks. A command gets their address in SKEP_CANARY_URL. \
                 With `manual`, the step also waits for `skep rollout promote`.
                 """,
             valueName: "gate"
@@ -30,62 +35,129 @@ struct GateOptions: ParsableArguments {
 }
 
 /// Runs the gates of a canary step.
-enum GateRunner {
+struct GateRunner {
     private static let timeout = Duration.seconds(600)
     private static let quotedLines = 10
+
+    let canary: Canary
+    let session: any ClusterSession
+    let progress: ProgressLine
 
     static func isURL(_ gate: String) -> Bool {
         gate.hasPrefix("http://") || gate.hasPrefix("https://")
     }
 
     /// Returns why a gate has failed, or `nil` if all have passed.
-    static func failure(of gates: [String], _ canary: Canary.StepID, _ progress: ProgressLine) async
-        -> String?
-    {
-        for gate in gates {
-            let endpoint = isURL(gate) ? try? HTTPEndpoint(gate, for: "gate") : nil
-            let name = "gate \(endpoint?.location ?? gate)"
-            let failure =
-                if let endpoint { await request(endpoint) } else {
-                    await run(gate, canary, progress)
-                }
-            if let failure { return "\(name) \(failure)" }
-            progress.note("\(name) passed at step \(canary.step + 1)")
-        }
-        return nil
-    }
-
-    private static func request(_ endpoint: HTTPEndpoint) async -> String? {
-        switch await HTTPProbe(endpoint).get(keepsAlive: false) {
-        case .status(let status): (200..<300).contains(status) ? nil : "returned HTTP \(status)"
-        case .unreachable(let reason), .broken(let reason): "failed: \(reason)"
-        case .timeout: "did not respond within \(HTTPProbe.timeout.components.seconds)s"
+    func failure(of gates: [String]) async -> String? {
+        guard !gates.isEmpty else { return nil }
+        return await NodeEngines.using(session) { engines in
+            for gate in gates {
+                let endpoint = Self.isURL(gate) ? try? HTTPEndpoint(gate, for: "gate") : nil
+                let name = "gate \(endpoint?.location ?? gate)"
+                let result =
+                    if let endpoint {
+                        await URLGate(endpoint: endpoint, canary: canary, engines: engines).run()
+                    } else {
+                        await run(gate, forwarding: canary.members[...], by: engines)
+                    }
+                let method = result.method.isEmpty ? "" : " (\(result.method))"
+                if let failure = result.failure { return "\(name) \(failure)\(method)" }
+                progress.note("\(name) passed at step \(canary.step + 1)\(method)")
+            }
+            return nil
         }
     }
 
-    private static func run(_ command: String, _ canary: Canary.StepID, _ progress: ProgressLine)
-        async
+    /// Runs a command with a forwarded port for a new task of each service that has one.
+    private func run(
+        _ command: String,
+        forwarding members: ArraySlice<ServiceCanary>,
+        by engines: NodeEngines,
+        addresses: [(service: String, url: String)] = []
+    ) async -> GateResult {
+        guard
+            let index = members.firstIndex(where: {
+                $0.service.servingPort != nil && $0.new.contains(where: \.isServing)
+            }),
+            let port = members[index].service.servingPort,
+            let task = members[index].new.first(where: \.isServing)
+        else { return GateResult(failure: await run(command, addresses: addresses)) }
+        let name = members[index].service.name
+        return await engines.forwarding(port, of: task.id, timeout: URLGate.accessTimeout) {
+            result in
+            switch result {
+            case .success(let local):
+                let address = (name, "http://127.0.0.1:\(local)")
+                return await run(
+                    command,
+                    forwarding: members[(index + 1)...],
+                    by: engines,
+                    addresses: addresses + [address]
+                )
+            case .failure(let error):
+                // Each further service could take as long to fail.
+                let failure = await run(command, addresses: addresses)
+                return GateResult(
+                    failure: failure,
+                    method: "without a direct address of \(name): \(error.message)"
+                )
+            }
+        }
+    }
+
+    private func run(_ command: String, addresses: [(service: String, url: String)]) async
         -> String?
     {
-        let variables = [
-            "SKEP_SERVICES": canary.members.joined(separator: " "),
+        var variables = [
+            "SKEP_SERVICES": canary.members.filter { $0.state.hasNewTasks(at: canary.step) }.map(
+                \.service.name
+            ).joined(separator: " "),
             "SKEP_STEP": "\(canary.step + 1)",
         ]
+        variables["SKEP_CANARY_URL"] = addresses.first?.url
+        for (service, url) in addresses {
+            variables[
+                "SKEP_CANARY_URL_"
+                    + service.uppercased().map { $0.isLetter || $0.isNumber ? $0 : "_" }
+            ] = url
+        }
         do {
+            try Task.checkCancellation()
             let child = ChildCommand(
                 arguments: ["/bin/sh", "-c", command],
                 variables: variables,
                 input: [],
-                limit: timeout
+                limit: Self.timeout
             )
             let (status, output) = try await child.capture()
             if status == 0 { return nil }
-            for line in output.split(whereSeparator: \.isNewline).suffix(quotedLines) {
+            for line in output.split(whereSeparator: \.isNewline).suffix(Self.quotedLines) {
                 progress.warn("  gate: \(line)")
             }
             return "exited with code \(status)"
         } catch {
             return "failed: \(error)"
         }
+    }
+}
+
+/// The result of one gate.
+struct GateResult: Sendable {
+    /// Why the gate failed, or `nil` if it passed.
+    var failure: String?
+    /// How the gate reached the new tasks.
+    var method = ""
+}
+
+extension Service {
+    /// The container port that receives requests: that of a published port, or the one that Traefik uses.
+    fileprivate var servingPort: Int? {
+        if let port = spec.endpoint?.ports.first(where: { $0.transport == .tcp }) {
+            return Int(port.targetPort)
+        }
+        let labels = spec.labels.filter {
+            $0.key.hasPrefix("traefik.http.") && $0.key.hasSuffix(".loadbalancer.server.port")
+        }
+        return labels.min { $0.key < $1.key }.flatMap { UInt16($0.value) }.map(Int.init)
     }
 }

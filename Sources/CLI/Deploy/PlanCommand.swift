@@ -42,7 +42,7 @@ struct PlanCommand: AsyncParsableCommand {
             var expected: ExpectedResult?
             if !leavesForecast, !plan.isEmpty, plan.rejection == nil {
                 expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
-                    try await session.rehearse(StackDryRun(ready))
+                    try await session.rehearse(StackDryRun(checkingImagesOf: ready))
                 }
             }
             let response = PlanResponse(

@@ -67,7 +67,7 @@ struct ProbeOptions: ParsableArguments {
         }
         if run.log.succeeded == 0 {
             progress.warn(
-                "probe: the URL fails before the change, so failures count only after its first success"
+                "probe: the URL fails before the change (\(run.log.lastError)), so failures count only after its first success"
             )
         }
         let end = try await work(run)
@@ -110,7 +110,30 @@ struct ProbeRun: Sendable {
         return "the probe lost more than \(maxErrors) requests"
     }
 
-    var isFailed: Bool { excess != nil || maxErrors != nil && log.succeeded == 0 }
+    var hasLimit: Bool { maxErrors != nil }
+    var isFailed: Bool { failure != nil }
+
+    /// The error if no request has succeeded.
+    var silence: String? {
+        log.succeeded == 0 ? "no probe request has succeeded: \(log.lastError)" : nil
+    }
+
+    /// Why the probe does not meet `--max-errors`, or `nil` if it does.
+    var failure: String? { excess ?? (hasLimit ? silence : nil) }
+
+    /// Waits for enough requests to reach the new tasks of a step, and returns why the step must not pass.
+    func failure(testing canary: Canary, now: Moment) async -> String? {
+        // Only half of the requests use a new connection, and can therefore reach any task.
+        let (start, needed) = (canary.reachedAt ?? now, 2 * canary.sampleSize)
+        repeat {
+            if let failure = excess ?? silence { return failure }
+            let (succeeded, failed) = log.requests(since: start)
+            guard succeeded + failed >= needed else { continue }
+            return succeeded > 0
+                ? nil : "no probe request has succeeded at this step: \(log.lastError)"
+        } while (try? await Task.sleep(for: .milliseconds(100))) != nil
+        return "the probe was interrupted"
+    }
 
     func cancel() { task.cancel() }
 
@@ -155,7 +178,9 @@ struct ProbeRun: Sendable {
             return [
                 "Start": .string(snapshot.wallTime(of: burst.start).rfc3339),
                 "End": .string(snapshot.wallTime(of: burst.end).rfc3339),
-                "Failed": JSONValue(burst.count), "Causes": .array(causes),
+                "Failed": JSONValue(burst.count),
+                "Cause": .string(burst.causes.first?.kind.rawValue ?? "unknown"),
+                "Causes": .array(causes),
             ]
         }
         return [

@@ -37,6 +37,9 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
     func run() async throws {
         let progress = output.progress
         try await waiting.run(on: target, progress, probe) { session, wait in
+            if let silence = wait.probe?.silence {
+                throw Failure("cannot promote \(name), because \(silence)")
+            }
             let work = ServiceWork(session: session, progress: progress)
             var watch = try await work.watch(
                 try await work.changeCanaries(of: name, .promote(isFull: full))
@@ -106,6 +109,10 @@ extension ServiceWork {
             ?? .stack(name)
         let canaries = Canary.all(of: selected, in: snapshot.store, now: snapshot.now)
         var pending = canaries.flatMap(\.members).map(\.service)
+        if pending.isEmpty {
+            let commands = CanaryChange(kind, of: subject, in: snapshot).commands
+            pending = commands.compactMap { $0.service.flatMap { snapshot.store.service($0) } }
+        }
         let services = pending
         for attempt in 1...Self.attempts {
             let change = CanaryChange(kind, of: subject, in: snapshot)
@@ -121,7 +128,9 @@ extension ServiceWork {
                 }
             }
             if attempt == 1 {
-                for line in change.warnings + change.lines + change.details {
+                for line in change.warnings + change.lines + change.details
+                    + change.unpinnedWarnings
+                {
                     progress.note(line.english)
                 }
             }
@@ -131,8 +140,10 @@ extension ServiceWork {
                 snapshot.store.service($0)
             }
             // The wait completes a promotion that any of the services has accepted.
-            if case .promote = kind, pending.count < change.commands.count { return services }
-            if pending.isEmpty, !change.commands.isEmpty { return services }
+            if case .promote = kind, pending.count < commands.compactMap(\.service).count {
+                return services
+            }
+            if pending.isEmpty, change.rejection == nil { return services }
             snapshot = try await session.snapshot(showing: services.map(\.id))
             if case .promote = kind,
                 pending.contains(where: { snapshot.store.service($0.id)?.spec != $0.spec })
@@ -152,6 +163,8 @@ extension ServiceWork {
             do throws(EngineError) {
                 _ = try await session.performRecorded(command)
             } catch {
+                // Another skep has removed the service.
+                if case .removeService = command, error.status == 404 { continue }
                 guard error == .outOfSequence, let service = command.service else {
                     throw Failure(error.message)
                 }

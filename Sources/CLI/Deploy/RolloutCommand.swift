@@ -1,6 +1,7 @@
 import ArgumentParser
 import Basics
 import ClusterSession
+import Localization
 import Operations
 import Reports
 import StackDeployment
@@ -250,12 +251,33 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             request.rollout.accepted = risks.accept
             let time = record.moment.toTheSecond.rfc3339
             progress.note("rolling back stack \(name) to deployment \(record.number) from \(time)")
+            for line in Self.notes(on: record, in: history, store) { progress.note(line) }
             let outcome = try await StackWork(session: session, progress: progress).deploy(
                 request,
                 message: record.undoMessage
             )
             let mustWait = await wait.needsSupervision(RolloutWatch(outcome.services))
             return try await output.finish(outcome, of: name, waits: self.wait || mustWait, wait)
+        }
+    }
+
+    /// Names the services that do not get the release of the deployment, or get one without a digest.
+    private static func notes(on target: StackRecord, in history: StackHistory, _ store: Store)
+        -> [String]
+    {
+        let recorded = history.record(target.number)?.services ?? []
+        return zip(recorded, target.services ?? []).flatMap { recorded, spec -> [String] in
+            let isKept = store.service(named: spec.name)?.userSpec.isSameRelease(as: spec) == true
+            let image = ImageMessages.short(spec.task.container.image)
+            var notes = isKept ? [] : [spec.unpinnedWarning?.english].compactMap(\.self)
+            if !recorded.isSameRelease(as: spec) {
+                notes.append(
+                    isKept
+                        ? "stays on \(image), because it has no good release to return to"
+                        : "returns to its last good release, \(image)"
+                )
+            }
+            return notes.reversed().map { "\(spec.name): \($0)" }
         }
     }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import Operations
+import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore
@@ -41,7 +42,7 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
                 )
             } else if let service = try? ServiceSelection.one(name, in: store) {
                 let history = ReleaseHistory(of: service, in: store, now: snapshot.now)
-                try output.print(Self.response(history, of: service), after: progress)
+                try output.print(Self.response(history, of: service, in: snapshot), after: progress)
             } else {
                 throw Failure("nothing found in stack: \(name)")
             }
@@ -49,18 +50,29 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
         }
     }
 
-    private static func response(_ history: ReleaseHistory, of service: Service) -> CommandReport {
+    private static func response(
+        _ history: ReleaseHistory,
+        of service: Service,
+        in snapshot: ClusterSnapshot
+    ) -> CommandReport {
         var response = CommandReport(
             schema: "skep.releases/1",
             list: "Releases",
-            titles: ["RELEASE", "IMAGE", "OUTCOME", "NOTE"]
+            titles: ["RELEASE", "IMAGE", "OUTCOME", "TIME", "BY", "DIGEST", "NOTE"]
         )
         let target = history.previousGood?.number
         response.facts = [
             .init(key: "Service", value: .string(service.name)),
             .init(key: "PreviousGood", value: target.map { JSONValue($0) } ?? .null),
         ]
-        response.rows = history.releases.reversed().map { release in
+        let releases = history.releases
+        let stack = service.stack.map { StackHistory(of: $0, in: snapshot.store) }
+        response.remarks = unpinnedRemarks(for: releases.map(\.spec))
+        response.rows = releases.reversed().map { release in
+            let start = release.startedAt ?? (release.number == 1 ? service.meta.createdAt : nil)
+            let time = start.map { snapshot.wallTime(of: $0).toTheSecond.rfc3339 }
+            let author =
+                release.author ?? (release.number == 1 ? stack?.creator(of: service.name) : nil)
             let image = release.spec.task.container.image
             let notes = [
                 release.number == history.current.number ? "current" : nil,
@@ -73,10 +85,15 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
                     "Release": JSONValue(release.number), "Image": .string(image),
                     "Outcome": .string(release.outcome.rawValue),
                     "Restores": release.restores.map { JSONValue($0) } ?? .null,
+                    "RolledBack": .bool(releases.isRolledBack(release)),
+                    "Time": time.map { .string($0) } ?? .null,
+                    "By": author.map { .string($0) } ?? .null,
+                    "Digest": release.spec.imageDigest.map { .string($0) } ?? .null,
                 ],
                 cells: [
                     .init("\(release.number)"), .init(ImageMessages.short(image)),
-                    release.outcome.cell,
+                    releases.outcomeCell(of: release), .init(time ?? "-"), .init(author ?? "-"),
+                    .init(release.spec.shortDigest),
                     .init(notes.compactMap(\.self).joined(separator: ", ")),
                 ]
             )
@@ -85,15 +102,28 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
     }
 }
 
-extension ReleaseOutcome {
-    fileprivate var cell: CommandReport.Cell {
-        switch self {
-        case .succeeded: .init(rawValue, .good)
-        case .failed: .init(rawValue, .bad)
-        case .incomplete: .init(rawValue, .warning)
-        case .inProgress, .unknown: .init(rawValue)
+extension Array where Element: HistoryEntry {
+    fileprivate func outcomeCell(of entry: Element) -> CommandReport.Cell {
+        let text = outcomeText(of: entry)
+        return switch entry.outcome {
+        case .succeeded: .init(text, isRolledBack(entry) ? .warning : .good)
+        case .failed: .init(text, .bad)
+        case .incomplete: .init(text, .warning)
+        case .inProgress, .unknown: .init(text)
         }
     }
+}
+
+extension ServiceSpec {
+    /// The digest with the 12 digits that docker shows.
+    fileprivate var shortDigest: String { imageDigest.map { String($0.prefix(19)) } ?? "none" }
+}
+
+private func unpinnedRemarks(for specs: [ServiceSpec]) -> [CommandReport.Cell] {
+    guard specs.contains(where: { $0.imageDigest == nil }) else { return [] }
+    return [
+        .init("A rollback to an image without a digest cannot guarantee the old build.", .warning)
+    ]
 }
 
 /// A stack's deployments as text or as JSON with the schema `skep.history/1`.
@@ -108,14 +138,22 @@ struct HistoryResponse {
             titles: ["DEPLOY", "TIME", "OUTCOME", "BY", "FILES", "MESSAGE"]
         )
         response.facts = [.init(key: "Stack", value: .string(stack))]
-        response.rows = records.reversed().map { record in
+        response.remarks = unpinnedRemarks(for: records.flatMap { $0.services ?? [] })
+        response.rows = records.enumerated().reversed().map { index, record in
             let time = record.moment.toTheSecond
+            let earlier = records[..<index].last?.specsByName ?? [:]
+            let images = (record.services ?? []).filter {
+                earlier[$0.name]?.isSameRelease(as: $0) != true
+            }.map {
+                "\($0.name): \(ImageMessages.short($0.task.container.image)), digest \($0.shortDigest)"
+            }
             return CommandReport.Row(
                 name: "\(record.number)",
                 json: [
                     "Deploy": .number("\(record.number)"), "Time": .string(time.rfc3339),
                     "By": .string(record.author), "Files": .array(record.files.map { .string($0) }),
                     "Message": .string(record.message), "Outcome": .string(record.outcome.rawValue),
+                    "RolledBack": .bool(records.isRolledBack(record)),
                     "Changes": .array(record.changes.map { .string($0) }),
                     "Images": .object(
                         (record.services ?? []).map {
@@ -124,11 +162,11 @@ struct HistoryResponse {
                     ),
                 ],
                 cells: [
-                    .init("\(record.number)"), .init(time.rfc3339), record.outcome.cell,
+                    .init("\(record.number)"), .init(time.rfc3339), records.outcomeCell(of: record),
                     .init(record.author),
                     .init(record.files.joined(separator: ", ")), .init(record.message),
                 ],
-                below: record.changes.map { .init("    \($0)", .dim) }
+                below: (record.changes + images).map { .init("    \($0)", .dim) }
             )
         }
         return response

@@ -116,10 +116,6 @@ struct RolloutResult: Sendable {
     }
 }
 
-extension ServiceWatch {
-    fileprivate var hasFailed: Bool { if case .failed = state { true } else { false } }
-}
-
 extension ServiceWatch.State {
     /// The state as a stable keyword for scripts, and its color.
     fileprivate var mark: (word: String, color: Ink.Color) {

@@ -25,6 +25,17 @@ struct RolloutWait: Sendable {
     /// The options for requests that carry specs from a stack file.
     var stackOptions = RequestOptions()
 
+    var automaticGates: [String] { gates.filter { $0 != RolloutOptions.manualGate } }
+
+    /// The conditions that this command's options add to a canary.
+    private var conditions: Set<CanaryCondition> {
+        var conditions: Set<CanaryCondition> = []
+        if !automaticGates.isEmpty { conditions.insert(.gates) }
+        if gates.contains(RolloutOptions.manualGate) { conditions.insert(.promotion) }
+        if probe?.hasLimit == true { conditions.insert(.probe) }
+        return conditions
+    }
+
     /// Waits until all services have converged, the rollout has failed or the timeout has expired.
     ///
     /// - Returns: the result of the rollout.
@@ -54,7 +65,13 @@ struct RolloutWait: Sendable {
         loop.interval = Self.interval
         loop.requestOptions = { $0.sendsStackSpecs ? stackOptions : RequestOptions() }
         loop.perform = { effect, _ in await runGates(effect) }
+        addConditions(to: &runner.operation.watch)
         loop.report = { runner, snapshot in
+            // Each wave has a new watch.
+            addConditions(to: &runner.operation.watch)
+            if runner.isAboutToSucceed, let reason = probe?.failure {
+                runner.operation.fail(reason)
+            }
             if let lost = snapshot.lostContact {
                 if !isLost { progress.note("the cluster is unreachable: \(lost.reason)") }
             } else {
@@ -80,11 +97,38 @@ struct RolloutWait: Sendable {
         return result
     }
 
+    private func addConditions(to watch: inout RolloutWatch) {
+        // A command that returns at the next step must not require its probe from later commands.
+        watch.canaries.conditions =
+            watch.stopsAtCanaryStep ? conditions.subtracting([.probe]) : conditions
+        watch.canaries.checksEveryStep = probe != nil
+    }
+
+    /// Checks a step, or returns `nil` if the canary needs gates or a probe that this command lacks.
     private func runGates(_ effect: OperationEffect) async -> OperationEffect.Result? {
-        let automatic = gates.filter { $0 != RolloutOptions.manualGate }
-        guard case .runGates(let step) = effect, !automatic.isEmpty else { return nil }
-        return await GateRunner.failure(of: automatic, step, progress).map { .failed($0) }
-            ?? .succeeded
+        let snapshot = await session.snapshot()
+        guard case .runGates(let step) = effect else { return nil }
+        let services = step.members.compactMap { snapshot.store.service(named: $0) }
+        guard let canary = Canary.all(of: services, in: snapshot.store, now: snapshot.now).first
+        else { return nil }
+        let missing = [
+            canary.conditions.contains(.gates) && automaticGates.isEmpty ? "--gate" : nil,
+            canary.conditions.contains(.probe) && probe == nil ? "--probe" : nil,
+        ].compactMap(\.self)
+        guard missing.isEmpty else {
+            if !canary.isManual {
+                progress.note(
+                    "step \(step.step + 1) waits for a skep that has \(missing.joined(separator: " and ")), or for a promotion"
+                )
+            }
+            return nil
+        }
+        var failure = await probe?.failure(testing: canary, now: snapshot.now)
+        if failure == nil {
+            failure = await GateRunner(canary: canary, session: session, progress: progress)
+                .failure(of: automaticGates)
+        }
+        return (failure ?? probe?.excess).map { .failed($0) } ?? .succeeded
     }
 
     /// Whether a service has a temporary update config, which skep must stay running to restore.

@@ -56,7 +56,10 @@ struct ServiceWork: Sendable {
                 }
             }
             do throws(EngineError) {
-                let outcome = try await session.performRecorded(command)
+                let outcome = try await session.performRecorded(
+                    command,
+                    isRollback: change.rollback != nil
+                )
                 for warning in outcome.warnings { progress.warn("\(service.name): \(warning)") }
                 return true
             } catch {
@@ -81,6 +84,7 @@ struct ServiceWork: Sendable {
             [rollback.headline.english]
             + changes.map { "  \($0.field) \($0.oldText) → \($0.newText)" }
         if !isChosen, let skipped = rollback.skippedText { lines.append(skipped.english) }
+        if let warning = rollback.unpinnedWarning { lines.append(warning.english) }
         for line in lines { progress.note("\(service.name): \(line)") }
     }
 

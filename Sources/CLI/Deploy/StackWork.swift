@@ -136,17 +136,18 @@ extension StackRecord {
             author: OperationOwner.currentAuthor,
             files: request.files,
             message: message,
-            changes: StackPlan(request, in: store).items.filter(\.isSent).map(\.markedText)
+            changes: StackPlan(request, in: store).items.filter(\.isRecorded).map(\.markedText)
         )
     }
 }
 
 extension StackPlan.Item {
-    /// Whether the deployment sends a request for this item.
-    var isSent: Bool {
+    /// Whether the item is a change for the history, which a timer's new credentials must not fill.
+    fileprivate var isRecorded: Bool {
         switch change {
-        case .unchanged, .fixed, .unreadable, .leftOver(isPruned: false), .refused: false
-        case .add, .succeed, .change, .credentials, .resume, .leftOver: true
+        case .unchanged, .credentials, .fixed, .unreadable, .leftOver(isPruned: false), .refused:
+            false
+        case .add, .succeed, .change, .resume, .leftOver: true
         }
     }
 }

@@ -26,7 +26,7 @@ extension StackWork {
         plan.isAtomic = request.rollout.isAtomic
         plan.sendsRegistryAuth = request.options.sendsRegistryAuth
         plan.allowsNoEligibleNode = wait.allowsNoEligibleNode
-        plan.hasGates = !wait.gates.isEmpty
+        plan.hasGates = !wait.automaticGates.isEmpty
         plan.accepted = request.rollout.accepted.map(\.description)
         plan.message = note.message
         plan.files = note.files

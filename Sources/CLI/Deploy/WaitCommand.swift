@@ -4,6 +4,7 @@ import ClusterSession
 import Operations
 import Reports
 import SwarmModel
+import SwarmStore
 
 /// `skep wait SERVICE|STACK…`: waits for the latest update to finish.
 struct WaitCommand: AsyncParsableCommand {
@@ -42,6 +43,9 @@ struct WaitCommand: AsyncParsableCommand {
             )
             var wait = wait
             wait.gates = gates.gates
+            if !gates.gates.isEmpty, services.allSatisfy({ $0.spec.canary == nil }) {
+                progress.warn("no canary is in progress, so the gates do not run")
+            }
             return try output.finish(try await wait.wait(for: watch), after: progress)
         }
     }

@@ -20,7 +20,7 @@ struct ChildCommand: Sendable {
 
     /// Runs the program.
     ///
-    /// If the task is canceled, the program receives SIGTERM.
+    /// If the task is canceled, the program and its children receive SIGTERM.
     ///
     /// - Returns: the exit code, or 128 plus the signal number if a signal terminated the program.
     /// - Throws: ``SpawnedProcess/StartError``, or an error if the time limit is exceeded.
@@ -44,11 +44,11 @@ struct ChildCommand: Sendable {
         while true {
             if let exitCode = process.exitCode() { return exitCode }
             guard (try? await Task.sleep(for: Self.pause)) != nil else {
-                await process.stop(within: Self.gracePeriod)
+                await process.stopWithChildren(within: Self.gracePeriod)
                 throw CancellationError()
             }
             if let limit, ContinuousClock.now - start > limit {
-                await process.stop(within: Self.gracePeriod)
+                await process.stopWithChildren(within: Self.gracePeriod)
                 throw Failure("\(arguments[0]) timed out after \(GoDuration.format(limit))")
             }
         }
@@ -60,7 +60,9 @@ struct ChildCommand: Sendable {
         return try SpawnedProcess(
             arguments,
             environment: ProcessInfo.processInfo.environment.merging(variables) { $1 },
-            streams: [file.map { fileno($0) }, output, output].compactMap(\.self)
+            streams: [file.map { fileno($0) }, output, output].compactMap(\.self),
+            // A command that can read the terminal must stay in the foreground process group.
+            group: input == nil ? .inherited : .session
         )
     }
 

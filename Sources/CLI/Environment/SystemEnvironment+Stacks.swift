@@ -46,7 +46,7 @@ extension SystemEnvironment {
         else {
             throw EngineError(status: 409, message: "the plan has expired: run the command again")
         }
-        return StackDryRun(request)
+        return try StackDryRun(checkingImagesOf: request)
     }
 
     func deployStack(

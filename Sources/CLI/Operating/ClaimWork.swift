@@ -63,7 +63,14 @@ struct ClaimWork: Sendable {
             guard claim.state != .paused else {
                 throw Failure("\(claim.name) waits for a promotion. \(claim.remedy)")
             }
-            try requireGates(gates, isNeeded: service?.spec.canary?.plan.hasGates == true)
+            let conditions =
+                service.flatMap { Canary(of: $0, in: store, now: snapshot.now) }?.conditions ?? []
+            guard !conditions.contains(.probe) else {
+                throw Failure(
+                    "\(claim.name) has a probe, which is not stored in the swarm. Continue it with skep wait \(claim.subject) --probe URL --max-errors COUNT."
+                )
+            }
+            try requireGates(gates, isNeeded: conditions.contains(.gates))
             return Next(wait, serviceName)
         case .pause: return Next(["rollout", "resume"], serviceName)
         case .rollout: return Next(wait, serviceName)

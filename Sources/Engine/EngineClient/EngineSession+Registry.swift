@@ -1,5 +1,6 @@
 package import ClusterSession
 package import SwarmModel
+import SwarmStore
 
 // Resolves the digest of a service's image and attaches registry credentials.
 extension EngineSession {
@@ -102,10 +103,15 @@ extension EngineSession {
             do throws(EngineError) {
                 resolved = try await resolve(image, as: credentials)
             } catch {
-                resolved = ResolvedImage(reference: image.familiar)
+                // A node that pulled an image by digest has no tag for it, and needs the registry to get one.
+                let service = await snapshot().store.service(named: spec["Name"]?.text ?? "")
+                let running = service?.spec.task.container.image ?? ""
+                let isPinned = running.hasPrefix(image.familiar + "@")
+                resolved = ResolvedImage(reference: isPinned ? running : image.familiar)
+                let result =
+                    isPinned ? "the service keeps its digest" : "nodes may run different versions"
                 warnings.append(
-                    "cannot resolve \(image.familiar) to a digest, so nodes may run different "
-                        + "versions (\(error.message))"
+                    "cannot resolve \(image.familiar) to a digest, so \(result) (\(error.message))"
                 )
             }
         }

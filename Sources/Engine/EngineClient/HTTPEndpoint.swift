@@ -1,5 +1,8 @@
 import FoundationEssentials
+import Glibc
+import NIOCore
 import NIOHTTP1
+import NIOPosix
 import TLS
 
 /// An `http://` or `https://` URL that the user has named.
@@ -11,6 +14,8 @@ package struct HTTPEndpoint: Sendable {
     /// The host and port, without the path, which may contain a secret.
     package let location: String
     package let port: Int
+    /// A loopback port to connect to instead of the host, such as that of a port forward.
+    package var localPort: Int?
     private let host: String
     private let target: String
     private let security: TLSContext?
@@ -56,12 +61,38 @@ package struct HTTPEndpoint: Sendable {
     }
 
     /// Returns a new connection pool, which does not retry requests.
-    func connections() -> HTTPConnections {
-        let transport = EngineTransport(
-            location: .host(host, port: port),
-            security: security.map { EngineTransport.Security(context: $0, host: host) }
-        )
-        return HTTPConnections(retries: false) { prepare in try await transport.connect(prepare) }
+    ///
+    /// An ingress port accepts IPv6 connections and never responds on them (moby#53091), so a client
+    /// of a service needs `prefersIPv4`.
+    func connections(prefersIPv4: Bool = false) -> HTTPConnections {
+        let security = security.map { EngineTransport.Security(context: $0, host: host) }
+        return HTTPConnections(retries: false) { prepare in
+            func connect(_ host: String, _ port: Int) async throws -> any Channel {
+                try await EngineTransport(location: .host(host, port: port), security: security)
+                    .connect(prepare)
+            }
+            if let localPort { return try await connect("127.0.0.1", localPort) }
+            for address in prefersIPv4 ? await Self.ipv4Addresses(of: host) : [] {
+                if let channel = try? await connect(address, port) { return channel }
+                try Task.checkCancellation()
+            }
+            return try await connect(host, port)
+        }
+    }
+
+    private static func ipv4Addresses(of host: String) async -> [String] {
+        let addresses = try? await NIOThreadPool.singleton.runIfActive { () -> [String] in
+            var (hints, list) = (addrinfo(), UnsafeMutablePointer<addrinfo>?.none)
+            (hints.ai_family, hints.ai_socktype) = (AF_INET, Int32(SOCK_STREAM.rawValue))
+            guard getaddrinfo(host, nil, &hints, &list) == 0, let first = list else { return [] }
+            defer { freeaddrinfo(first) }
+            return sequence(first: first) { $0.pointee.ai_next }.compactMap {
+                $0.pointee.ai_addr.withMemoryRebound(to: sockaddr_in.self, capacity: 1) {
+                    SocketAddress($0.pointee).ipAddress
+                }
+            }
+        }
+        return (addresses ?? []).filter { $0 != host }
     }
 
     func head(_ method: HTTPMethod, _ headers: HTTPHeaders) -> HTTPRequestHead {

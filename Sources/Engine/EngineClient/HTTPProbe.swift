@@ -21,11 +21,11 @@ package final class HTTPProbe: Sendable {
 
     package init(_ endpoint: HTTPEndpoint) {
         self.endpoint = endpoint
-        keptAlive = endpoint.connections()
+        keptAlive = endpoint.connections(prefersIPv4: true)
     }
 
     package func get(keepsAlive: Bool) async -> Outcome {
-        let connections = keepsAlive ? keptAlive : endpoint.connections()
+        let connections = keepsAlive ? keptAlive : endpoint.connections(prefersIPv4: true)
         let outcome = await withTaskGroup(of: Outcome.self) { group in
             group.addTask { await self.get(on: connections, keepsAlive: keepsAlive) }
             group.addTask {

@@ -18,6 +18,7 @@ package final class Prober: Sendable {
         let latency: Duration
         let isKeptAlive: Bool
         let failure: ProbeSample.Failure?
+        let reason: String?
     }
 
     private static let reportInterval = Duration.milliseconds(250)
@@ -74,17 +75,16 @@ package final class Prober: Sendable {
 
     private func request(keepsAlive: Bool) async {
         let sent = ContinuousClock.now
-        var (failure, isKeptAlive) = (ProbeSample.Failure?.none, false)
+        var (failure, reason, isKeptAlive) = (ProbeSample.Failure?.none, String?.none, false)
         switch target {
         case .url(let probe):
             isKeptAlive = keepsAlive
-            failure =
-                switch await probe.get(keepsAlive: keepsAlive) {
-                case .status(let status): status < 400 ? nil : .status(status)
-                case .unreachable: .refused
-                case .broken: .reset
-                case .timeout: .timeout
-                }
+            switch await probe.get(keepsAlive: keepsAlive) {
+            case .status(let status): failure = status < 400 ? nil : .status(status)
+            case .unreachable(let text): (failure, reason) = (.refused, text)
+            case .broken(let text): (failure, reason) = (.reset, text)
+            case .timeout: failure = .timeout
+            }
         case .simulated(let pages, let port):
             guard await !session.snapshot().clock.isPaused else { return }
             let (page, problem) = await pages.response("/", at: port)
@@ -96,7 +96,8 @@ package final class Prober: Sendable {
             sent: sent,
             latency: .now - sent,
             isKeptAlive: isKeptAlive,
-            failure: failure
+            failure: failure,
+            reason: reason
         )
         results.withLock { $0.append(result) }
     }
@@ -111,7 +112,8 @@ package final class Prober: Sendable {
                 sent: end - result.latency,
                 latency: result.latency,
                 isKeptAlive: result.isKeptAlive,
-                failure: result.failure
+                failure: result.failure,
+                reason: result.reason
             )
         }
         state.withLock { $0.record(samples, in: snapshot.store, now: snapshot.now) }

@@ -10,12 +10,17 @@ extension ClusterSession {
     /// - Throws: ``EngineError/calledOff`` if the task is canceled.
     package func performUnlessCalledOff(
         _ command: ClusterCommand,
-        options: RequestOptions = RequestOptions()
+        options: RequestOptions = RequestOptions(),
+        isRollback: Bool = false
     ) async throws(EngineError) -> CommandOutcome {
         let (responses, feed) = AsyncStream.makeStream(of: Result<CommandOutcome, EngineError>.self)
         let asking = Task {
             do throws(EngineError) {
-                feed.yield(.success(try await performRecorded(command, options: options)))
+                feed.yield(
+                    .success(
+                        try await performRecorded(command, options: options, isRollback: isRollback)
+                    )
+                )
             } catch {
                 feed.yield(.failure(error))
             }

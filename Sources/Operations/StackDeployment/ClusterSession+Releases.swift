@@ -2,14 +2,31 @@ import Basics
 package import ClusterSession
 import Operations
 package import SwarmModel
+import Synchronization
+
+/// The user that this process records as the author of its releases.
+package enum ReleaseAuthor {
+    private static let lookup = Mutex<(@Sendable () -> String)?>(nil)
+
+    /// Sets the lookup, which runs only when a service is changed.
+    package static func use(_ author: @escaping @Sendable () -> String) {
+        lookup.withLock { $0 = author }
+    }
+
+    fileprivate static var current: String? { lookup.withLock { $0 }?() }
+}
 
 extension ClusterSession {
     /// Sends a command and updates the stored history of the service's releases.
+    ///
+    /// `isRollback` is needed only for a rollback that looks like an ordinary update.
     package func performRecorded(
         _ command: ClusterCommand,
-        options: RequestOptions = RequestOptions()
+        options: RequestOptions = RequestOptions(),
+        isRollback: Bool = false
     ) async throws(EngineError) -> CommandOutcome {
-        try await recordingReleases(around: command) { () async throws(EngineError) in
+        try await recordingReleases(around: command, isRollback: isRollback) {
+            () async throws(EngineError) in
             try await perform(command, options: options)
         }
     }
@@ -38,10 +55,17 @@ extension ClusterSession {
     /// The change is sent even if the record cannot be written, because it may be urgent.
     private func recordingReleases(
         around command: ClusterCommand,
+        isRollback: Bool = false,
         _ send: () async throws(EngineError) -> CommandOutcome
     ) async throws(EngineError) -> CommandOutcome {
         let snapshot = await snapshot()
-        let bookkeeping = ReleaseBookkeeping(around: command, in: snapshot.store, now: snapshot.now)
+        let bookkeeping = ReleaseBookkeeping(
+            around: command,
+            isRollback: isRollback,
+            by: ReleaseAuthor.current,
+            in: snapshot.store,
+            now: snapshot.now
+        )
         var writeError: EngineError?
         do throws(EngineError) {
             if let write = bookkeeping.write { _ = try await perform(write) }

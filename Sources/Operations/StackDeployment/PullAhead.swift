@@ -1,5 +1,6 @@
 package import Basics
 import Compose
+import Operations
 package import SwarmModel
 package import SwarmStore
 
@@ -21,7 +22,9 @@ package struct PullAhead: Sendable {
             let desired: ServiceSpec
             switch step.command {
             case .createService(let spec): desired = spec
-            case .updateService(let id, _, let spec):
+            case .updateService(let id, _, let marked):
+                // A canary can defer the new image until its last step.
+                let spec = marked.canary == nil ? marked : marked.withoutMarker
                 if store.service(id)?.spec.task.container.image == spec.task.container.image {
                     continue
                 }

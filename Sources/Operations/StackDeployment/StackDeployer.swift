@@ -84,7 +84,7 @@ package struct StackDeployer: Sendable {
     ) {
         for note in steps.rolloutNotes(for: services) {
             switch note {
-            case .endsCanary, .hazard: report(.warning(note.line.text))
+            case .lastStep, .endsCanary, .hazard: report(.warning(note.line.text))
             default: break
             }
         }
@@ -213,23 +213,41 @@ private struct StackRun {
         var command = await renewed(command)
         while true {
             do throws(EngineError) {
-                return try await session.performUnlessCalledOff(command, options: options)
+                return try await session.performUnlessCalledOff(
+                    command,
+                    options: options,
+                    isRollback: request.record != nil
+                )
             } catch {
-                let next = await renewed(command)
-                guard error == .outOfSequence, next != command else { throw error }
+                guard error == .outOfSequence, let next = await retry(of: command) else {
+                    throw error
+                }
                 command = next
             }
         }
+    }
+
+    /// Waits until the snapshot has the version that the engine has, and returns the command for it.
+    private func retry(of command: ClusterCommand) async -> ClusterCommand? {
+        guard case .updateService(let id, let version, _) = command else { return nil }
+        for _ in 0..<40 where await session.snapshot().store.service(id)?.meta.version == version {
+            guard (try? await Task.sleep(for: .milliseconds(50))) != nil else { return nil }
+        }
+        let next = await renewed(command)
+        return next == command ? nil : next
     }
 
     /// Returns the command with the service's current version, unless another client changed the
     /// spec.
     ///
     /// The swarm increments the version whenever it writes the status of the service's last update.
+    /// Its automatic rollback can also coincide with an undo, which then still applies.
     private func renewed(_ command: ClusterCommand) async -> ClusterCommand {
         guard case .updateService(let id, _, let spec) = command,
             let service = await session.snapshot().store.service(id),
             service.spec == planned.service(id)?.spec
+                || request.record != nil && service.isRolledBackBySwarm
+                    && service.spec == planned.service(id)?.previousSpec
         else { return command }
         return .updateService(id, version: service.meta.version, spec: spec)
     }

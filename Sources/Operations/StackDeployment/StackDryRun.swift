@@ -27,6 +27,14 @@ package struct StackDryRun: ForecastScript {
         self.init(try StackRequest(stack, as: name))
     }
 
+    /// Throws if an image is missing, because a forecast assumes that every image can be pulled.
+    package init(checkingImagesOf request: StackRequest) throws(EngineError) {
+        if let reason = request.facts.missingImages {
+            throw EngineError(status: 404, message: reason)
+        }
+        self.init(request)
+    }
+
     package mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
         request.facts.now = now
         begin(store)

@@ -18,11 +18,18 @@ package struct StackHistory: Sendable {
     package let stack: String
     /// The records, oldest first.
     package let records: [StackRecord]
+    /// The cluster time at which each record was written, by number.
+    private var times: [Int: Moment] = [:]
 
     package init(of stack: String, in store: Store) {
         self.stack = stack
-        records = store.configs.filter { $0.stack == stack }.compactMap { StackRecord($0) }
-            .sorted { $0.number < $1.number }
+        var records: [StackRecord] = []
+        for config in store.configs where config.stack == stack {
+            guard let record = StackRecord(config, in: store) else { continue }
+            records.append(record)
+            times[record.number] = config.meta.createdAt
+        }
+        self.records = records.sorted { $0.number < $1.number }
     }
 
     package func record(_ number: Int) -> StackRecord? { records.first { $0.number == number } }
@@ -30,15 +37,19 @@ package struct StackHistory: Sendable {
     /// Returns the records, with each missing outcome derived from the release history of the
     /// deployed services.
     package func evaluated(in store: Store, now: Moment) -> [StackRecord] {
-        var histories: [String: ReleaseHistory] = [:]
-        for service in store.services where service.stack == stack {
-            histories[service.name] = ReleaseHistory(of: service, in: store, now: now)
-        }
-        return records.map { record in
+        evaluated(with: releases(in: store, now: now))
+    }
+
+    func releases(in store: Store, now: Moment) -> StackReleases {
+        StackReleases(of: stack, recordedAt: times, in: store, now: now)
+    }
+
+    func evaluated(with releases: StackReleases) -> [StackRecord] {
+        records.map { record in
             guard record.outcome == .unknown else { return record }
             var record = record
-            let outcomes = (record.services ?? []).compactMap {
-                histories[$0.name]?.outcome(of: $0)
+            let outcomes = (record.services ?? []).filter(releases.exists).map {
+                releases.release(of: $0, in: record)?.outcome ?? .unknown
             }
             let worstFirst: [ReleaseOutcome] = [.failed, .incomplete, .inProgress, .succeeded]
             record.outcome = worstFirst.first(where: outcomes.contains) ?? .unknown
@@ -53,10 +64,9 @@ package struct StackHistory: Sendable {
         }
     }
 
-    /// Returns the deployment that an undo restores: the newest one that differs from the latest
-    /// and whose outcome is succeeded or unknown.
-    package func previousGood(in store: Store, now: Moment) -> StackRecord? {
-        evaluated(in: store, now: now).previousGood { $0.services != records.last?.services }
+    /// Returns the user whose deployment created a service.
+    package func creator(of service: String) -> String? {
+        records.last { $0.changes.contains("+ service \(service)") }?.author
     }
 
     /// Stores the final outcomes of deployments, before the next deployment overwrites the service
@@ -96,20 +106,23 @@ package struct StackHistory: Sendable {
         in session: any ClusterSession,
         beforeRetry: (EngineError) async -> Bool = { _ in await waitBeforeRetry() }
     ) async throws(EngineError) -> StackRecord? {
-        let store = await session.snapshot().store
+        let snapshot = await session.snapshot()
+        let store = snapshot.store
         let history = StackHistory(of: stack, in: store)
         var record = record
-        let services = StackContents(of: stack, in: store).services
-        record.services = services.map(\.userSpec)
+        let services = services(of: stack, in: store)
+        record.services = services
         if record.changes.isEmpty, history.records.last?.services == record.services { return nil }
-        for id in services.flatMap({ $0.spec.task.networks.map(\.target) }) {
+        for id in services.flatMap({ $0.task.networks.map(\.target) }) {
             record.networks["\(id)"] = store.network(id)?.name
         }
         record.number = history.nextNumber
         var (retries, mayExist) = (0, false)
         while true {
             do throws(EngineError) {
-                _ = try await session.perform(.createConfig(record.config(of: stack)))
+                let (config, parts) = record.configs(of: stack)
+                for part in parts { try await create(part, in: session) }
+                _ = try await session.perform(.createConfig(config))
                 break
             } catch {
                 if error.isTransient {
@@ -127,13 +140,49 @@ package struct StackHistory: Sendable {
                 (record.number, mayExist) = (record.number + 1, false)
             }
         }
-        for config in store.configs where config.stack == stack {
-            guard let old = StackRecord(config), old.number <= record.number - length else {
-                continue
-            }
+        for config in history.obsoleteConfigs(after: record.number, in: snapshot) {
             _ = try? await session.perform(.removeConfig(config.id))
         }
         return record
+    }
+
+    /// The specs to record, without the services that a canary removes after its last step.
+    static func services(of stack: String, in store: Store) -> [ServiceSpec] {
+        let services = StackContents(of: stack, in: store).services
+        let pruned = Set(services.flatMap { $0.spec.canary?.deployment?.pruned ?? [] })
+        return services.filter { !pruned.contains($0.name) }.map(\.userSpec)
+    }
+
+    /// Creates a part of a record, unless an earlier attempt has created it.
+    private static func create(_ part: ConfigSpec, in session: any ClusterSession)
+        async throws(EngineError)
+    {
+        do throws(EngineError) {
+            _ = try await session.perform(.createConfig(part))
+        } catch {
+            if error.status != 409 { throw error }
+        }
+    }
+
+    /// The records that a new one pushes out, and the parts that no remaining record needs.
+    private func obsoleteConfigs(after number: Int, in snapshot: ClusterSnapshot) -> [Config] {
+        let store = snapshot.store
+        func configs(isKept: Bool) -> [Config] {
+            records.filter { ($0.number > number - Self.length) == isKept }
+                .compactMap { store.config(named: StackRecord.name($0.number, of: stack)) }
+        }
+        let old = configs(isKept: false)
+        let parts = store.configs.filter { $0.stack == stack && StackRecord.isPart($0) }
+        guard !parts.isEmpty else { return old }
+        let (kept, freed) = (
+            configs(isKept: true).flatMap(StackRecord.parts), old.flatMap(StackRecord.parts)
+        )
+        // Another skep may be about to write the record of a new part.
+        return old
+            + parts.filter {
+                freed.contains($0.name)
+                    || !kept.contains($0.name) && snapshot.now - $0.meta.createdAt > .seconds(3_600)
+            }
     }
 
     /// Waits for a second, and returns false if the task is canceled.

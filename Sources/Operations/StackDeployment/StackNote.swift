@@ -1,5 +1,7 @@
+import Basics
 import ClusterSession
 import Compose
+import Localization
 package import Operations
 import SwarmModel
 
@@ -15,6 +17,8 @@ package enum StackNote: Hashable, Sendable {
     case shortMonitor(service: String, monitor: Duration, needed: Duration)
     case wave(Int, services: [String])
     case canary(service: String, steps: String)
+    /// The service has a canary's marker, but gets its changes only at the last step.
+    case lastStep(service: String, isGlobal: Bool)
     /// The deployment gives all tasks the release of an unfinished canary.
     case endsCanary(service: String)
     /// A warning that concerns another operation or the service's data.
@@ -41,22 +45,35 @@ package enum StackNote: Hashable, Sendable {
 
 extension StackSteps {
     /// The warnings from registry lookups: one for all failures, and one for each moved tag.
-    var notes: [StackNote] { (failedLookups.map { [.unknown($0)] } ?? []) + movedTags }
+    var notes: [StackNote] {
+        let images = unresolvedImages
+        return [missingImages(among: images), failedLookups(among: images)].compactMap {
+            $0.map(StackNote.unknown)
+        } + movedTags
+    }
+
+    /// The images without a digest that new and changed services get after a failed lookup.
+    var unresolvedImages: Set<String> {
+        guard request.facts.images.values.contains(where: \.isFailure) else { return [] }
+        let changed = services(resolver: nil).filter { $0.item.change != .credentials }
+        return Set(changed.compactMap { $0.command?.spec?.withoutMarker.task.container.image })
+            .filter { request.facts.images[$0]?.isFailure == true }
+    }
+
+    func missingImages(among images: Set<String>) -> String? {
+        let missing = images.filter { request.facts.images[$0] == .missing }.sorted()
+        guard !missing.isEmpty else { return nil }
+        return
+            "the registry does not have \(Amount.list(missing)), so tasks fail on every node that has no local copy"
+    }
 
     /// The warning about the unresolved images of new and changed services.
-    private var failedLookups: String? {
-        var reasons: [String: String] = [:]
-        for case (let image, .unknown(let reason)) in request.facts.images {
-            reasons[image] = reason
+    private func failedLookups(among images: Set<String>) -> String? {
+        var failed: [String: String] = [:]
+        for case (let image, .unknown(let reason)) in request.facts.images
+        where images.contains(image) {
+            failed[image] = reason
         }
-        guard !reasons.isEmpty else { return nil }
-        let items = services(resolver: nil).map(\.item)
-        let changed = Set(
-            items.filter { ![.unchanged, .credentials].contains($0.change) }.map(\.name)
-        )
-        let specs = (try? request.stack.serviceSpecs(of: name, resolver: planned)) ?? []
-        let images = Set(specs.filter { changed.contains($0.name) }.map(\.task.container.image))
-        let failed = reasons.filter { images.contains($0.key) }
         guard let (image, reason) = failed.min(by: { $0.key < $1.key }) else { return nil }
         return failed.count == 1
             ? "cannot resolve \(image) to a digest, so nodes may run different versions (\(reason))"
@@ -73,11 +90,20 @@ extension StackSteps {
         }
         return request.facts.images.sorted { $0.key < $1.key }.compactMap { image, response in
             switch response {
-            case .unknown, .unregistered: return nil
+            case .unknown, .missing, .unregistered: return nil
             case .resolved(let resolved):
                 let isMoved = pinned[image]?.contains { $0 != resolved.reference } ?? false
                 return isMoved ? .moved(image) : nil
             }
+        }
+    }
+}
+
+extension ImageResponse {
+    fileprivate var isFailure: Bool {
+        switch self {
+        case .unknown, .missing: true
+        case .resolved, .unregistered: false
         }
     }
 }

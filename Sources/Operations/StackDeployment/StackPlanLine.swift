@@ -59,6 +59,14 @@ extension StackNote {
                 kind: nil,
                 values: [service, steps]
             )
+        case .lastStep(let service, let isGlobal):
+            StackPlanLine(
+                message: isGlobal
+                    ? "%@: updated only at the last step, because Swarm cannot hold the update of a global service"
+                    : "%@: changed only at the last step of the canary",
+                kind: nil,
+                values: [service]
+            )
         case .endsCanary(let service):
             StackPlanLine(
                 message: "%@: its canary ends, and all tasks get the new release",

@@ -1,6 +1,7 @@
 package import Basics
 package import Operations
 package import SwarmModel
+import SwarmStore
 
 /// The record of one stack deployment, stored in the swarm as a config of the stack.
 ///
@@ -9,8 +10,10 @@ package import SwarmModel
 package struct StackRecord: HistoryEntry, Hashable, Sendable {
     /// The label that distinguishes records from the stack's own configs.
     ///
-    /// Its value is the record number.
+    /// Its value is the record number, or ``partValue``.
     package static let label = "skep.deploy"
+    /// Identifies a config that has a part of the specs of a large record.
+    private static let partValue = "part"
     /// The label that holds the deployment's outcome.
     ///
     /// It is added when the next deployment starts, and is a label because a config's data is
@@ -18,8 +21,9 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
     static let outcomeLabel = "skep.deploy.outcome"
     /// The newest record format that skep reads and writes.
     private static let version = 1
-    /// The maximum size of a record in bytes: half of the limit for a config, because managers keep
-    /// all configs in memory.
+    /// The maximum size of a config in bytes.
+    ///
+    /// Swarm rejects more than 500 KiB before Docker 24.
     private static let sizeMaximum = 500_000
     private static let changesMaximum = 40
     private static let lineMaximum = 300
@@ -34,8 +38,7 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
     package var message: String
     /// The changes, one per line.
     package var changes: [String]
-    /// All services after the deployment, or `nil` if they were too large to store or use a newer
-    /// format.
+    /// All services after the deployment, or `nil` if they were not stored or use a newer format.
     package var services: [ServiceSpec]?
     /// The stored outcome.
     ///
@@ -77,7 +80,7 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
 
 extension StackRecord {
     /// Decodes a record from a config, or returns `nil` if the config is not a record.
-    init?(_ config: Config) {
+    init?(_ config: Config, in store: Store) {
         guard let number = config.spec.labels[Self.label].flatMap({ Int($0) }),
             let json = try? JSONValue(bytes: config.spec.data),
             let moment = json["Time"]?.text.flatMap({ WallTime(rfc3339: $0) })
@@ -94,15 +97,24 @@ extension StackRecord {
         )
         guard hasValidNumber else { return nil }
         outcome = config.spec.labels[Self.outcomeLabel].flatMap(ReleaseOutcome.init) ?? .unknown
-        guard json["Version"]?.integer == Int64(Self.version), let specs = json["Services"] else {
-            return
-        }
+        guard json["Version"]?.integer == Int64(Self.version) else { return }
+        let parts = texts("Parts").uniqued().flatMap { store.config(named: $0)?.spec.data ?? [] }
+        guard let whole = parts.isEmpty ? json : try? JSONValue(bytes: parts),
+            let specs = whole["Services"]
+        else { return }
         services = try? specs.elements.map { try $0.decoded(ServiceSpec.self) }
-        for member in json["Networks"]?.members ?? [] { networks[member.key] = member.value.text }
+        for member in whole["Networks"]?.members ?? [] { networks[member.key] = member.value.text }
     }
 
-    /// Returns the config that stores the record.
-    func config(of stack: String) -> ConfigSpec {
+    static func isPart(_ config: Config) -> Bool { config.spec.labels[label] == partValue }
+
+    /// The names of the parts that a record's config refers to.
+    static func parts(of config: Config) -> [String] {
+        (try? JSONValue(bytes: config.spec.data))?["Parts"]?.elements.compactMap(\.text) ?? []
+    }
+
+    /// Returns the config that stores the record, and the configs with its specs if they do not fit.
+    func configs(of stack: String) -> (record: ConfigSpec, parts: [ConfigSpec]) {
         var record = self
         record.changes = changes.prefix(Self.changesMaximum).map {
             $0.count > Self.lineMaximum ? $0.prefix(Self.lineMaximum) + "…" : $0
@@ -110,16 +122,28 @@ extension StackRecord {
         if changes.count > Self.changesMaximum {
             record.changes.append("and \(changes.count - Self.changesMaximum) more")
         }
-        var data = record.data
-        if data.count > Self.sizeMaximum {
-            record.services = nil
-            data = record.data
+        func config(_ name: String, _ value: String, _ data: [UInt8]) -> ConfigSpec {
+            ConfigSpec(
+                name: name,
+                labels: [StackLabel.namespace: stack, Self.label: value],
+                data: data
+            )
         }
-        return ConfigSpec(
-            name: Self.name(number, of: stack),
-            labels: [StackLabel.namespace: stack, Self.label: "\(number)"],
-            data: data
-        )
+        let (name, whole) = (Self.name(number, of: stack), record.data())
+        guard whole.count > Self.sizeMaximum else { return (config(name, "\(number)", whole), []) }
+        // The number can still change, so the time makes the names unique.
+        let prefix = "\(stack.prefix(36))_deploy.\(String(moment.nanoseconds, radix: 36))"
+        let parts = stride(from: 0, to: whole.count, by: Self.sizeMaximum).enumerated().map {
+            index,
+            start in
+            config(
+                "\(prefix).\(index + 1)",
+                Self.partValue,
+                Array(whole[start...].prefix(Self.sizeMaximum))
+            )
+        }
+        record.services = nil
+        return (config(name, "\(number)", record.data(parts: parts.map(\.name))), parts)
     }
 
     /// Returns a name such as `web_deploy.7`, within the 64-character limit.
@@ -127,7 +151,7 @@ extension StackRecord {
         "\(stack.prefix(48))_deploy.\(number)"
     }
 
-    private var data: [UInt8] {
+    private func data(parts: [String] = []) -> [UInt8] {
         var members: [JSONValue.Member] = [
             .init(key: "Version", value: .number("\(Self.version)")),
             .init(key: "Time", value: .string(moment.rfc3339)),
@@ -136,6 +160,9 @@ extension StackRecord {
             .init(key: "Message", value: .string(message)),
             .init(key: "Changes", value: .array(changes.map { .string($0) })),
         ]
+        if !parts.isEmpty {
+            members.append(.init(key: "Parts", value: .array(parts.map { .string($0) })))
+        }
         if let specs = try? services?.map({ try JSONValue(encoding: $0) }) {
             members.append(.init(key: "Services", value: .array(specs)))
             let pairs = networks.sorted { $0.key < $1.key }

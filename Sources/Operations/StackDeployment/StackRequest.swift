@@ -61,6 +61,8 @@ package struct StackRequest: Hashable, Sendable {
             }
             return await group.reduce(into: responses) { $0[$1.0] = $1.1 }
         }
+        let steps = StackSteps(request, in: store)
+        request.facts.missingImages = steps.missingImages(among: steps.unresolvedImages)
         return request
     }
 
@@ -83,9 +85,10 @@ package struct StackRequest: Hashable, Sendable {
             || specs?.contains { $0.labels[CanaryPlan.stepsLabel] != nil } ?? true
     }
 
-    /// The services that a deployment would remove.
+    /// The services that a deployment would remove, except after the last step of a canary.
     package func pruned(in store: Store) -> [ServiceID] {
-        options.prune ? StackSteps(self, in: store).prunable.map(\.id) : []
+        let steps = StackSteps(self, in: store)
+        return steps.prunesAtOnce ? steps.prunable.map(\.id) : []
     }
 
     /// Adds a service's location in the Compose files to an error.
@@ -138,6 +141,8 @@ struct StackFacts: Hashable, Sendable {
     var contents: [SecretID: Bool] = [:]
     /// The registry lookup results, by image and tag.
     var images: [String: ImageResponse] = [:]
+    /// The warning about the new images that their registries do not have.
+    var missingImages: String?
 }
 
 /// The result of resolving an image tag.
@@ -147,6 +152,8 @@ enum ImageResponse: Hashable, Sendable {
     ///
     /// Carries the engine's error.
     case unknown(String)
+    /// The registry responded that it has no such tag or digest.
+    case missing
     /// The cluster does not use registries.
     case unregistered
 
@@ -155,7 +162,11 @@ enum ImageResponse: Hashable, Sendable {
             let found = try await session.resolveImage(image, options: options)
             self = found.map { .resolved($0) } ?? .unregistered
         } catch {
-            self = .unknown(error.message)
+            // Engines pass on the registry's MANIFEST_UNKNOWN or NAME_UNKNOWN with varying status codes.
+            let isMissing = ["manifest unknown", "name unknown"].contains(
+                where: error.message.contains
+            )
+            self = isMissing ? .missing : .unknown(error.message)
         }
     }
 }

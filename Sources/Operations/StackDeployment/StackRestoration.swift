@@ -1,6 +1,8 @@
 import Basics
 import ClusterSession
 import Compose
+import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -44,52 +46,33 @@ extension StackRequest {
 }
 
 extension StackSteps {
-    /// One failing step for each secret, config or network that the restored services need but that
-    /// no longer exists.
-    var missingObjects: [Step] {
-        guard let record = request.record, let specs = record.services else { return [] }
-        var missing: [(StackPlan.Kind, String)] = []
-        for spec in specs {
-            let container = spec.task.container
-            missing += container.secrets.filter { store.secret(named: $0.name) == nil }
-                .map { (.secret, $0.name) }
-            missing += container.configs.filter { store.config(named: $0.name) == nil }
-                .map { (.config, $0.name) }
-            missing += spec.task.networks.filter { restoredID(of: $0.target, in: record) == nil }
-                .map { (.network, record.networks["\($0.target)"] ?? $0.target.short) }
-        }
-        return missing.map { kind, name in
-            let error = StackError.missingObject(kind, name, deploy: record.number)
-            return Step(item: .init(kind: kind, name: name, change: .refused(error)))
+    /// One failing step for each restored service that can no longer run.
+    var rollbackObstacles: [Step] {
+        guard let record = request.record else { return [] }
+        return restored(record).compactMap { spec in
+            let stored = store.service(named: spec.name)
+            let error: StackError
+            switch RollbackObstacle(of: spec, for: stored, networks: record.networks, in: store) {
+            // The service steps check the ports, because the undo can free some.
+            case nil, .portInUse: return nil
+            case .missingSecret(let name):
+                error = .missingObject(.secret, name, deploy: record.number)
+            case .missingConfig(let name):
+                error = .missingObject(.config, name, deploy: record.number)
+            case .missingNetwork(let name):
+                error = .missingObject(.network, name, deploy: record.number)
+            case let obstacle?:
+                error = .invalid("cannot roll back \(spec.name): \(obstacle.text.english)")
+            }
+            return Step(item: .init(kind: .service, name: spec.name, change: .refused(error)))
         }
     }
 
     /// Returns the record's specs with the current IDs of the objects that they refer to.
     func restored(_ record: StackRecord) -> [ServiceSpec] {
         (record.services ?? []).map { spec in
-            var spec = spec
-            for index in spec.task.networks.indices {
-                let old = spec.task.networks[index].target
-                spec.task.networks[index].target = restoredID(of: old, in: record) ?? old
-            }
-            for index in spec.task.container.secrets.indices {
-                let name = spec.task.container.secrets[index].name
-                if let secret = store.secret(named: name) {
-                    spec.task.container.secrets[index].id = secret.id
-                }
-            }
-            for index in spec.task.container.configs.indices {
-                let name = spec.task.container.configs[index].name
-                if let config = store.config(named: name) {
-                    spec.task.container.configs[index].id = config.id
-                }
-            }
-            return spec
+            let stored = acceptsDataLoss(of: spec.name) ? nil : store.service(named: spec.name)
+            return spec.adapted(to: stored, networks: record.networks, in: store)
         }
-    }
-
-    private func restoredID(of id: NetworkID, in record: StackRecord) -> NetworkID? {
-        if store.network(id) != nil { return id }
-        return record.networks["\(id)"].flatMap { store.network(named: $0) }?.id
     }
 }

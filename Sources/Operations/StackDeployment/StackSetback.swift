@@ -33,7 +33,7 @@ package struct StackSetbacks {
         self.store = store
         let last = StackHistory(of: stack, in: store).records.last
         number = last?.number ?? 0
-        deployed = Dictionary((last?.services ?? []).map { ($0.name, $0) }) { first, _ in first }
+        deployed = last?.specsByName ?? [:]
     }
 
     /// Returns the fields of a plan's service that the deployment would revert, by name.

@@ -75,51 +75,14 @@ extension StackSteps {
         )
     }
 
-    /// Turns each update that has a canary plan and replaces tasks into the start of a canary.
-    ///
-    /// Services with the same plan in the same wave are promoted and aborted together.
-    func startingCanaries(_ steps: [Step]) -> [Step] {
-        var waves: [String: Int] = [:]
-        for (index, wave) in ((try? request.waves()) ?? []).enumerated() {
-            for name in wave { waves[name] = index }
-        }
-        let starts = steps.indices.compactMap {
-            index -> (index: Int, spec: ServiceSpec, stored: Service, plan: CanaryPlan)? in
-            guard case .change(_, let effect) = steps[index].item.change,
-                case .updateService(let id, _, let marked) = steps[index].command,
-                let stored = store.service(id),
-                case let spec = marked.withoutMarker, let plan = try? request.canaryPlan(for: spec),
-                effect == .replaced && !spec.isSameRelease(as: stored.userSpec)
-                    || stored.spec.canary != nil
-            else { return nil }
-            return (index, spec, stored, plan)
-        }
-        var steps = steps
-        for (index, spec, stored, plan) in starts {
-            let members = starts.filter {
-                $0.plan == plan && waves[$0.spec.name] == waves[spec.name]
-            }.map(\.spec.name)
-            steps[index].command = stored.updating(
-                to: spec.startingCanary(
-                    plan,
-                    with: members,
-                    replacing: stored,
-                    by: request.rollout.owner,
-                    in: store
-                )
-            )
-        }
-        return steps
-    }
-
     /// The notes about canaries that the steps start or end, and about lost requests.
     func rolloutNotes(for steps: [Step]) -> [StackNote] {
         var (notes, replaced) = ([StackNote](), [ServiceSpec]())
         for step in steps {
             if let note = step.note { notes.append(.hazard(note)) }
             guard let spec = step.command?.spec else { continue }
-            if let canary = spec.canary {
-                notes.append(.canary(service: spec.name, steps: canary.plan.steps))
+            if spec.canary != nil {
+                notes += canaryNotes(for: spec)
             } else if let stored = store.service(named: spec.name), stored.spec.canary != nil,
                 stored.userSpec.isSameRelease(as: spec.withoutMarker)
             {
@@ -128,7 +91,8 @@ extension StackSteps {
             if case .change(_, .replaced) = step.item.change { replaced.append(spec.withoutMarker) }
             if step.item.change == .add { replaced.append(spec) }
         }
-        return notes + replaced.compactMap(DataUse.overlapWarning).map { .hazard($0.english) }
+        return notes + canaryWarnings(for: steps)
+            + replaced.compactMap(DataUse.overlapWarning).map { .hazard($0.english) }
             + DowntimeRisk.allCases.compactMap { risk in
                 let names = replaced.filter(risk.applies).map(\.name)
                 return names.isEmpty ? nil : .downtime(risk, services: names)

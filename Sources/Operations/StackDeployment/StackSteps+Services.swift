@@ -82,7 +82,7 @@ extension StackSteps {
             )
         }
         let stored = store.service(named: desired.name)
-        var spec = keepingVolumes(pinned(desired, stored: stored?.spec), of: stored)
+        var spec = keepingVolumes(pinned(desired, stored: stored), of: stored)
         if request.record != nil, let stored {
             spec = spec.replacingPendingTasks(of: stored, in: store)
         }
@@ -133,7 +133,7 @@ extension StackSteps {
             if stored.hasPausedUpdate { return step(.resume(isRolledBack: false), update) }
             // Only an update clears the rollback status, which would make a later wait fail.
             if stored.isRolledBackBySwarm { return step(.resume(isRolledBack: true), update) }
-            return sendsCredentials(for: spec) ? step(.credentials, update) : step(.unchanged)
+            return sendsCredentials(to: stored) ? step(.credentials, update) : step(.unchanged)
         }
         if let rejection = rejection ?? modeChange(from: stored.spec, to: spec)
             ?? conflict(from: stored, to: spec, in: store)
@@ -202,7 +202,8 @@ extension StackSteps {
         guard options.resolveImage != .never, let specs = try? specs(planned) else { return [] }
         let asked = specs.filter { spec in
             options.resolveImage == .always
-                || store.service(named: spec.name).map { !Self.isSameImage($0.spec, spec) } ?? true
+                || store.service(named: spec.name).map { !Self.isSameImage($0.userSpec, spec) }
+                    ?? true
         }
         return Set(asked.map(\.task.container.image)).sorted()
     }
@@ -222,32 +223,65 @@ extension StackSteps {
     /// Returns the desired spec with the image that Docker would send and the stored force-update
     /// counter, which a file cannot set (docker/cli: cli/command/stack/deploy_composefile.go,
     /// `deployServices`).
-    private func pinned(_ desired: ServiceSpec, stored: ServiceSpec?) -> ServiceSpec {
+    private func pinned(_ desired: ServiceSpec, stored service: Service?) -> ServiceSpec {
+        let stored = service?.userSpec
         var spec = desired
         if let stored { spec.task.forceUpdate = stored.task.forceUpdate }
         if request.record != nil { return spec }
         if let stored, options.resolveImage != .always, Self.isSameImage(stored, desired) {
             spec.task.container.image = stored.task.container.image
+            spec.task.placement.platforms = stored.task.placement.platforms
             return spec
         }
-        switch response(for: desired) {
-        case .resolved(let image)?:
+        if case .resolved(let image)? = response(for: desired) {
             spec.task.container.image = image.reference
             if !image.platforms.isEmpty { spec.task.placement.platforms = image.platforms }
-        // Keep the digest if a client with registry access has pinned the same tag.
-        case .unregistered?, nil:
-            guard let stored, stored.task.container.image.hasPrefix(Self.image(of: desired) + "@")
-            else { break }
-            spec.task.container.image = stored.task.container.image
-            spec.task.placement.platforms = stored.task.placement.platforms
-        case .unknown?: break
+        } else if let service, let known = lastPinned(desired, of: service) {
+            spec.task.container.image = known.task.container.image
+            spec.task.placement.platforms = known.task.placement.platforms
         }
         return spec
     }
 
+    /// Returns the service's newest spec that has a digest for the desired tag.
+    ///
+    /// A node that pulled an image by digest has no tag for it, so it cannot start the bare tag
+    /// without the registry.
+    private func lastPinned(_ desired: ServiceSpec, of service: Service) -> ServiceSpec? {
+        guard let image = ImageReference(Self.image(of: desired)), image.digest == nil else {
+            return nil
+        }
+        func isPinned(_ spec: ServiceSpec) -> Bool {
+            ImageReference(Self.image(of: spec))?.familiar.hasPrefix(image.familiar + "@") == true
+        }
+        let current = service.userSpec
+        if isPinned(current) { return current }
+        guard case .unknown? = response(for: desired), !Self.isSameImage(current, desired) else {
+            return nil
+        }
+        return ReleaseHistory(of: service, in: store, now: now).releases.map(\.spec).last(
+            where: isPinned
+        )
+    }
+
     /// Whether an unchanged service is updated only to refresh its registry credentials.
-    private func sendsCredentials(for spec: ServiceSpec) -> Bool {
-        options.sendsRegistryAuth && !request.facts.images.values.contains(.unregistered)
+    ///
+    /// That reruns a job (JOB-6) or a task that has exited (UPD-3), which is right only if its image
+    /// could not be pulled.
+    private func sendsCredentials(to service: Service) -> Bool {
+        guard options.sendsRegistryAuth, !request.facts.images.values.contains(.unregistered) else {
+            return false
+        }
+        let tasks = store.tasks(of: service.id).filter {
+            $0.jobIteration == service.jobStatus?.iteration
+        }
+        if service.spec.mode.isJob {
+            return tasks.contains { $0.state == .rejected }
+                && !tasks.contains { $0.state == .complete }
+        }
+        let restarts = service.spec.task.restart?.condition ?? .any == .any
+        return restarts || service.spec.mode.replicas == 0
+            || !tasks.contains { $0.state == .complete }
     }
 }
 

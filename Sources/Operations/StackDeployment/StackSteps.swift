@@ -52,7 +52,7 @@ struct StackSteps {
     /// External networks come first and only need to exist.
     var networks: [Step] {
         objects.externalNetworks.compactMap(external) + objects.networks.map(network)
-            + missingObjects
+            + rollbackObstacles
     }
 
     /// Checks an external network, skipping those that every node has built in (docker/cli:
@@ -182,14 +182,15 @@ struct StackSteps {
             }
         }
         let mine = StackContents(of: name.text, in: store)
+        let isPruned = prunesAtOnce
         let services = prunable.map { service in
             Step(
                 item: .init(
                     kind: .service,
                     name: service.name,
-                    change: .leftOver(isPruned: options.prune)
+                    change: .leftOver(isPruned: isPruned)
                 ),
-                command: options.prune ? .removeService(service.id) : nil,
+                command: isPruned ? .removeService(service.id) : nil,
                 undo: .createService(service.spec)
             )
         }.map(admitted)

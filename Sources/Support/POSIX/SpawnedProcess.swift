@@ -106,7 +106,11 @@ package struct SpawnedProcess: Sendable {
     @discardableResult
     package func stop(within gracePeriod: Duration) async -> Int32? {
         send(SIGTERM)
-        return await Task {
+        return await exitCode(within: gracePeriod)
+    }
+
+    private func exitCode(within gracePeriod: Duration) async -> Int32? {
+        await Task {
             let deadline = ContinuousClock.now + gracePeriod
             while ContinuousClock.now < deadline {
                 if let code = exitCode() { return code }
@@ -114,6 +118,31 @@ package struct SpawnedProcess: Sendable {
             }
             return exitCode()
         }.value
+    }
+
+    /// Stops the process like ``stop(within:)``, together with the processes that it has started.
+    ///
+    /// If it has its own group or session, the processes that outlast the grace period are killed.
+    package func stopWithChildren(within gracePeriod: Duration) async {
+        // A process in skep's own group cannot be signaled as a group.
+        let children = group == .inherited ? Self.descendants(of: id) : []
+        send(SIGTERM)
+        for child in children { kill(child, SIGTERM) }
+        let code = await exitCode(within: gracePeriod)
+        guard group != .inherited else { return }
+        send(SIGKILL)
+        if code == nil { wait() }
+    }
+
+    /// - Source: proc_tid_children(5).
+    private static func descendants(of id: pid_t) -> [pid_t] {
+        guard let file = fopen("/proc/\(id)/task/\(id)/children", "r") else { return [] }
+        defer { fclose(file) }
+        var bytes = [UInt8](repeating: 0, count: 4_096)
+        let count = fread(&bytes, 1, bytes.count, file)
+        let children = String(decoding: bytes.prefix(count), as: UTF8.self).split(separator: " ")
+            .compactMap { pid_t($0) }
+        return children + children.flatMap(descendants)
     }
 
     /// Finds an executable in a search path such as `$PATH`, or returns `nil`.

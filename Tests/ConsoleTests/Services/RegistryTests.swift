@@ -156,7 +156,7 @@ struct RegistryTests {
         // After a tag moves, the two specs differ only in their digest.
         demo.builder.update(demo.web) { $0.task.container.image = "shop/web:5@" + Self.digest }
         driver.show(demo.builder)
-        driver.command("rollback shop_web")
+        driver.command("rollback shop_web 2")
         #expect(
             driver.text.contains("image shop/web:5 (0123456789ab) → shop/web:5 (fedcba987654)")
         )

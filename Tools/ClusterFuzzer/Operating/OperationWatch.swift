@@ -33,7 +33,7 @@ struct OperationWatch {
         /// Whether a client ran `docker service rollback`, which can bring back skep's temporary
         /// changes to the spec.
         var wasRolledBackByClient = false
-        /// Whether a client replaced the spec with `docker stack deploy`.
+        /// Whether a release has changed settings too, as `docker stack deploy` does.
         ///
         /// A rollback by skep then also reverts the settings that the deploy changed.
         var wasRedeployed = false
@@ -172,6 +172,7 @@ struct OperationWatch {
         case .skepEdit(let change):
             model.spec = change.applied(to: old)
             model.lastClientWrite = changes.now
+            if case .growingRelease = change { model.wasRedeployed = true }
             // Swarm's own rollback can only return to a release that the user had deployed.
             model.lastWriteWasSkeps =
                 oldImage == newImage && before.updateStatus?.state == .updating
@@ -198,12 +199,17 @@ struct OperationWatch {
                 checkBatch(after, model, in: changes.before, &findings)
             }
             findings.expect(
-                before.spec.mode == after.spec.mode,
+                before.spec.mode == after.spec.mode
+                    || before.spec.canary != nil && after.spec.mode == model.spec.mode,
                 .operationsKeepReplicas,
                 "an operation scaled \(after.name), which changes its slot numbers"
             )
             // Without a good release to protect, skep leaves Swarm's behavior alone.
             model.lastWriteWasSkeps = model.lastGoodImage != nil
+        }
+        // A scale to the count that a canary holds looks like no scale, so its deferred count applies.
+        if after.spec.canary != nil, model.spec.mode != old.mode, before.spec.canary != nil {
+            model.spec.mode = after.userSpec.mode
         }
         if !after.hasMarkerLabel { expectUserSpec(after, model, &findings) }
         endFailedMove(of: after, model, in: changes.after)

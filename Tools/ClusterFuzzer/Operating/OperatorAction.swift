@@ -27,6 +27,8 @@ package enum OperatorAction: Hashable, Codable, Sendable {
 package enum SpecChange: Hashable, Codable, Sendable {
     case image(String)
     case scale(UInt64)
+    /// A new image together with one more replica.
+    case growingRelease(String)
     case label(String)
     case updateDelay(seconds: Int)
     /// `docker stack deploy`, which replaces the whole spec, including skep's temporary changes.
@@ -37,6 +39,9 @@ package enum SpecChange: Hashable, Codable, Sendable {
         switch self {
         case .image(let image): spec.task.container.image = image
         case .scale(let count): if old.mode != .global { spec.mode = .replicated(replicas: count) }
+        case .growingRelease(let image):
+            spec.task.container.image = image
+            if let count = old.mode.replicas { spec.mode = .replicated(replicas: count + 1) }
         case .label(let value): spec.labels["team"] = value
         case .updateDelay(let seconds):
             spec.update = old.update ?? .standard

@@ -16,16 +16,18 @@ extension SimulatedOperator {
                 !service.spec.isPausedByOperator,
                 let plan = try? CanaryPlan(steps: steps, bake: bake.map { .seconds($0) })
             else { return [] }
-            let spec = SpecChange.image(image).applied(to: service.spec).startingCanary(
+            let change = bake == nil ? SpecChange.image(image) : .growingRelease(image)
+            let spec = change.applied(to: service.spec).startingCanary(
                 plan,
                 with: [name],
                 replacing: service,
-                in: store
+                in: store,
+                now: now
             )
             reports.append(.canaryStarted(service.id, plan))
             return send(
                 service.updating(to: spec),
-                .skepEdit(.image(image)),
+                .skepEdit(change),
                 about: service,
                 snapshot
             )

@@ -70,7 +70,10 @@ struct SimulatedOperator {
             guard let service = store.service(named: name), UpdatePause.canPause(service) else {
                 break
             }
-            return recorded(Request(command: UpdatePause.pause(service)), snapshot)
+            return recorded(
+                Request(command: UpdatePause.pause(service, in: snapshot.store)),
+                snapshot
+            )
         case .resume(let name): return store.service(named: name).map { resume($0, snapshot) } ?? []
         case .rollBack(let name):
             guard let service = store.service(named: name),

@@ -59,16 +59,28 @@ extension DialogBuilder {
                 with: [service.name],
                 replacing: service,
                 by: cluster.owner,
-                in: store
+                in: store,
+                now: cluster.snapshot.now
             )
         )
         (contents.action, contents.docker) = (
             .command(command), QuotedCommand(step: command, in: store)
         )
         let total = ReplicaCounts(of: service, in: store).slots
-        contents.addLine(
-            "\(plan.replicas(at: 0, of: total)) of \(total) tasks get \(input). The steps are \(plan.steps)."
-        )
+        if service.isGlobal {
+            contents.warn(
+                "Swarm cannot hold the update of a global service, so no task gets \(input) before the last step."
+            )
+        } else {
+            contents.addLine(
+                "\(plan.replicas(at: 0, of: total)) of \(total) tasks get \(input). The steps are \(plan.steps)."
+            )
+        }
+        if !service.isGlobal, let count = plan.oversizedStep(for: total) {
+            contents.warn(
+                "The step \(count) is a number of replicas, and updates all of them. For a percentage, add a percent symbol."
+            )
+        }
         contents.addLine(
             plan.isManual
                 ? "Each step waits until you promote or abort the canary."
@@ -107,7 +119,9 @@ extension DialogBuilder {
         guard change.rejection == nil else { return contents }
         for warning in change.warnings { contents.warn(warning) }
         for line in change.lines { contents.addLine(line) }
-        for detail in change.details { contents.addLine(detail, .dim) }
+        for detail in change.details + (hasRegistries ? change.unpinnedWarnings : []) {
+            contents.addLine(detail, .dim)
+        }
         contents.action = .commands(change.commands)
         contents.docker = .joining(
             change.commands.map { QuotedCommand(step: $0, in: store) },

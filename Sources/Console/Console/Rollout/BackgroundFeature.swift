@@ -89,6 +89,11 @@ extension ConsoleModel {
             if isFailure { failures.append(title) }
             return title
         }
+        let known = background.supervisor.runner.canaries.obstacles
+        for (id, obstacle) in supervisor.runner.canaries.obstacles.sorted(by: { $0.key < $1.key })
+        where known[id] == nil {
+            failures.append(LocalizedText(named: obstacle))
+        }
         background.supervisor = supervisor
         for failure in failures { toast(failure, .failure) }
         return effects
@@ -127,6 +132,9 @@ extension RolloutSupervisor {
     fileprivate func title(of command: ClusterCommand, in snapshot: ClusterSnapshot)
         -> (title: LocalizedText, isFailure: Bool)
     {
+        if case .removeService(let id) = command {
+            return ("Remove service \(snapshot.store.service(id)?.name ?? id.short)", false)
+        }
         guard let service = command.service.flatMap({ snapshot.store.service($0) }) else {
             return ("", false)
         }

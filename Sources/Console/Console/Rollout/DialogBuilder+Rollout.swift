@@ -98,6 +98,7 @@ extension DialogBuilder {
         contents.addLine(rollback.headline)
         reportChanges(from: service.userSpec, to: rollback.spec, &contents)
         if number == nil, let skipped = rollback.skippedText { contents.addLine(skipped, .dim) }
+        if hasRegistries, let warning = rollback.unpinnedWarning { contents.addLine(warning, .dim) }
         if rollback.needsSupervisor {
             contents.docker = contents.docker.commented("and the other changes shown above")
         }

@@ -53,7 +53,7 @@ extension Describer {
         let history = rollback?.history ?? ReleaseHistory(of: service, in: store, now: now)
         let releases = history.releases.reversed().map { release in
             let image = ImageMessages.short(release.spec.task.container.image)
-            return "\(release.number)  \(image)  \(release.outcome.rawValue)"
+            return "\(release.number)  \(image)  \(history.releases.outcomeText(of: release))"
         }
         if releases.count > 1 { text.list("Releases", releases) }
         guard let rollback else {

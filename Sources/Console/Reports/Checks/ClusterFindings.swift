@@ -213,7 +213,7 @@ extension ClusterFindings {
         let isAutomatic = service.isRolledBackBySwarm
         let isRollback = service.updateStatus?.state.isRollback == true
         let fix = diagnosis.text(of: diagnosis.updateFix)
-        let message: LocalizedText
+        var message: LocalizedText
         let reason: String
         switch diagnosis.update {
         case nil, .updating: return
@@ -231,6 +231,10 @@ extension ClusterFindings {
         case .rolledBack:
             message = "last update was rolled back"
             reason = isAutomatic ? diagnosis.updateCause : ""
+        }
+        if let (updated, expected) = diagnosis.spread {
+            message =
+                "\(message); the release has spread to \(updated) tasks instead of \(expected)"
         }
         var finding = ClusterFinding(
             .rollout,

@@ -143,5 +143,5 @@ extension SwarmCheck {
 
 extension SwarmTask {
     /// Whether the task is running and is meant to keep running.
-    var isServing: Bool { state == .running && isDesired }
+    package var isServing: Bool { state == .running && isDesired }
 }

@@ -15,6 +15,8 @@ package struct CanaryChange: Sendable {
     package private(set) var commands: [ClusterCommand] = []
     package private(set) var rejection: LocalizedText?
     package private(set) var warnings: [LocalizedText] = []
+    /// The warnings about images without a digest.
+    package private(set) var unpinnedWarnings: [LocalizedText] = []
     /// One line for each service.
     package private(set) var lines: [LocalizedText] = []
     package private(set) var details: [LocalizedText] = []
@@ -22,19 +24,34 @@ package struct CanaryChange: Sendable {
     package init(_ kind: Kind, of subject: ObjectReference, in snapshot: ClusterSnapshot) {
         let store = snapshot.store
         let canaries = Canary.all(of: store.canaries(of: subject), in: store, now: snapshot.now)
-        if canaries.isEmpty { rejection = "no canary is in progress" }
         for canary in canaries where rejection == nil {
             switch kind {
-            case .promote(let isFull): promote(canary, isFull: isFull)
+            case .promote(let isFull): promote(canary, among: canaries, isFull: isFull, in: store)
             case .abort: abort(canary, in: snapshot)
             }
         }
+        if canaries.isEmpty, case .abort = kind {
+            abortBypassed(store.services(of: subject), in: snapshot)
+        }
+        if canaries.isEmpty, commands.isEmpty {
+            rejection = rejection ?? "no canary is in progress"
+        }
+        (commands, lines) = (commands.uniqued(), lines.uniqued())
         if rejection != nil { commands = [] }
     }
 
-    private mutating func promote(_ canary: Canary, isFull: Bool) {
+    private mutating func promote(
+        _ canary: Canary,
+        among all: [Canary],
+        isFull: Bool,
+        in store: Store
+    ) {
         if case .failed = canary.phase {
             rejection = "\(canary.statusText()). Abort the canary, and then deploy again."
+            return
+        }
+        if case .waitingForJob(let name) = canary.phase, !isFull {
+            rejection = "job \(name) has not completed yet; wait, or promote with --full"
             return
         }
         guard canary.isHolding || isFull else {
@@ -43,13 +60,22 @@ package struct CanaryChange: Sendable {
             return
         }
         let next = isFull ? canary.plan.count - 1 : canary.step + 1
-        for member in canary.members {
+        if canary.isAtLastStep, canary.isHolding {
+            // The markers stay until the whole deployment is at its end, because an abort needs them.
+            guard canary.peers(among: all).allSatisfy({ $0.isAtLastStep && $0.isHolding }) else {
+                return
+            }
+            remove(canary.prunedServices(in: store)) {
+                "\($0) is removed, because it is no longer in the file."
+            }
+        }
+        for member in canary.members where member.state.hasNewTasks(at: next) {
             let count = max(member.updated, member.target(at: next))
             lines.append(
                 "\(member.service.name): \(member.updated) → \(count) of \(member.total) tasks run the new release."
             )
         }
-        if canary.hasGates {
+        if canary.conditions.contains(.gates) {
             warnings.append("The gates of this step are skipped if they have not run yet.")
         }
         if case .baking(let left) = canary.phase, !canary.isManual {
@@ -58,23 +84,66 @@ package struct CanaryChange: Sendable {
         commands += canary.promotion(isFull: isFull)
     }
 
+    private mutating func remove(_ services: [Service], line: (String) -> LocalizedText) {
+        lines += services.map { line($0.name) }
+        commands += services.map { .removeService($0.id) }
+    }
+
     private mutating func abort(_ canary: Canary, in snapshot: ClusterSnapshot) {
+        remove(canary.createdServices(in: snapshot.store)) {
+            "\($0) is removed, because the deployment created it."
+        }
         for member in canary.members {
-            guard let rollback = member.rollback(in: snapshot.store, now: snapshot.now) else {
-                rejection = "the service has no earlier release to roll back to"
-                return
+            rollBack(member.service) { () throws(Rollback.Rejection) in
+                try member.rollback(in: snapshot.store, now: snapshot.now)
             }
-            lines.append("\(member.service.name) returns to \(rollback.target.name).")
+        }
+    }
+
+    /// Aborts the canaries that another client has ended without a promotion.
+    private mutating func abortBypassed(_ services: [Service], in snapshot: ClusterSnapshot) {
+        let (store, now) = (snapshot.store, snapshot.now)
+        for service in services {
+            guard
+                let release = ReleaseHistory(of: service, in: store, now: now)
+                    .releaseBeforeBypassedCanary(now: now)
+            else { continue }
+            warnings.append(
+                "Another client ended the canary of \(service.name) without a promotion."
+            )
+            rollBack(service) { () throws(Rollback.Rejection) in
+                try Rollback(of: service, to: release.number, in: store, now: now)
+            }
+        }
+    }
+
+    private mutating func rollBack(
+        _ service: Service,
+        _ plan: () throws(Rollback.Rejection) -> Rollback
+    ) {
+        do {
+            let rollback = try plan()
+            lines.append("\(service.name) returns to \(rollback.target.name).")
+            unpinnedWarnings += [rollback.unpinnedWarning].compactMap(\.self)
             commands.append(rollback.command)
+        } catch {
+            rejection = "\(service.name): \(error.text(service: service.name))"
         }
     }
 }
 
 extension Store {
+    fileprivate func services(of subject: ObjectReference) -> [Service] {
+        if case .stack(let name) = subject { return services.filter { $0.stack == name } }
+        return [subject.service.flatMap { service($0) }].compactMap(\.self)
+    }
+
     /// The service, or the services of a stack, that are in a canary release.
+    ///
+    /// The services that wait for the last step come last, because a screen shows only a few.
     package func canaries(of subject: ObjectReference) -> [Service] {
-        var found = [subject.service.flatMap { service($0) }].compactMap(\.self)
-        if case .stack(let name) = subject { found = services.filter { $0.stack == name } }
-        return found.filter { $0.spec.canary != nil }
+        let members = services(of: subject).filter { $0.spec.canary != nil }
+        return members.filter { $0.spec.canary?.role == nil }
+            + members.filter { $0.spec.canary?.role != nil }
     }
 }

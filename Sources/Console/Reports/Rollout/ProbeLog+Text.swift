@@ -6,9 +6,12 @@ extension ProbeLog {
     /// The totals, such as `412 requests, 3 failed`.
     package var summary: LocalizedText {
         succeeded == 0 && failedBeforeStart > 0
-            ? "no request has succeeded yet (\(failedBeforeStart) failed)"
+            ? "no request has succeeded yet (\(failedBeforeStart) failed): \(lastError)"
             : "\(succeeded + failed) requests, \(failed) failed"
     }
+
+    /// Why the latest failed request failed.
+    package var lastError: String { lastFailure?.reason ?? lastFailure?.failure?.word ?? "" }
 
     /// The distinct causes of all bursts, starting with the latest.
     package var causes: [ProbeCause.Kind] {
@@ -22,7 +25,7 @@ extension ProbeLog.Burst {
         let kinds = failures.sorted { ($1.value, $0.key.word) < ($0.value, $1.key.word) }.map(
             \.key.word
         )
-        let cause = causes.first?.text ?? "no task started or stopped at that time"
+        let cause = causes.first?.text ?? "the cause is unknown"
         return "\(count) failed (\(kinds.joined(separator: ", "))): \(cause)"
     }
 }
@@ -47,6 +50,7 @@ extension ProbeCause {
         case .ignoredStopSignal: "\(task) ignored SIGTERM and was killed"
         case .staleProxy: "a proxy kept using \(task) after it stopped"
         case .crash: "\(task) crashed"
+        case .releaseErrors: "the new release returns errors (\(task))"
         }
     }
 }
@@ -63,6 +67,7 @@ extension ProbeCause.Kind {
         case .staleProxy:
             "route the proxy to the service's virtual IP, or keep serving until it refreshes"
         case .crash: "find the cause with skep why SERVICE"
+        case .releaseErrors: "abort or undo the release, and read its logs with skep logs SERVICE"
         }
     }
 }

@@ -1,6 +1,6 @@
 import Basics
 package import Localization
-import Operations
+package import Operations
 import SwarmModel
 
 extension Release {
@@ -9,10 +9,30 @@ extension Release {
     }
 }
 
+extension Array where Element: HistoryEntry {
+    /// The outcome of an entry, or `rolled-back` if that is why a rollback skips it.
+    package func outcomeText(of entry: Element) -> String {
+        entry.outcome.isGood && isRolledBack(entry) ? "rolled-back" : entry.outcome.rawValue
+    }
+}
+
+extension ServiceSpec {
+    /// The warning for a rollback to this spec, if its tag can point to another build by now.
+    package var unpinnedWarning: LocalizedText? {
+        guard imageDigest == nil else { return nil }
+        return
+            "\(task.container.image) has no digest, so a rollback cannot guarantee the old build."
+    }
+}
+
 extension Rollback {
+    package var unpinnedWarning: LocalizedText? {
+        target.number == history.current.number ? nil : spec.unpinnedWarning
+    }
+
     /// The sentence above the list of changed fields.
     package var headline: LocalizedText {
-        target.number == history.current.number
+        history.releases.count == 1
             ? "The service has only one release. This reverts its last settings change:"
             : "The service returns to \(target.name):"
     }
@@ -20,23 +40,10 @@ extension Rollback {
     /// Names the failed releases that are newer than the target, if there are any.
     package var skippedText: LocalizedText? {
         let skipped = history.releases.dropLast().filter {
-            $0.number > target.number && !$0.outcome.isGood
+            $0.number > target.number && !history.releases.isGood($0)
         }
         guard !skipped.isEmpty else { return nil }
         return
             "Skipped because it did not succeed: \(Amount.list(skipped.map { localized($0.name) }))"
-    }
-}
-
-extension Rollback.Rejection {
-    package func text(service: String) -> LocalizedText {
-        switch self {
-        case .neverUpdated: "the service has no earlier release to roll back to"
-        case .noGoodRelease(let number):
-            "the service has no earlier good release; to choose release \(number) anyway, run skep rollout undo \(service) --to \(number)"
-        case .unknownRelease(let number, let known):
-            "release \(number) not found; available releases: \(Amount.list(known.map { "\($0)" }, limit: 12))"
-        case .alreadyCurrent(let number): "the service already has the spec of release \(number)"
-        }
     }
 }

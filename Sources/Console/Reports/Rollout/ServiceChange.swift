@@ -41,7 +41,7 @@ package struct ServiceChange: Sendable {
     ) {
         switch kind {
         case .scale(let replicas): scale(service, to: replicas)
-        case .pause: pause(service, by: owner)
+        case .pause: pause(service, by: owner, in: snapshot.store)
         case .resume: resume(service, in: snapshot)
         case .rollback(let number): rollBack(service, to: number, in: snapshot)
         }
@@ -67,9 +67,14 @@ package struct ServiceChange: Sendable {
         warnings += [Self.updateWarning(for: service)].compactMap(\.self)
     }
 
-    private mutating func pause(_ service: Service, by owner: OperationOwner?) {
-        command = UpdatePause.pause(service, by: owner)
+    private mutating func pause(_ service: Service, by owner: OperationOwner?, in store: Store) {
+        command = UpdatePause.pause(service, by: owner, in: store)
         rejection = Self.rejection(ofPausing: service)
+        if service.isGlobal {
+            warnings.append(
+                "A pause does not hold a global service. Swarm updates its task whenever a node changes, even for another stack. To stop the release, roll it back."
+            )
+        }
         if service.userSpec.update?.failureAction == .rollback { warnings.append(Self.supervision) }
     }
 

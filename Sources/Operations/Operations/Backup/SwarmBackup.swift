@@ -214,7 +214,7 @@ extension SwarmBackup.SavedService {
         var releases = ReleaseHistory(of: service, in: store, now: now).releases
         let approved = service.approvedRelease(in: store, now: now)
         if let approved {
-            releases.removeAll { $0.number > approved.target.number }
+            releases.removeAll { $0.number > approved.release.number }
             for index in releases.indices.suffix(1) { releases[index].spec = approved.spec }
         }
         let history = try releases.map { release in

@@ -10,10 +10,12 @@ package struct Canary: Sendable {
     package enum Phase: Hashable, Sendable {
         /// The step has fewer new tasks running than it needs.
         case updating
+        /// The job with this name has not completed yet.
+        case waitingForJob(String)
         case baking(left: Duration)
         /// The bake time has ended. The step passes when its gates do.
         case baked
-        /// A new task has failed. The text names the task and its error.
+        /// A new task or a job has failed. The text names the task and its error.
         case failed(String)
     }
 
@@ -33,11 +35,17 @@ package struct Canary: Sendable {
     package let phase: Phase
     /// Whether the step needs a promotion, because of the plan or because a service has left.
     package let isManual: Bool
-    /// Whether the step passes only when a skep that knows its gates has run them.
-    package let hasGates: Bool
+    /// The conditions that the user has given.
+    ///
+    /// Only a skep that knows the gates or the probe can check them.
+    package let conditions: Set<CanaryCondition>
+    /// When the step's tasks were all running, or `nil` if they are not yet.
+    package private(set) var reachedAt: Moment?
     /// Whether the step's tasks have run for the update's monitor period.
     private(set) var isMonitored = false
-    private let isFull: Bool
+    /// Whether an operator has skipped the remaining bake times and gates.
+    let isFull: Bool
+    private let deployment: CanaryDeployment?
 
     package init?(of service: Service, in store: Store, now: Moment) {
         guard let state = service.spec.canary else { return nil }
@@ -55,33 +63,107 @@ package struct Canary: Sendable {
         let step = min(plan.count - 1, max(passed ?? 0, members.map(\.state.step).max() ?? 0))
         (self.members, self.plan, self.step) = (members, plan, step)
         isFull = members.contains(where: \.state.isFull)
-        isManual = !plan.isLast(step) && (plan.isManual || members.count < state.members.count)
-        hasGates = plan.hasGates && !isFull
+        deployment = state.deployment
+        var conditions =
+            Self.keeper(among: members).map { CanaryCondition.added(to: $0, in: store) } ?? []
+        if plan.hasGates { conditions.insert(.gates) }
+        if plan.isManual { conditions.insert(.promotion) }
+        self.conditions = isFull ? [] : conditions
+        isManual =
+            !plan.isLast(step)
+            && (conditions.contains(.promotion) || members.count < state.members.count)
         let arrivals = members.compactMap { $0.arrival(at: step, in: store, now: now) }
+        let jobs = deployment?.jobs(in: store, now: now) ?? .complete
         if let failure = members.lazy.compactMap(\.failure).first {
             phase = .failed(failure)
+        } else if case .failed(let failure) = jobs {
+            phase = .failed(failure)
+        } else if case .running(let job) = jobs {
+            phase = .waitingForJob(job)
         } else if arrivals.count == members.count, let arrival = arrivals.max() {
             let bake = isFull ? .zero : members.map(\.monitor).reduce(plan.bake, max)
             phase = now - arrival >= bake ? .baked : .baking(left: bake - (now - arrival))
+            reachedAt = arrival
             isMonitored = members.allSatisfy { now - arrival >= $0.monitor }
         } else {
             phase = .updating
         }
     }
 
-    /// Returns the canaries that these services are part of.
+    /// Returns the canaries that these services are part of, and the others of their deployments.
     package static func all(of services: [Service], in store: Store, now: Moment) -> [Canary] {
         var seen: Set<ServiceID> = []
-        return services.compactMap { service in
-            guard !seen.contains(service.id), let canary = Canary(of: service, in: store, now: now)
-            else { return nil }
-            seen.formUnion(canary.members.map(\.service.id))
-            return canary
+        func canaries(of services: [Service]) -> [Canary] {
+            services.compactMap { service in
+                guard !seen.contains(service.id),
+                    let canary = Canary(of: service, in: store, now: now)
+                else { return nil }
+                seen.formUnion(canary.members.map(\.service.id))
+                return canary
+            }
         }
+        let own = canaries(of: services)
+        let others = own.flatMap { canary in
+            (canary.deployment?.services ?? []).compactMap { store.service(named: $0) }
+                .filter { $0.spec.canary?.deployment == canary.deployment }
+        }
+        return own + canaries(of: others)
+    }
+
+    /// The member whose record has the conditions that were added.
+    private static func keeper(among members: [ServiceCanary]) -> ServiceCanary? {
+        members.first { $0.state.role != .settings }
+    }
+
+    /// The canaries of the same deployment, including this one.
+    package func peers(among canaries: [Canary]) -> [Canary] {
+        deployment?.services.isEmpty == false
+            ? canaries.filter { $0.deployment == deployment } : [self]
+    }
+
+    /// Whether a condition that is given now applies to this canary.
+    var acceptsConditions: Bool { !isFull && !plan.isEmpty }
+
+    /// The command that stores additional conditions, so that every skep respects them.
+    func adding(_ added: Set<CanaryCondition>, in store: Store) -> ClusterCommand? {
+        guard acceptsConditions, !added.isSubset(of: conditions) else { return nil }
+        return Self.keeper(among: members).flatMap {
+            CanaryCondition.adding(added, to: $0, in: store)
+        }
+    }
+
+    /// The services to remove when the last step has passed.
+    package func prunedServices(in store: Store) -> [Service] {
+        services(named: deployment?.pruned, in: store)
+    }
+
+    /// The services that an abort removes: those that the deployment created, unless they have a newer release.
+    package func createdServices(in store: Store) -> [Service] {
+        services(named: deployment?.created, in: store).filter {
+            $0.previousSpec?.withoutMarker.isSameRelease(as: $0.userSpec) ?? true
+        }
+    }
+
+    /// Any client can edit the names, so they must not reach the services of another stack.
+    private func services(named names: [String]?, in store: Store) -> [Service] {
+        guard let stack = members.first?.service.stack else { return [] }
+        return (names ?? []).compactMap { store.service(named: $0) }
+            .filter { $0.stack == stack && $0.spec.marker == nil }
     }
 
     package var id: StepID {
         StepID(members: members.map(\.service.name), starts: members.map(\.state.since), step: step)
+    }
+
+    /// The number of connections through a load balancer that reach a new task of each service.
+    ///
+    /// If the balancer chooses at random, they miss the new tasks with a probability below e^-7,
+    /// which is 0.1%.
+    package var sampleSize: Int {
+        members.filter { $0.updated > 0 }.map {
+            $0.updated >= $0.total ? $0.total : (7 * $0.total + $0.updated - 1) / $0.updated
+        }
+        .reduce(1, max)
     }
 
     package var isAtLastStep: Bool { plan.isLast(step) }
@@ -90,7 +172,7 @@ package struct Canary: Sendable {
     package var isHolding: Bool {
         switch phase {
         case .baking, .baked: true
-        case .updating, .failed: false
+        case .updating, .waitingForJob, .failed: false
         }
     }
 

@@ -48,7 +48,8 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
     ) throws(Invalid) {
         var list: [Step] = []
         for part in steps.split(separator: ",", omittingEmptySubsequences: false) {
-            let text = part.filter { $0 != " " }
+            // A space between two digits must not join them into one number.
+            let text = part.split(separator: " ").joined(separator: " ").replacing(" %", with: "%")
             let isPercent = text.hasSuffix("%")
             guard let count = Int(text.dropLast(isPercent ? 1 : 0)),
                 (1...(isPercent ? 100 : 1_000_000)).contains(count)
@@ -76,6 +77,11 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
         self.isManual = isManual || bake == nil && !hasGates
     }
 
+    /// The plan of a service that is updated at once, and is aborted with the canaries of its deployment.
+    package static let immediate = CanaryPlan()
+
+    private init() { (partial, bakeMilliseconds, isManual, hasGates) = ([], 0, false, false) }
+
     /// Whether a user could have entered this plan, which decoding does not check.
     var isValid: Bool { (try? Self(steps: steps, bake: bake)) != nil }
 
@@ -92,6 +98,12 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
         let count = partial[step].count
         guard partial[step].isPercent else { return min(count, total) }
         return min((total * min(count, 100) + 99) / 100, total > 1 ? total - 1 : total)
+    }
+
+    /// The first replica count that was probably meant as a percentage, because it leaves no old replica.
+    package func oversizedStep(for total: Int) -> Int? {
+        let counts = partial.filter { !$0.isPercent }.map(\.count)
+        return counts.first { $0 > 1 && ($0 > total || $0 == total && $0 == counts.first) }
     }
 
     /// The steps as the user would write them.

@@ -2,71 +2,6 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// The progress of a canary release, stored in the service's ``ServiceMarker``.
-///
-/// Every write makes Swarm replace another task (UPD-10), so this holds only values that change
-/// when a task is to be replaced. All other progress is derived from the tasks.
-package struct CanaryState: Hashable, Codable, Sendable {
-    package let plan: CanaryPlan
-    /// The names of the services that are promoted and aborted together.
-    let members: [String]
-    /// The highest version of the service's tasks at the start, which separates the failures of an
-    /// earlier attempt.
-    let since: UInt64
-    var startedBy: OperationOwner?
-    var step = 0
-    /// The number of updated slots after the latest batch.
-    var expected = 0
-    /// The number of batches, which makes each spec differ from the one before.
-    var batches = 0
-    /// Whether the remaining bake times and gates are skipped.
-    var isFull = false
-
-    package var isAtLastStep: Bool { plan.isLast(step) }
-    var isValid: Bool { plan.isValid && (0...plan.count).contains(step) }
-}
-
-extension ServiceSpec {
-    package var canary: CanaryState? {
-        labels[ServiceMarker.Kind.canary.label] == nil ? nil : marker?.canary
-    }
-
-    /// Returns the spec that starts a canary release of this spec.
-    package func startingCanary(
-        _ plan: CanaryPlan,
-        with members: [String],
-        replacing service: Service,
-        by owner: OperationOwner? = nil,
-        in store: Store
-    ) -> ServiceSpec {
-        let since = store.tasks(of: service.id).map(\.meta.version).max() ?? 0
-        let total = mode.replicas.map { Int(clamping: $0) } ?? store.tally(of: service.id).desired
-        return batch(
-            CanaryState(plan: plan, members: members.sorted(), since: since, startedBy: owner),
-            updated: 0,
-            of: total
-        )
-    }
-
-    /// Returns the spec that makes Swarm replace the next tasks of a step and then wait.
-    ///
-    /// A batch is no larger than the user's parallelism. The last batch of a step is one task,
-    /// because an election or a scale repeats the latest batch (UPD-11, UPD-67).
-    fileprivate func batch(_ state: CanaryState, updated: Int, of total: Int) -> ServiceSpec {
-        let missing = state.plan.replicas(at: state.step, of: total) - updated
-        let limit = Int(clamping: (update ?? .standard).parallelism)
-        let size = max(1, min(missing - 1, limit == 0 ? .max : limit))
-        var marker = ServiceMarker(.canary)
-        marker.canary = state
-        marker.canary?.expected = updated + size
-        marker.canary?.batches &+= 1
-        return marker.applied(to: self) { update in
-            guard !state.isAtLastStep else { return }
-            (update.parallelism, update.delay) = (UInt64(size), ServiceMarker.pauseDelay)
-        }
-    }
-}
-
 /// The tasks of one service in a canary release.
 package struct ServiceCanary: Sendable {
     /// How long a batch may take to appear in the task list.
@@ -99,7 +34,9 @@ package struct ServiceCanary: Sendable {
             var (hasOld, hasNew, start) = (false, false, Moment?.none)
             for task in store.tasks(of: service.id, shownIn: slot)
             where task.desiredState != .remove && (task.isLive || task.meta.version > state.since) {
-                let isNew = template.matches(task) && !service.wantsOtherEndpoint(than: task)
+                let isNew =
+                    state.hasNewTasks(at: state.step) && template.matches(task)
+                    && !service.wantsOtherEndpoint(than: task)
                 if isNew { new.append(task) } else { old.append(task) }
                 guard task.isDesired, task.isLive else { continue }
                 if isNew { hasNew = true } else { hasOld = true }
@@ -118,13 +55,20 @@ package struct ServiceCanary: Sendable {
     /// The canaries that an election or a replaced task would give more new tasks.
     package static func partial(in store: Store) -> [ServiceCanary] {
         store.services.compactMap { ServiceCanary($0, in: store) }
-            .filter { !$0.state.isAtLastStep && $0.updated < $0.total }
+            .filter { !$0.state.isAtLastStep && $0.state.role == nil && $0.updated < $0.total }
     }
 
     /// The percentage of the slots that have the new release.
     package var percent: Int { total == 0 ? 0 : min(100, (updated * 200 + total) / (total * 2)) }
 
-    package func target(at step: Int) -> Int { state.plan.replicas(at: step, of: total) }
+    /// Whether more tasks are new than skep has asked for.
+    package var hasSpread: Bool {
+        !state.isAtLastStep && updated > max(target(at: state.step), state.expected)
+    }
+
+    package func target(at step: Int) -> Int {
+        state.hasNewTasks(at: step) ? state.plan.replicas(at: step, of: total) : 0
+    }
 
     private var config: UpdateConfig { service.userSpec.update ?? .standard }
     var monitor: Duration { config.effectiveMonitor }
@@ -135,7 +79,9 @@ package struct ServiceCanary: Sendable {
         // Swarm stops scheduling a pending task when the spec changes (NSN-3), so wait for all of them.
         guard starts.count >= max(target, updated) else { return nil }
         if state.plan.isLast(step) {
-            guard state.isAtLastStep, RolloutSupervisor.isComplete(service, in: store, now: now)
+            guard state.isAtLastStep,
+                state.role == .settings
+                    || RolloutSupervisor.isComplete(service, in: store, now: now)
             else { return nil }
         }
         return target == 0 ? service.meta.updatedAt : starts[target - 1]
@@ -154,26 +100,42 @@ package struct ServiceCanary: Sendable {
     func batch(for step: Int, isFull: Bool) -> ClusterCommand {
         var state = state
         (state.step, state.isFull) = (step, isFull)
-        return service.updating(to: service.userSpec.batch(state, updated: updated, of: total))
+        return service.updating(
+            to: service.userSpec.batch(state, replacing: service.spec, updated: updated, of: total)
+        )
     }
 
-    /// The rollback that aborts the canary, or `nil` if the old release is no longer known.
+    /// The rollback that aborts the canary.
     ///
     /// If no earlier release was good, it restores the one that the canary was replacing.
-    package func rollback(in store: Store, now: Moment) -> Rollback? {
+    package func rollback(in store: Store, now: Moment) throws(Rollback.Rejection) -> Rollback {
         do {
             return try Rollback(of: service, in: store, now: now)
         } catch {
-            guard case .noGoodRelease(let number) = error else { return nil }
-            return try? Rollback(of: service, to: number, in: store, now: now)
+            guard case .noGoodRelease(let number) = error else { throw error }
+            return try Rollback(of: service, to: number, in: store, now: now)
         }
     }
 }
 
 extension Service {
-    /// The rollback to the last approved release, if the service is in a canary.
-    package func approvedRelease(in store: Store, now: Moment) -> Rollback? {
-        ServiceCanary(self, in: store)?.rollback(in: store, now: now)
+    /// The last approved release and its spec, if the service is in a canary.
+    ///
+    /// That release may no longer be able to run.
+    package func approvedRelease(in store: Store, now: Moment) -> (
+        release: Release, spec: ServiceSpec
+    )? {
+        guard let canary = ServiceCanary(self, in: store) else { return nil }
+        do {
+            let rollback = try canary.rollback(in: store, now: now)
+            return (rollback.target, rollback.spec)
+        } catch {
+            guard case .cannotRun(let number, _) = error else { return nil }
+            let history = ReleaseHistory(of: self, in: store, now: now)
+            return history.releases.first { $0.number == number }.map {
+                ($0, history.spec(restoring: $0))
+            }
+        }
     }
 }
 

@@ -51,7 +51,8 @@ extension Admission {
         // A service has only one marker.
         if spec.canary != nil { return .operation }
         // Swarm stops scheduling a pending task if an update does not replace it (NSN-3).
-        let strandsTask = desired.task == current.task && !PinnedService.isBack(service, in: store)
+        let strandsTask =
+            desired.task.equals(current.task) && !PinnedService.isBack(service, in: store)
         return strandsTask && replicas > 0 ? .operation : nil
     }
 

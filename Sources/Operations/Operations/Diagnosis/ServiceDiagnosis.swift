@@ -139,17 +139,37 @@ package struct ServiceDiagnosis: Sendable {
         self.init(of: service, in: store, restarts: restarts, rollout: rollout, now: snapshot.now)
     }
 
+    /// Diagnoses a job, which has no update to follow.
+    package init(ofJob job: Service, in store: Store, now: Moment) {
+        self.init(
+            of: job,
+            in: store,
+            restarts: RestartLoops(of: job.id, in: store),
+            rollout: nil,
+            now: now
+        )
+    }
+
     package var health: Health { max(updateHealth, taskHealth) }
 
     package var updateHealth: Health {
         switch update {
         case nil, .rolledBack: .healthy
-        case .updating, .pausedByOperator, .canary: .converging
+        case .updating: .converging
+        case .pausedByOperator, .canary: spread == nil ? .converging : .degraded
         case .rollingBack: service.isRolledBackBySwarm ? .degraded : .converging
         case .stalled(.lostTask): isUpdated ? .converging : .degraded
         case .stalled(.abandoned): .degraded
         case .stalled(.blocked), .paused: .failing
         }
+    }
+
+    /// The numbers of new tasks, if a canary or a pause has more of them than it should.
+    package var spread: (updated: Int, expected: Int)? {
+        guard let canary = ServiceCanary(service, in: store) else {
+            return UpdatePause.spread(of: service, in: store)
+        }
+        return canary.hasSpread ? (canary.updated, canary.target(at: canary.state.step)) : nil
     }
 
     package var taskHealth: Health {

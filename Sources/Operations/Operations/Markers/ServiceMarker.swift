@@ -81,6 +81,8 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// The skep process that runs the volume move.
     var owner: String?
     var startedBy: OperationOwner?
+    /// The number of slots that a pause expects to have the new release.
+    var pausedAt: Int?
 
     init(_ kind: Kind, node: NodeID? = nil, constraints: [String] = []) {
         self.kind = kind
@@ -100,9 +102,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// Whether skep could have written this marker, because any client can edit a label.
     private var isValid: Bool {
         guard kind == .canary ? canary?.isValid == true : canary == nil else { return false }
-        let update = savedUpdate ?? .standard
-        return stoppedReplicas ?? 0 <= Int32.max && (0...1).contains(update.maxFailureRatio)
-            && update.delay >= .zero && update.monitor ?? .zero >= .zero
+        return stoppedReplicas ?? 0 <= Int32.max && (savedUpdate ?? .standard).isValid
     }
 
     package static func constraint(avoiding node: NodeID) -> String { "node.id != \(node)" }
@@ -161,6 +161,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         if let stoppedReplicas, spec.mode.replicas == 0 {
             spec.mode = .replicated(replicas: stoppedReplicas)
         }
+        if let canary, !canary.isAtLastStep { canary.deferred?.apply(to: &spec) }
         return spec
     }
 }
@@ -182,12 +183,24 @@ extension ServiceSpec {
 
     package var withoutMarker: ServiceSpec { marker?.removed(from: self).withoutMarker ?? self }
 
+    /// The spec that is in effect, without its marker.
+    package var withoutDeferredChanges: ServiceSpec {
+        guard var marker else { return self }
+        marker.canary?.deferred = nil
+        return marker.removed(from: self).withoutMarker
+    }
+
     /// Returns a spec that replaces this one, with this one's pin, pause or canary.
     func keepingMarker(in replacement: ServiceSpec) -> ServiceSpec {
         guard var marker else { return replacement }
         marker.addedPlacement = nil
         let limit = marker.savedMaxReplicas == nil ? nil : task.placement.maxReplicas
-        return marker.applied(to: replacement.withoutMarker, maxReplicas: limit) { update in
+        var spec = replacement.withoutMarker
+        if var canary = marker.canary {
+            spec = spec.deferringChanges(in: &canary, replacing: self)
+            marker.canary = canary
+        }
+        return marker.applied(to: spec, maxReplicas: limit) { update in
             if marker.kind.isPin {
                 update.order = .stopFirst
                 update.parallelism = 1
@@ -221,6 +234,10 @@ extension Service {
 }
 
 extension UpdateConfig {
+    var isValid: Bool {
+        (0...1).contains(maxFailureRatio) && delay >= .zero && monitor ?? .zero >= .zero
+    }
+
     /// Restores each field that still has its applied value.
     func reverting(_ applied: UpdateConfig, to saved: UpdateConfig?) -> UpdateConfig? {
         if self == applied { return saved }

@@ -17,16 +17,20 @@ package struct ProbeSample: Hashable, Sendable {
     package var latency: Duration
     package var isKeptAlive: Bool
     package var failure: Failure?
+    /// The error of a failed connection.
+    package var reason: String?
 
     package init(
         sent: Moment,
         latency: Duration,
         isKeptAlive: Bool = false,
-        failure: Failure? = nil
+        failure: Failure? = nil,
+        reason: String? = nil
     ) {
         (self.sent, self.latency, self.isKeptAlive, self.failure) = (
             sent, latency, isKeptAlive, failure
         )
+        self.reason = reason
     }
 }
 
@@ -51,7 +55,7 @@ package struct ProbeLog: Sendable {
         package fileprivate(set) var failures: [ProbeSample.Failure: Int] = [:]
         /// The likely causes, starting with the most likely.
         ///
-        /// It is empty if no task event fits.
+        /// It is empty if the evidence is too weak.
         package fileprivate(set) var causes: [ProbeCause] = []
 
         package var count: Int { failures.values.reduce(0, +) }
@@ -72,6 +76,7 @@ package struct ProbeLog: Sendable {
     package private(set) var failedKeptAlive = 0
     /// The failures before the first success, which the change cannot have caused.
     package private(set) var failedBeforeStart = 0
+    package private(set) var lastFailure: ProbeSample?
     package private(set) var slowest = Duration.zero
     /// Whether old tasks are still stopping, or a recent burst is still going on.
     package private(set) var expectsFailures = false
@@ -83,6 +88,13 @@ package struct ProbeLog: Sendable {
     package init(port: Int) { events = TaskEvents(port: port) }
 
     package var meanLatency: Duration { totalLatency / max(1, succeeded) }
+
+    /// Counts the requests that have ended since that time.
+    package func requests(since time: Moment) -> (succeeded: Int, failed: Int) {
+        buckets.reversed().prefix { $0.start >= time }.reduce((0, 0)) {
+            ($0.0 + $1.succeeded, $0.1 + $1.failed)
+        }
+    }
 
     /// Adds requests in the order in which they ended, and the task changes since the last call.
     package mutating func record(_ samples: [ProbeSample], in store: Store, now: Moment) {
@@ -99,6 +111,7 @@ package struct ProbeLog: Sendable {
     }
 
     private mutating func add(_ sample: ProbeSample) {
+        if sample.failure != nil { lastFailure = sample }
         if succeeded == 0, sample.failure != nil { return failedBeforeStart += 1 }
         let end = sample.sent + sample.latency
         if buckets.last.map({ end - $0.start >= Self.bucketLength }) ?? true {

@@ -17,6 +17,8 @@ package struct ProbeCause: Hashable, Sendable {
         /// A proxy sent requests to a task that had stopped.
         case staleProxy = "stale-proxy"
         case crash
+        /// The application responded with errors while tasks of a new release were running.
+        case releaseErrors = "release-errors"
     }
 
     package let kind: Kind
@@ -36,6 +38,10 @@ struct TaskEvents: Sendable {
         var ended: Moment?
         /// Whether the service had no other running task when this one was to stop.
         var wasLast = false
+        /// Whether the task belongs to a release that was not fully deployed when the probe began.
+        let isNew: Bool
+        /// The start of the rollback that stopped the task.
+        var rolledBack: Moment?
 
         /// The engine kills a container with SIGKILL when its grace period ends.
         var wasKilled: Bool { task.status.container?.exitCode == 137 }
@@ -51,7 +57,11 @@ struct TaskEvents: Sendable {
     /// were already in progress.
     private static let instant = Duration.milliseconds(300)
 
+    /// A restart or a slow start explains errors for at most this long.
+    private static let longestTransition = Duration.seconds(15)
+
     private let port: Int
+    private var initial: Store?
     private var store: Store?
     private var lives: [TaskID: Life] = [:]
 
@@ -59,6 +69,7 @@ struct TaskEvents: Sendable {
 
     mutating func record(_ store: Store, now: Moment, keeping time: Duration) {
         defer { self.store = store }
+        if initial == nil { begin(in: store) }
         for change in self.store.map({ store.differences(from: $0).tasks }) ?? [] {
             if change.after == nil, let id = change.before?.id, lives[id]?.ended == nil {
                 lives[id]?.ended = now
@@ -66,14 +77,7 @@ struct TaskEvents: Sendable {
             guard let task = change.after, task.state >= .running, task.jobIteration == nil else {
                 continue
             }
-            let ports = store.service(task.serviceID)?.spec.endpoint?.ports ?? []
-            var life =
-                lives[task.id]
-                ?? Life(
-                    task: task,
-                    node: task.nodeID.flatMap { store.node($0) }?.displayName ?? "",
-                    publishesPort: ports.contains { $0.publishedPort == port }
-                )
+            var life = lives[task.id] ?? life(of: task, in: store)
             life.task = task
             let wasRunning = change.before?.state == .running
             if task.state == .running, !wasRunning { life.started = task.startTime }
@@ -82,6 +86,7 @@ struct TaskEvents: Sendable {
                     task.meta.updatedAt,
                     task.isDead ? task.status.timestamp : now
                 )
+                life.rolledBack = store.service(task.serviceID)?.rollbackStart
                 life.wasLast = !store.tasks(of: task.serviceID).contains {
                     $0.state == .running && $0.isDesired && $0.startTime <= task.meta.updatedAt
                 }
@@ -91,8 +96,32 @@ struct TaskEvents: Sendable {
         }
         lives = lives.filter {
             now - $0.value.task.meta.updatedAt < time
-                || $0.value.stopRequested != nil && $0.value.ended == nil
+                || ($0.value.stopRequested != nil || $0.value.isNew) && $0.value.ended == nil
         }
+    }
+
+    /// Adds the new tasks of the updates that began before the probe.
+    private mutating func begin(in store: Store) {
+        initial = store
+        for task in store.services.filter(\.isRollingOut).flatMap({ store.tasks(of: $0.id) })
+        where task.state == .running {
+            var life = life(of: task, in: store)
+            life.started = task.startTime
+            if life.isNew { lives[task.id] = life }
+        }
+    }
+
+    private func life(of task: SwarmTask, in store: Store) -> Life {
+        let ports = store.service(task.serviceID)?.spec.endpoint?.ports ?? []
+        let isNew = initial?.service(task.serviceID).map {
+            task.spec.value.runsSame(as: $0.userSpec.task) == $0.isRollingOut
+        }
+        return Life(
+            task: task,
+            node: task.nodeID.flatMap { store.node($0) }?.displayName ?? "",
+            publishesPort: ports.contains { $0.publishedPort == port },
+            isNew: isNew ?? false
+        )
     }
 
     /// Whether a task is still within its grace period.
@@ -105,8 +134,41 @@ struct TaskEvents: Sendable {
     }
 
     func causes(of burst: ProbeLog.Burst, now: Moment) -> [ProbeCause] {
+        // A task that starts or stops breaks connections, which a proxy reports as 502, 503 or 504.
+        let isFromApplication = burst.failures.keys.allSatisfy {
+            if case .status(let status) = $0 { !(502...504).contains(status) } else { false }
+        }
+        let transitions = transitions(causing: burst, now: now)
+        let isOutage = transitions.contains { $0.kind == .noReplica || $0.kind == .crash }
+        let isLong = burst.end - burst.start > Self.longestTransition
+        // Traefik responds with 404 while a service has no task.
+        guard !isOutage, isFromApplication || isLong || transitions.isEmpty else {
+            return transitions
+        }
+        if let task = erringTask(during: burst) { return [task.cause(.releaseErrors)] }
+        return isFromApplication ? [] : transitions
+    }
+
+    /// Returns the new task that was serving when the errors began, unless the evidence is weak.
+    private func erringTask(during burst: ProbeLog.Burst) -> Life? {
+        let hasResponses = burst.failures.keys.contains {
+            if case .status = $0 { true } else { false }
+        }
+        guard hasResponses else { return nil }
+        return nearest(to: burst) { life in
+            guard life.isNew, let start = life.started else { return nil }
+            // One error long after the start can come from any replica.
+            let end = burst.count > 1 ? life.ended ?? burst.end : start + Self.tolerance
+            return start...max(start, end)
+        }
+    }
+
+    /// Returns the starts and stops of tasks that fit a burst.
+    private func transitions(causing burst: ProbeLog.Burst, now: Moment) -> [ProbeCause] {
         let stop = nearest(to: burst) { life in
-            (life.stopRequested ?? life.ended).map { $0...max($0, life.ended ?? now) }
+            // A rollback that the failures have triggered is not their cause.
+            if let rollback = life.rolledBack, burst.start < rollback { return nil }
+            return (life.stopRequested ?? life.ended).map { $0...max($0, life.ended ?? now) }
         }
         let start = nearest(to: burst) { life in
             // A proxy needs a moment to discover the task.
@@ -149,5 +211,17 @@ struct TaskEvents: Sendable {
                 $1.life.publishesPort ? 0 : 1, $1.distance, $1.life.task.id
             )
         }?.life
+    }
+}
+
+extension Service {
+    fileprivate var isRollingOut: Bool {
+        spec.hasUnpromotedRelease
+            || [.updating, .paused].contains(updateStatus?.state) && rollbackStart == nil
+    }
+
+    fileprivate var rollbackStart: Moment? {
+        updateStatus?.state.isRollback == true || spec.marker?.kind == .rollback
+            ? updateStatus?.startedAt : nil
     }
 }

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import SwarmModel
 
 /// How a release or a stack deployment ended.
@@ -30,23 +30,36 @@ extension HistoryEntry {
 }
 
 extension Array where Element: HistoryEntry {
-    /// The newest entry before the last one that a rollback may restore.
-    ///
-    /// After a rollback, the search starts before the restored entry, so that a second rollback
-    /// goes further back.
-    package func previousGood(where isCandidate: (Element) -> Bool = { _ in true }) -> Element? {
-        var limit = last?.number ?? 0
-        while let earlier = first(where: { $0.number == limit })?.restores, earlier < limit {
-            limit = earlier
+    /// The number of the last entry, or after a rollback that of the restored entry.
+    package var position: Int {
+        var number = last?.number ?? 0
+        while let earlier = first(where: { $0.number == number })?.restores, earlier < number {
+            number = earlier
         }
-        return last { $0.number < limit && $0.outcome.isGood && isCandidate($0) }
+        return number
     }
+
+    /// Whether a later rollback has returned to an entry before this one.
+    package func isRolledBack(_ entry: Element) -> Bool {
+        contains { $0.number > entry.number && $0.restores ?? .max < entry.number }
+    }
+
+    /// Whether a rollback may choose the entry.
+    package func isGood(_ entry: Element) -> Bool { entry.outcome.isGood && !isRolledBack(entry) }
 }
 
 /// One version of a service's task template and ports.
 ///
 /// Scaling, service labels, update settings and forced updates do not make a new release.
 package struct Release: HistoryEntry, Hashable, Codable, Sendable {
+    /// The state of a canary that skep has not completed.
+    enum UnpromotedCanary: String, Hashable, Codable, Sendable {
+        /// The release was still a canary when it was last seen.
+        case open
+        /// Another client ended the canary, which gave the release to every task.
+        case bypassed
+    }
+
     package let number: Int
     /// The last known spec of this release, without skep's temporary changes.
     package var spec: ServiceSpec
@@ -57,7 +70,10 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     /// The time at which the release began.
     ///
     /// Ended tasks that are older belong to an earlier attempt with the same spec.
-    var startedAt: Moment?
+    package internal(set) var startedAt: Moment?
+    /// The user who deployed the release, if they used skep.
+    package internal(set) var author: String?
+    var canary: UnpromotedCanary?
 }
 
 /// The parts of a spec that can change without a new release.
@@ -87,10 +103,14 @@ struct ServiceSettings: Hashable, Codable, Sendable {
 }
 
 extension ServiceSpec {
+    /// The digest that pins the image, or `nil` if each node resolves the tag itself.
+    package var imageDigest: String? { ImageReference(task.container.image)?.digest }
+
     package func isSameRelease(as other: ServiceSpec) -> Bool {
         var own = task
         own.forceUpdate = other.task.forceUpdate
-        return own == other.task && endpoint ?? EndpointSpec() == other.endpoint ?? EndpointSpec()
+        return own.equals(other.task)
+            && endpoint ?? EndpointSpec() == other.endpoint ?? EndpointSpec()
     }
 }
 
@@ -102,7 +122,17 @@ extension TaskSpec {
     func runsSame(as other: TaskSpec) -> Bool {
         var own = self
         (own.forceUpdate, own.placement) = (other.forceUpdate, other.placement)
-        return own == other
+        return own.equals(other)
+    }
+
+    /// Compares two specs, of which one may come from a file and the other from an engine.
+    ///
+    /// An engine returns an empty isolation as `default`.
+    func equals(_ other: TaskSpec) -> Bool {
+        guard container.isolation != other.container.isolation else { return self == other }
+        var own = self
+        own.container.isolation = other.container.isolation
+        return container.effectiveIsolation == other.container.effectiveIsolation && own == other
     }
 }
 

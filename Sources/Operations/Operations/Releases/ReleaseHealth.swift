@@ -19,11 +19,22 @@ struct ReleaseHealth {
     private(set) var hasRunningTask = false
     /// Whether tasks of another release are still meant to run.
     private(set) var hasOtherTasks = false
+    /// Whether a slot still had an older task when the next release began.
+    private(set) var hasMissedSlot = false
 
     var isHealthy: Bool { stableSlots > failingSlots }
     var isFailing: Bool { failingSlots > 0 && !isHealthy }
+    /// Whether every slot has shown if the release works there.
+    var isConclusive: Bool { stableSlots + failingSlots == slots }
 
-    init(of release: Release, _ service: Service, in store: Store, now: Moment) {
+    /// `end` is the time at which the next release began.
+    init(
+        of release: Release,
+        until end: Moment? = nil,
+        _ service: Service,
+        in store: Store,
+        now: Moment
+    ) {
         let template = release.spec.task
         let constraints = template.placement.parsedConstraints
         var comparison = TemplateComparison(template)
@@ -45,7 +56,25 @@ struct ReleaseHealth {
                 }
             }
             if !tasks.isEmpty { count(tasks, monitor: monitor, now: now) }
+            guard let end,
+                let last = Self.task(at: end, among: store.tasks(of: service.id, shownIn: slot))
+            else { continue }
+            if !belongs(last), last.meta.createdAt < release.startedAt ?? end {
+                hasMissedSlot = true
+            }
         }
+    }
+
+    /// The newest task of a slot at that time, unless it had already ended.
+    private static func task(at time: Moment, among tasks: some Sequence<SwarmTask>) -> SwarmTask? {
+        let earlier = tasks.filter { $0.meta.createdAt < time && $0.nodeID != nil }
+        guard let task = earlier.max(by: { $0.meta.createdAt < $1.meta.createdAt }) else {
+            return nil
+        }
+        let hadEnded =
+            task.isDead
+            ? task.status.timestamp <= time : !task.isDesired && task.meta.updatedAt <= time
+        return hadEnded ? nil : task
     }
 
     private mutating func count(_ tasks: [SwarmTask], monitor: Duration, now: Moment) {

@@ -7,12 +7,17 @@ package import SwarmStore
 /// Every update overwrites Swarm's `PreviousSpec`, so that alone cannot identify the previous
 /// release. This combines skep's record with the service's two specs and its task history.
 package struct ReleaseHistory: Sendable {
+    /// How long after its start an abort can still undo a canary that another client has ended.
+    private static let abortWindow = Duration.seconds(24 * 3_600)
+
     /// The earlier releases, oldest first.
     private var earlier: [Release] = []
     package private(set) var current: Release
     let currentHealth: ReleaseHealth
     /// Whether the current release has yet to replace all tasks, or to be promoted.
-    let isUnfinished: Bool
+    package let isUnfinished: Bool
+    /// The recorded names of the networks that the releases refer to by ID.
+    let networks: [String: String]
     private let skipsFailedReleases: Bool
 
     /// All releases, oldest first.
@@ -23,27 +28,62 @@ package struct ReleaseHistory: Sendable {
     package init(of service: Service, in store: Store, now: Moment) {
         var timeline = ReleaseTimeline(of: service, in: store)
         current = timeline.finish()
-        // A rollback must not return the service to the node that its volumes were moved from.
-        earlier = timeline.releases.map { release in
-            var release = release
-            release.spec = release.spec.keepingVolumes(of: service, in: store)
-            return release
-        }
+        (earlier, networks) = (timeline.releases, timeline.record?.networks ?? [:])
         currentHealth = ReleaseHealth(of: current, service, in: store, now: now)
-        isUnfinished = currentHealth.hasOtherTasks || service.spec.canary != nil
+        isUnfinished = currentHealth.hasOtherTasks || service.spec.hasUnpromotedRelease
         skipsFailedReleases = store.flaw != .rollsBackToFailedRelease
-        for index in earlier.indices
-        where earlier[index].outcome != .succeeded && earlier[index].outcome != .failed {
-            let health = ReleaseHealth(of: earlier[index], service, in: store, now: now)
-            earlier[index].outcome = Self.outcome(recorded: earlier[index].outcome, health)
+        let ends = releases.dropFirst().map(\.startedAt)
+        for (index, release) in earlier.enumerated() {
+            if release.outcome != .succeeded, release.outcome != .failed {
+                let health = ReleaseHealth(
+                    of: release,
+                    until: ends[index],
+                    service,
+                    in: store,
+                    now: now
+                )
+                earlier[index].outcome = Self.outcome(of: release, health)
+            }
+            earlier[index].spec = release.spec.adapted(to: service, networks: networks, in: store)
         }
         if current.outcome != .succeeded { current.outcome = currentOutcome(of: service) }
     }
 
     /// The release that a rollback restores.
+    ///
+    /// After a rollback, the search starts before the restored release, so that a second rollback
+    /// goes further back.
     package var previousGood: Release? {
         guard skipsFailedReleases else { return earlier.last }
-        return releases.previousGood { !$0.spec.isSameRelease(as: current.spec) }
+        let (releases, position) = (releases, releases.position)
+        return releases.last {
+            $0.number < position && releases.isGood($0) && !$0.spec.isSameRelease(as: current.spec)
+        }
+    }
+
+    /// The release to return to if a rollout that starts now is aborted.
+    var stable: Release {
+        current.outcome == .failed || isUnfinished ? previousGood ?? current : current
+    }
+
+    /// Finds the release that a canary recorded at its start, unless it has turned out to fail.
+    func release(_ stable: StableRelease) -> Release? {
+        let candidates = releases.filter { $0.spec.task.container.image == stable.image }
+        // The numbers change if the record is lost.
+        let found =
+            candidates.first { $0.number == stable.number }
+            ?? candidates.last(where: releases.isGood)
+        return found?.outcome == .failed && found?.number != current.number
+            ? previousGood ?? found : found
+    }
+
+    /// The release before a recent canary that another client has given to every task.
+    package func releaseBeforeBypassedCanary(now: Moment) -> Release? {
+        guard current.canary == .bypassed, let start = current.startedAt,
+            now - start < Self.abortWindow,
+            let release = earlier.last(where: { $0.canary == nil && releases.isGood($0) })
+        else { return nil }
+        return release.spec.isSameRelease(as: current.spec) ? nil : release
     }
 
     /// The spec that restores a release.
@@ -62,9 +102,11 @@ package struct ReleaseHistory: Sendable {
         return spec
     }
 
-    /// The outcome of a spec that the service has or had, such as one in a stack's history.
-    package func outcome(of spec: ServiceSpec) -> ReleaseOutcome {
-        releases.last { $0.spec.isSameRelease(as: spec) }?.outcome ?? .unknown
+    /// Finds the release of a spec that the service had at that time, as in a stack's history.
+    package func release(of spec: ServiceSpec, at time: Moment) -> Release? {
+        let matches = releases.filter { $0.spec.isSameRelease(as: spec) }
+        // For a release that skep did not record, the start is that of its oldest remaining task.
+        return matches.last { $0.startedAt ?? time <= time } ?? matches.first { $0.author == nil }
     }
 
     private func currentOutcome(of service: Service) -> ReleaseOutcome {
@@ -74,114 +116,20 @@ package struct ReleaseHistory: Sendable {
             !isAlone || !health.hasRunningTask
             || service.previousSpec?.withoutMarker.isSameRelease(as: current.spec) != true
         if service.updateStatus?.state.isPaused == true, isRollingOut { return .failed }
-        if isAlone, health.isHealthy { return .succeeded }
+        let isSettled = health.isConclusive || service.updateStatus?.state.isActive != true
+        if isAlone, isSettled, health.isHealthy { return .succeeded }
         if health.isFailing || current.outcome == .failed { return .failed }
         return isAlone && service.spec.mode.replicas == 0 ? .unknown : .inProgress
     }
 
-    private static func outcome(
-        recorded: ReleaseOutcome,
-        _ health: ReleaseHealth
-    ) -> ReleaseOutcome {
+    private static func outcome(of release: Release, _ health: ReleaseHealth) -> ReleaseOutcome {
         if health.isFailing { return .failed }
-        if recorded == .incomplete { return .incomplete }
-        if health.isHealthy { return .succeeded }
+        if release.outcome == .incomplete || release.canary == .open || health.hasMissedSlot {
+            return .incomplete
+        }
+        if health.isHealthy {
+            return health.stableSlots * 2 >= health.slots ? .succeeded : .incomplete
+        }
         return health.slots == 0 || health.hasRunningTask ? .unknown : .incomplete
-    }
-}
-
-/// Reconstructs the releases since the last ``ReleaseRecord``, including those that other clients
-/// deployed.
-private struct ReleaseTimeline {
-    private(set) var releases: [Release]
-    private let service: Service
-    private let store: Store
-    private let record: ReleaseRecord?
-    private let current: ServiceSpec
-    /// Swarm's previous spec, if it is another release.
-    private let previous: ServiceSpec?
-
-    init(of service: Service, in store: Store) {
-        self.service = service
-        self.store = store
-        record = ReleaseRecord(of: service.id, in: store)
-        releases = record?.releases ?? []
-        let (current, previous) = (service.userSpec, service.previousSpec?.withoutMarker)
-        self.current = current
-        self.previous = previous.flatMap { $0.isSameRelease(as: current) ? nil : $0 }
-    }
-
-    /// Returns the current release.
-    ///
-    /// ``releases`` then contains the earlier ones.
-    mutating func finish() -> Release {
-        let isRollback =
-            service.updateStatus?.state.isRollback == true || service.spec.marker?.kind == .rollback
-        var runs = taskRuns()
-        var start = runs.last?.spec == current ? runs.popLast()?.start : nil
-        for run in runs { observe(run.spec, since: run.start) }
-        if let previous, releases.last?.spec.isSameRelease(as: current) != true || !runs.isEmpty {
-            if isRollback, releases.isEmpty { observe(current, since: nil) }
-            observe(previous, since: nil)
-            start = min(start ?? service.meta.updatedAt, service.meta.updatedAt)
-        }
-        let count = releases.count
-        observe(current, since: start, isRollback: isRollback)
-        var release = releases.removeLast()
-        guard releases.count == count, let last = releases.indices.last else { return release }
-        if previous != nil { release.initialSettings = ServiceSettings(current) }
-        // Only an automatic rollback leaves no previous spec (UPD-61).
-        if isRollback, service.previousSpec == nil { releases[last].outcome = .failed }
-        return release
-    }
-
-    /// The specs that new tasks were created from, in order, each with the time of its first task.
-    private func taskRuns() -> [(spec: ServiceSpec, start: Moment)] {
-        let known = [current, previous, record?.next?.spec, releases.last?.spec].compactMap(\.self)
-        let tasks = store.tasks(of: service.id).filter { task in
-            record.map { task.meta.createdAt >= $0.writtenAt } ?? true
-        }
-        var runs: [(spec: ServiceSpec, start: Moment)] = []
-        var comparison: TemplateComparison?
-        // A rollback can create its task at the same time as the restart of the failed task.
-        func order(_ task: SwarmTask) -> (Moment, Int) {
-            (task.meta.createdAt, task.spec == service.taskSpec ? 1 : 0)
-        }
-        for task in tasks.sorted(by: { order($0) < order($1) }) {
-            if comparison?.matches(task) == true { continue }
-            let spec = known.first { $0.task.runsSame(as: task.spec.value) }
-            runs.append((spec ?? specInferred(from: task), task.meta.createdAt))
-            comparison = TemplateComparison(task.spec.value)
-        }
-        return runs
-    }
-
-    private func specInferred(from task: SwarmTask) -> ServiceSpec {
-        var spec = current
-        spec.task = task.spec.value
-        spec.task.placement = current.task.placement
-        if spec.labels[StackLabel.image] != nil {
-            spec.labels[StackLabel.image] = String(task.image.prefix { $0 != "@" })
-        }
-        return spec
-    }
-
-    private mutating func observe(_ spec: ServiceSpec, since: Moment?, isRollback: Bool = false) {
-        if let last = releases.indices.last, releases[last].spec.isSameRelease(as: spec) {
-            // Keep only a spec that Swarm reports. The spec that skep recorded before a deployment
-            // may be out of date.
-            if spec == current || spec == previous { releases[last].spec = spec }
-            return
-        }
-        let number = (releases.last?.number ?? 0) + 1
-        var release = Release(number: number, spec: spec, startedAt: since)
-        if isRollback {
-            release.restores = releases.last { $0.spec.isSameRelease(as: spec) }?.number
-        }
-        if let next = record?.next, next.number == number, next.spec.isSameRelease(as: spec) {
-            release.restores = next.restores ?? release.restores
-            (release.initialSettings, release.startedAt) = (next.initialSettings, record?.writtenAt)
-        }
-        releases.append(release)
     }
 }

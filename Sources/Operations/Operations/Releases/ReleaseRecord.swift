@@ -10,7 +10,7 @@ package struct ReleaseRecord: Codable, Sendable {
     /// The label that identifies a history config.
     ///
     /// Its value is the service ID.
-    fileprivate static let label = "skep.releases"
+    static let label = "skep.releases"
     package static let maximumReleases = 10
     /// The maximum size of a record.
     ///
@@ -25,6 +25,10 @@ package struct ReleaseRecord: Codable, Sendable {
     /// The update may not have been applied.
     private(set) var next: Release?
     private(set) var writtenAt = Moment.zero
+    /// The creation time of the service, which relates the stored times to any session's clock.
+    private var serviceCreatedAt: Moment?
+    /// The names of the networks that the specs refer to by ID.
+    private(set) var networks: [String: String]?
 
     init?(of service: ServiceID, in store: Store) {
         guard let config = Self.configs(of: service, in: store).last,
@@ -34,22 +38,39 @@ package struct ReleaseRecord: Codable, Sendable {
         self = record
         // Each skep session measures time from its own starting point, so shift the stored times to
         // this session's clock.
-        let offset = config.meta.createdAt - writtenAt
+        var offset = config.meta.createdAt - writtenAt
+        // That offset includes the duration of the write, which would add up with each record.
+        if let serviceCreatedAt, let created = store.service(service)?.meta.createdAt {
+            offset = created - serviceCreatedAt
+        }
         for index in releases.indices {
             releases[index].startedAt = releases[index].startedAt.map { $0 + offset }
         }
         writtenAt = config.meta.createdAt
     }
 
-    /// The record to store before a service gets a new spec.
-    fileprivate init(
-        _ history: ReleaseHistory,
-        before spec: ServiceSpec,
+    /// The record to store before a service gets a new spec, which can have a marker.
+    init(
+        of service: Service,
+        before marked: ServiceSpec,
         isRollback: Bool,
+        by author: String?,
+        in store: Store,
         now: Moment
     ) {
+        let history = ReleaseHistory(of: service, in: store, now: now)
+        var updated = service
+        (updated.spec, updated.previousSpec) = (marked, service.spec)
+        let spec = updated.userSpec
         releases = history.releases
-        writtenAt = now
+        (writtenAt, serviceCreatedAt) = (now, service.meta.createdAt)
+        let ids = releases.flatMap { $0.spec.task.networks.map(\.target) }
+        let names = ids.compactMap { id in
+            (store.network(id)?.name ?? history.networks[id.description]).map {
+                (id.description, $0)
+            }
+        }
+        networks = names.isEmpty ? nil : Dictionary(names) { first, _ in first }
         let target = history.previousGood
         if !spec.isSameRelease(as: history.current.spec) {
             if history.current.outcome == .inProgress, history.isUnfinished {
@@ -62,8 +83,12 @@ package struct ReleaseRecord: Codable, Sendable {
                 number: history.current.number + 1,
                 spec: spec,
                 restores: restored?.number,
-                initialSettings: ServiceSettings(spec)
+                initialSettings: ServiceSettings(spec),
+                author: author,
+                canary: marked.hasUnpromotedRelease ? .open : nil
             )
+        } else if service.spec.canary != nil, marked.canary == nil {
+            releases[releases.count - 1].canary = nil
         }
         while releases.count > Self.maximumReleases || data.count > Self.maximumBytes,
             let oldest = releases.dropLast().firstIndex(where: { $0.number != target?.number })
@@ -90,8 +115,11 @@ package struct ReleaseRecord: Codable, Sendable {
 
     private init(releases: [Release], now: Moment) { (self.releases, writtenAt) = (releases, now) }
 
-    fileprivate func creation(for service: Service, generation: Int) -> ClusterCommand {
+    func creation(for service: Service, generation: Int, replacing old: Config? = nil)
+        -> ClusterCommand
+    {
         var labels = [Self.label: service.id.description]
+        labels[CanaryCondition.label] = old?.spec.labels[CanaryCondition.label]
         labels[StackLabel.namespace] = service.stack
         return .createConfig(
             ConfigSpec(
@@ -102,22 +130,22 @@ package struct ReleaseRecord: Codable, Sendable {
         )
     }
 
-    fileprivate var data: [UInt8] { Array(((try? OrderedJSON.compact(self)) ?? "").utf8) }
+    var data: [UInt8] { Array(((try? OrderedJSON.compact(self)) ?? "").utf8) }
 
     /// Returns the configs that hold a service's release history, oldest first.
     ///
     /// There is more than one only if skep was interrupted.
-    fileprivate static func configs(of service: ServiceID, in store: Store) -> [Config] {
+    static func configs(of service: ServiceID, in store: Store) -> [Config] {
         let id = service.description
         return store.configs.filter { $0.spec.labels[label] == id }
             .sorted { generation(of: $0) < generation(of: $1) }
     }
 
-    fileprivate static func isFromNewerSkep(_ config: Config) -> Bool {
+    static func isFromNewerSkep(_ config: Config) -> Bool {
         (try? JSONValue(bytes: config.spec.data))?["version"]?.integer ?? 0 > Int64(currentVersion)
     }
 
-    fileprivate static func generation(of config: Config) -> Int {
+    static func generation(of config: Config) -> Int {
         config.name.split(separator: ".").last.flatMap { Int32($0) }.map(Int.init) ?? 0
     }
 
@@ -132,63 +160,5 @@ package struct ReleaseRecord: Codable, Sendable {
             }
             return store.service(id) == nil && now - config.meta.createdAt > .seconds(10)
         }
-    }
-}
-
-/// The extra commands that keep the stored release history up to date when a service is changed or
-/// removed.
-package struct ReleaseBookkeeping: Sendable {
-    /// The command to send before the service is changed.
-    ///
-    /// It stores the release history, because the change overwrites Swarm's previous spec.
-    package private(set) var write: ClusterCommand?
-    /// The commands that remove obsolete history configs.
-    ///
-    /// Send them after the change, unless `write` failed.
-    package private(set) var removals: [ClusterCommand] = []
-
-    package init(around command: ClusterCommand, in store: Store, now: Moment) {
-        var obsolete: [Config] = []
-        switch command {
-        case .updateService(let id, let version, let spec):
-            guard let service = store.service(id), service.meta.version == version else { break }
-            var updated = service
-            (updated.spec, updated.previousSpec) = (spec, service.spec)
-            let isRollback = spec.marker?.kind == .rollback
-            obsolete = record(service, before: updated.userSpec, isRollback, store, now)
-        case .rollbackService(let id, _):
-            guard let service = store.service(id), let spec = service.previousSpec else { break }
-            obsolete = record(service, before: spec.withoutMarker, true, store, now)
-        case .removeService(let id): obsolete = ReleaseRecord.configs(of: id, in: store)
-        case .updateNode: break
-        default: return
-        }
-        removals = (obsolete + ReleaseRecord.orphans(in: store, now: now))
-            .map { .removeConfig($0.id) }
-    }
-
-    /// Returns the configs that the new record replaces.
-    private mutating func record(
-        _ service: Service,
-        before spec: ServiceSpec,
-        _ isRollback: Bool,
-        _ store: Store,
-        _ now: Moment
-    ) -> [Config] {
-        let history = ReleaseHistory(of: service, in: store, now: now)
-        let record = ReleaseRecord(history, before: spec, isRollback: isRollback, now: now)
-        if record.next == nil {
-            // A change of settings needs a write only if the history has changed.
-            let stored = ReleaseRecord(of: service.id, in: store)?.releases.last
-            let isStored =
-                stored?.number == history.current.number
-                && stored?.outcome == history.current.outcome
-            if isStored || record.releases.count == 1 { return [] }
-        }
-        let old = ReleaseRecord.configs(of: service.id, in: store)
-        if old.contains(where: ReleaseRecord.isFromNewerSkep) { return [] }
-        let generation = (old.last.map(ReleaseRecord.generation) ?? 0) + 1
-        write = record.creation(for: service, generation: generation)
-        return old
     }
 }

@@ -1,4 +1,5 @@
 package import Basics
+package import Localization
 package import SwarmModel
 package import SwarmStore
 
@@ -10,6 +11,7 @@ package struct Rollback: Sendable {
         case noGoodRelease(Int)
         case unknownRelease(Int, known: [Int])
         case alreadyCurrent(Int)
+        case cannotRun(Int, RollbackObstacle)
     }
 
     package let history: ReleaseHistory
@@ -33,6 +35,8 @@ package struct Rollback: Sendable {
     }
 
     /// Plans a rollback to the release with that number, or to the previous good release.
+    ///
+    /// A canary returns to the release that it recorded at its start.
     package init(
         of service: Service,
         to number: Int? = nil,
@@ -51,10 +55,28 @@ package struct Rollback: Sendable {
             (target, spec, command) = (history.current, previous, swarmRollback)
             return
         }
-        let target = try Self.target(number, in: history)
+        let canary = number == nil ? service.spec.canary : nil
+        let recorded =
+            canary?.role == .settings ? history.current : canary?.stable.flatMap(history.release)
+        let target = if let recorded { recorded } else { try Self.target(number, in: history) }
+        if let canary, target.spec.isSameRelease(as: history.current.spec) {
+            var spec = service.userSpec
+            canary.deferred?.revert(&spec)
+            (self.target, self.spec) = (history.current, spec)
+            command = service.updating(to: canary.role == .settings ? spec : spec.markedAsRollback)
+            return
+        }
         let spec = history.spec(restoring: target).replacingPendingTasks(of: service, in: store)
+        if let obstacle = RollbackObstacle(
+            of: spec,
+            for: service,
+            networks: history.networks,
+            in: store
+        ) {
+            throw .cannotRun(target.number, obstacle)
+        }
         (self.target, self.spec) = (target, spec)
-        if service.previousSpec == spec {
+        if service.hasPreviousSpec(spec, in: store) {
             command = swarmRollback
         } else {
             // Swarm rejects a job that has an update config.
@@ -85,6 +107,21 @@ package struct Rollback: Sendable {
         }
         if release.spec.isSameRelease(as: history.current.spec) { throw .alreadyCurrent(number) }
         return release
+    }
+}
+
+extension Rollback.Rejection {
+    package func text(service: String) -> LocalizedText {
+        switch self {
+        case .neverUpdated: "the service has no earlier release to roll back to"
+        case .noGoodRelease(let number):
+            "the service has no earlier good release; to choose release \(number) anyway, run skep rollout undo \(service) --to \(number)"
+        case .unknownRelease(let number, let known):
+            "release \(number) not found; available releases: \(Amount.list(known.map { "\($0)" }, limit: 12))"
+        case .alreadyCurrent(let number): "the service already has the spec of release \(number)"
+        case .cannotRun(let number, let obstacle):
+            "cannot roll back to release \(number): \(obstacle.text)"
+        }
     }
 }
 

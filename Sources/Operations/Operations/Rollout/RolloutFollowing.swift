@@ -10,6 +10,8 @@ package protocol RolloutFollowing: ClusterOperation {
     var outcome: RolloutWatch.Outcome? { get }
     /// Why the rollout as a whole was stopped, if it was.
     var failure: String? { get }
+    /// Whether every service is done, and a failure could still undo the rollout.
+    var isAboutToSucceed: Bool { get }
     /// Whether the latest commands carry specs from a stack file.
     var sendsStackSpecs: Bool { get }
     /// The changes that the latest snapshot showed.
@@ -51,6 +53,7 @@ extension RolloutWatch: RolloutFollowing {
 
     package var isOver: Bool { outcome != nil || stopReason != nil }
     package var failure: String? { nil }
+    package var isAboutToSucceed: Bool { false }
     package var sendsStackSpecs: Bool { false }
 
     /// Aborts the canaries.

@@ -64,7 +64,8 @@ package struct RolloutSupervisor: ClusterOperation {
             marked.compactMap { Self.action(for: $0, in: store, now: now)?.command }
             + canaries.decisions.map(\.command)
         isOver =
-            commands.isEmpty && canaries.canaries.isEmpty && marked.allSatisfy(UpdatePause.isPaused)
+            commands.isEmpty && canaries.isOver
+            && marked.allSatisfy { UpdatePause.isPaused($0) || $0.spec.canary != nil }
         return commands
     }
 

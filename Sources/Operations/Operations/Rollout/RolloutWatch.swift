@@ -43,8 +43,13 @@ package struct RolloutWatch: Sendable {
         let store = snapshot.store
         for service in services.compactMap({ store.service($0.id) }) { supervisor.add(service) }
         let commands = supervisor.step(snapshot)
-        for index in services.indices where !commands.isEmpty {
+        for index in services.indices {
             guard let service = store.service(services[index].id) else { continue }
+            if canaries.hasUncheckedRelease(service.id) {
+                services[index].requireCanary(of: service)
+            }
+            if let obstacle = canaries.obstacles[service.id] { services[index].fail(obstacle) }
+            guard !commands.isEmpty else { continue }
             if let reason = canaries.decisions.first(where: { $0.command.service == service.id })?
                 .failure
             {
@@ -82,7 +87,9 @@ package struct RolloutWatch: Sendable {
     ///
     /// A single failed service fails the whole rollout.
     package var outcome: Outcome? {
-        if stopsAtCanaryStep, canaries.isHolding { return .canary }
+        if stopsAtCanaryStep, canaries.isHolding {
+            return services.contains(where: \.hasFailed) ? .failed : .canary
+        }
         guard supervisor.isOver else { return nil }
         var isDone = true
         for service in services {

@@ -80,7 +80,7 @@ package struct ServiceWatch: Sendable {
     private let text: (any RolloutDescribing)?
     /// The reason that skep rolled the update back, or `nil` if it has not.
     private var rollbackReason: String?
-    private let revision: Shared<TaskSpec>
+    private var revision: Shared<TaskSpec>
     /// The template without temporary constraints, because a drain or a pin does not supersede it.
     private let userTask: TaskSpec
     private let endpoint: EndpointSpec?
@@ -120,7 +120,7 @@ package struct ServiceWatch: Sendable {
         name = service.name
         revision = service.taskSpec
         userTask = service.userSpec.task
-        endpoint = service.spec.endpoint
+        endpoint = service.userSpec.endpoint
         self.replicas = replicas
         self.occasion = occasion
         isCanary = service.spec.canary != nil
@@ -134,6 +134,7 @@ package struct ServiceWatch: Sendable {
         state = .turning(up: 0, desired: 0, obstacle: nil)
     }
 
+    package var hasFailed: Bool { if case .failed = state { true } else { false } }
     var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
 
     /// Processes a new snapshot.
@@ -147,6 +148,8 @@ package struct ServiceWatch: Sendable {
         hasLooked = true
         if let service = snapshot.store.service(id) {
             let slots = ServiceSlots(of: service, in: snapshot.store)
+            // A canary can defer its task template until the last step.
+            if isCanary, service.spec.task.equals(userTask) { revision = service.taskSpec }
             if isFirst, occasion == .lastUpdate, service.isRolledBackBySwarm,
                 let task = ServiceDiagnosis.failedTask(ofUpdate: service, in: snapshot.store),
                 task.spec != revision
@@ -180,6 +183,17 @@ package struct ServiceWatch: Sendable {
         rollbackReason = given ?? reason ?? "its new tasks failed"
         // The next snapshot reports the rollback, even if the failure had ended the wait.
         state = .turning(up: up, desired: desired, obstacle: nil)
+    }
+
+    /// Ends the wait with a failure that the cluster does not show.
+    mutating func fail(_ reason: String) { state = .failed(reason) }
+
+    /// Ends the wait if another client has given the canary's release to every task.
+    mutating func requireCanary(of service: Service) {
+        guard isCanary, service.spec.canary == nil, service.userSpec.task.equals(userTask),
+            !hasFailed
+        else { return }
+        state = .superseded("another client, which ended the canary before its gates had passed")
     }
 
     /// Whether a state change is worth an event.
@@ -237,7 +251,7 @@ extension ServiceWatch {
         let service = diagnosis.service
         let status = status(of: service)
         isPaused = service.spec.isPausedByOperator
-        if isCanary, rollbackReason == nil, service.taskSpec != revision,
+        if isCanary, rollbackReason == nil, !service.userSpec.task.equals(userTask),
             service.spec.marker?.kind == .rollback || status?.state.isRollback == true
         {
             rollbackReason = failures.last?.message ?? "another client aborted the canary"
@@ -253,8 +267,9 @@ extension ServiceWatch {
             return .turning(up: up, desired: desired, obstacle: nil)
         }
         if let status, service.isRolledBackBySwarm { return rollback(status, diagnosis) }
-        let isSameTask = service.taskSpec == revision || service.userSpec.task == userTask
-        guard isSameTask, service.spec.endpoint == endpoint,
+        let isSameTask =
+            !isCanary && service.taskSpec == revision || service.userSpec.task.equals(userTask)
+        guard isSameTask, (isCanary ? service.userSpec : service.spec).endpoint == endpoint,
             replicas == nil || replicas == service.spec.mode.replicas
         else { return end(.superseded(Self.replacement(service, in: snapshot))) }
         switch diagnosis.verdict {

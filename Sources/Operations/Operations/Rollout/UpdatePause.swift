@@ -23,15 +23,37 @@ package enum UpdatePause {
     /// The command that pauses an update.
     ///
     /// The spec change restarts the update, so Swarm replaces one more task before it waits.
-    package static func pause(_ service: Service, by owner: OperationOwner? = nil) -> ClusterCommand
+    package static func pause(_ service: Service, by owner: OperationOwner? = nil, in store: Store)
+        -> ClusterCommand
     {
         var marker = ServiceMarker(.pause)
         marker.startedBy = owner
+        marker.pausedAt = updatedSlots(of: service, in: store) + 1
         let spec = marker.applied(to: service.userSpec) {
             $0.delay = ServiceMarker.pauseDelay
             $0.parallelism = 1
         }
         return service.updating(to: spec)
+    }
+
+    /// The numbers of new tasks, if Swarm has replaced more of them than the pause expected.
+    package static func spread(of service: Service, in store: Store) -> (
+        updated: Int, expected: Int
+    )? {
+        guard service.spec.isPausedByOperator, let expected = service.spec.marker?.pausedAt else {
+            return nil
+        }
+        let updated = updatedSlots(of: service, in: store)
+        return updated > expected ? (updated, expected) : nil
+    }
+
+    private static func updatedSlots(of service: Service, in store: Store) -> Int {
+        var dirtiness = TaskDirtiness(service: service, rules: store.rules)
+        let updated = store.tasks(of: service.id).filter { task in
+            task.isDesired && task.isLive && !service.wantsOtherEndpoint(than: task)
+                && !dirtiness.isDirty(task, on: task.nodeID.flatMap { store.node($0) })
+        }
+        return Set(updated.map(store.shownSlot)).count
     }
 
     /// The command that resumes an update with the user's update config, or that rolls back if the

@@ -113,13 +113,14 @@ extension DeploymentRecord.Baseline {
         let service = store.service(named: target.name)
         name = target.name
         spec = service.map { service in
+            if let approved = service.approvedRelease(in: store, now: now) { return approved.spec }
             let history = ReleaseHistory(of: service, in: store, now: now)
-            guard history.current.outcome == .failed || history.isUnfinished,
-                let good = history.previousGood
-            else { return service.userSpec }
-            return history.spec(restoring: good)
+            let stable = history.stable
+            return stable.number == history.current.number
+                ? service.userSpec : history.spec(restoring: stable)
         }
-        images = [target, spec, service?.spec].compactMap { $0?.task.container.image }
+        let specs = [target, target.withoutMarker, spec, service?.spec]
+        images = specs.compactMap { $0?.task.container.image }
     }
 
     /// Whether another client has deployed the service since.
@@ -127,10 +128,18 @@ extension DeploymentRecord.Baseline {
         store.service(named: name).map { !images.contains($0.spec.task.container.image) } ?? false
     }
 
+    /// Why the service cannot be restored, or `nil` if it can.
+    package func obstacle(in store: Store) -> RollbackObstacle? {
+        guard let service = store.service(named: name), let spec, undo(in: store) != nil else {
+            return nil
+        }
+        return RollbackObstacle(of: spec.adapted(to: service, in: store), for: service, in: store)
+    }
+
     /// The command that restores the service, or `nil` if it needs none.
     package func undo(in store: Store) -> ClusterCommand? {
         guard let service = store.service(named: name), !isSuperseded(in: store) else { return nil }
-        guard let spec = spec?.keepingVolumes(of: service, in: store) else {
+        guard let spec = spec?.adapted(to: service, in: store) else {
             return .removeService(service.id)
         }
         var current = service.userSpec
@@ -138,7 +147,7 @@ extension DeploymentRecord.Baseline {
         if service.spec.canary == nil, current.hasNoDifferences(from: spec) { return nil }
         if spec.isSameRelease(as: current) { return service.updating(to: spec) }
         let restored = spec.replacingPendingTasks(of: service, in: store)
-        return service.previousSpec == restored
+        return service.hasPreviousSpec(restored, in: store)
             ? .rollbackService(service.id, version: service.meta.version)
             : service.updating(to: restored.markedAsRollback)
     }

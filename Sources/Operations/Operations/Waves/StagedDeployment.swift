@@ -1,5 +1,6 @@
 import Basics
 package import ClusterSession
+import Localization
 package import SwarmModel
 import SwarmStore
 
@@ -17,10 +18,6 @@ package struct StagedDeployment: RolloutFollowing {
         /// The record is being removed or released.
         case ending(RolloutWatch.Outcome, keepsRecord: Bool)
     }
-
-    /// The number of failed tasks in one slot that count as a crash loop, if Swarm would restart
-    /// the task forever.
-    private static let crashLoop = 3
 
     package let stack: String
     package private(set) var progress: DeploymentRecord.Progress
@@ -90,6 +87,10 @@ package struct StagedDeployment: RolloutFollowing {
 
     package var claim: Claim.Kind? { .deployment }
     package var isOver: Bool { outcome != nil }
+
+    package var isAboutToSucceed: Bool {
+        if case .starting = stage { progress.wave == waves.count } else { false }
+    }
 
     package var services: [ServiceWatch] {
         if case .waiting = stage {
@@ -194,7 +195,9 @@ package struct StagedDeployment: RolloutFollowing {
             if spec.mode.isJob {
                 if !progress.jobs.contains(spec.name) { progress.jobs.append(spec.name) }
             } else if let index = progress.baselines.firstIndex(where: { $0.name == spec.name }) {
-                progress.baselines[index].images.append(spec.task.container.image)
+                progress.baselines[index].images += [spec, spec.withoutMarker].map(
+                    \.task.container.image
+                )
             } else {
                 progress.baselines.append(.init(before: spec, in: store, now: snapshot.now))
             }
@@ -247,6 +250,13 @@ package struct StagedDeployment: RolloutFollowing {
         -> [ClusterCommand]
     {
         let store = snapshot.store
+        for baseline in progress.baselines {
+            guard let obstacle = baseline.obstacle(in: store) else { continue }
+            // A port can be free again once the other services are restored.
+            if case .portInUse = obstacle { continue }
+            fail("\(baseline.name): \(obstacle.text.english)")
+            return []
+        }
         let steps = progress.baselines.compactMap { baseline in
             let resumption = restored.contains(baseline.name) ? nil : baseline.resumption(in: store)
             return (baseline.undo(in: store) ?? resumption).map { (baseline, $0) }
@@ -323,7 +333,8 @@ package struct StagedDeployment: RolloutFollowing {
         for service in watch.services where !service.state.isOver && !service.isRollingBack {
             guard store.service(service.id)?.spec.task.restart?.maxAttempts ?? 0 == 0,
                 let last = service.failures.last,
-                service.failures.count(where: { $0.location == last.location }) >= Self.crashLoop
+                service.failures.count(where: { $0.location == last.location })
+                    >= TaskFailure.crashLoop
             else { continue }
             return last
         }

@@ -144,5 +144,29 @@ extension KoreanTexts {
             카나리가 현재 단계에서 기다립니다
         simulated
             시뮬레이션
+        Swarm cannot hold the update of a global service, so no task gets %@ before the last step.
+            Swarm은 글로벌 서비스의 업데이트를 멈춰 둘 수 없으므로 마지막 단계 전에는 %@ 이미지를 받는 태스크가 없습니다.
+        The step %@ is a number of replicas, and updates all of them. For a percentage, add a percent symbol.
+            단계 값 %@: 레플리카 수로 해석되어 모든 레플리카가 업데이트됩니다. 비율이라면 퍼센트 기호를 붙이세요.
+        %@; the release has spread to %@ tasks instead of %@
+            %@; 릴리스가 태스크 %@개로 퍼졌습니다(계획 %@개)
+        waiting for job %@
+            작업 %@ 완료 대기 중
+        waiting for its probe
+            프로브 대기 중
+        no task is replaced
+            교체되는 태스크가 없습니다
+        its changes wait for the last step
+            변경 사항은 마지막 단계에서 적용됩니다
+        job %@ has not completed yet; wait, or promote with --full
+            작업 %@: 아직 완료되지 않았습니다. 기다리거나 --full로 승격하세요
+        %@ is removed, because it is no longer in the file.
+            %@: 파일에 더 이상 없으므로 제거됩니다.
+        Another client ended the canary of %@ without a promotion.
+            다른 클라이언트가 승격 없이 %@의 카나리를 끝냈습니다.
+        %@: updated only at the last step, because Swarm cannot hold the update of a global service
+            %@: Swarm은 글로벌 서비스의 업데이트를 멈춰 둘 수 없으므로 마지막 단계에서만 업데이트됩니다
+        %@: changed only at the last step of the canary
+            %@: 카나리의 마지막 단계에서만 변경됩니다
         """#
 }

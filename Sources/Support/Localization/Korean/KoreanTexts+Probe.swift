@@ -12,12 +12,12 @@ extension KoreanTexts {
             프로브: %@
         probe stopped: %@
             프로브 중지됨: %@
-        no request has succeeded yet (%@ failed)
-            아직 성공한 요청이 없습니다(실패 %@개)
+        no request has succeeded yet (%@ failed): %@
+            아직 성공한 요청이 없습니다(실패 %@개): %@
         %@ requests, %@ failed
             요청 %@개, 실패 %@개
-        no task started or stopped at that time
-            그때 시작하거나 멈춘 태스크가 없습니다
+        the cause is unknown
+            원인을 알 수 없습니다
         %@ failed (%@): %@
             %@개 실패(%@): %@
         %@ stopped before its replacement was running
@@ -74,5 +74,9 @@ extension KoreanTexts {
             %@: 헬스 체크 없이 공개된 포트는 준비되기 전에 요청을 받을 수 있습니다. 이미지에 없다면 추가하세요.
         %@: Traefik bypasses the virtual IP and can keep using stopped tasks. Set the label %@=true.
             %@: Traefik이 가상 IP를 우회해 멈춘 태스크를 계속 사용할 수 있습니다. %@=true 레이블을 설정하세요.
+        the new release returns errors (%@)
+            새 릴리스가 오류를 반환합니다(%@)
+        abort or undo the release, and read its logs with skep logs SERVICE
+            릴리스를 중단하거나 되돌리고 skep logs SERVICE로 로그를 확인하세요
         """#
 }

@@ -232,5 +232,21 @@ extension KoreanTexts {
             ▒ 시작
         █ monitor
             █ 감시
+        %@ has no digest, so a rollback cannot guarantee the old build.
+            %@: 다이제스트가 없어 롤백해도 이전 빌드를 보장할 수 없습니다.
+        A pause does not hold a global service. Swarm updates its task whenever a node changes, even for another stack. To stop the release, roll it back.
+            일시 중지로는 글로벌 서비스를 멈춰 둘 수 없습니다. 다른 스택 때문이라도 노드가 바뀌면 Swarm이 그 태스크를 업데이트합니다. 릴리스를 멈추려면 롤백하세요.
+        secret %@ no longer exists. Create it again first
+            시크릿 %@: 더 이상 없습니다. 먼저 다시 만드세요
+        config %@ no longer exists. Create it again first
+            컨피그 %@: 더 이상 없습니다. 먼저 다시 만드세요
+        network %@ no longer exists. Create it again first
+            네트워크 %@: 더 이상 없습니다. 먼저 다시 만드세요
+        %@. Free the port first
+            %@. 먼저 포트를 비우세요
+        no node matches %@. Add or label a node first
+            %@ 조건에 맞는 노드가 없습니다. 먼저 노드를 추가하거나 레이블을 붙이세요
+        cannot roll back to release %@: %@
+            릴리스 %@ 롤백 불가: %@
         """#
 }

@@ -50,9 +50,9 @@ struct ReleaseModel {
             throw GuaranteeViolation(.canaryAdvanced, during: isGlobal ? [canary] : steps, share)
         }
         // After an election, Swarm completes a held update that has no old task left.
-        guard observed.update == "completed", !observed.isHeld, cluster.isConverged(service) else {
-            return
-        }
+        // The end of a canary clears that status, which the test can miss while a command blocks it.
+        let isOver = observed.update == "completed" || !isGated && observed.hasFinishedUpdating
+        guard isOver, !observed.isHeld, cluster.isConverged(service) else { return }
         let wasGated = isGated
         (self.canary, isGated) = (nil, false)
         if wasGated, steps.allSatisfy({ $0.step.subcommand != nil }) {
@@ -70,6 +70,10 @@ struct ReleaseModel {
         canary = senders.allSatisfy { $0.step.has(.startsCanary) } ? senders.first : nil
         isGated = canary?.step.has(.isGated) == true
         current = release
+        // Returning to an earlier release leaves the later ones in doubt, even if it does not finish.
+        if let index = good.firstIndex(where: { $0.imageTag == release }) {
+            good.removeSubrange((index + 1)...)
+        }
     }
 
     /// Records the current release as good if it runs everywhere.
@@ -78,10 +82,7 @@ struct ReleaseModel {
             observed.hasFinishedUpdating, !isBad(current),
             current != "errors", good.last != observed.image
         else { return }
-        // Returning to an earlier release leaves the later ones in doubt.
-        if let index = good.firstIndex(where: { $0.imageTag == current }) {
-            good.removeSubrange(index...)
-        }
+        good.removeAll { $0.imageTag == current }
         good.append(observed.image)
     }
 

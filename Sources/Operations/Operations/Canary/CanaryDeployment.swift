@@ -1,0 +1,49 @@
+import Basics
+import SwarmModel
+import SwarmStore
+
+/// The parts of a deployment that succeed or fail together with its canaries.
+package struct CanaryDeployment: Hashable, Codable, Sendable {
+    /// The state of the deployment's jobs.
+    enum Jobs {
+        case complete
+        case running(String)
+        case failed(String)
+    }
+
+    /// The services of all its canaries, if they have different steps.
+    package var services: [String] = []
+    /// The jobs that must complete before a step can pass.
+    package var jobs: [String] = []
+    /// The new services, which an abort removes.
+    package var created: [String] = []
+    /// The services to remove after the last step.
+    package var pruned: [String] = []
+
+    package init() {}
+
+    func jobs(in store: Store, now: Moment) -> Jobs {
+        var state = Jobs.complete
+        for job in jobs.compactMap({ store.service(named: $0) }) where job.spec.mode.isJob {
+            let diagnosis = ServiceDiagnosis(ofJob: job, in: store, now: now)
+            if let failure = Self.failure(of: diagnosis) {
+                return .failed("job \(failure.message)")
+            }
+            if !diagnosis.isCompleteJob, !diagnosis.isNeverBegun { state = .running(job.name) }
+        }
+        return state
+    }
+
+    private static func failure(of diagnosis: ServiceDiagnosis) -> TaskFailure? {
+        if case .failed(.notRestarted(let task, _)) = diagnosis.verdict { return task }
+        let (job, store) = (diagnosis.service, diagnosis.store)
+        guard diagnosis.tasks == .jobFailing, job.spec.task.restart?.maxAttempts ?? 0 == 0 else {
+            return nil
+        }
+        let failed = store.tasks(of: job.id).filter {
+            $0.hasError && $0.jobIteration == job.jobStatus?.iteration
+        }
+        return failed.count < TaskFailure.crashLoop
+            ? nil : failed.last.map { TaskFailure($0, in: store) }
+    }
+}

@@ -1,0 +1,127 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+
+/// Reconstructs the releases since the last ``ReleaseRecord``, including those that other clients
+/// deployed.
+struct ReleaseTimeline {
+    private(set) var releases: [Release]
+    let record: ReleaseRecord?
+    private let service: Service
+    private let store: Store
+    private let current: ServiceSpec
+    /// Swarm's previous spec, if it is another release.
+    private let previous: ServiceSpec?
+
+    init(of service: Service, in store: Store) {
+        self.service = service
+        self.store = store
+        record = ReleaseRecord(of: service.id, in: store)
+        releases = record?.releases ?? []
+        let (current, previous) = (service.userSpec, service.previousSpec?.withoutMarker)
+        self.current = current
+        self.previous = previous.flatMap { $0.isSameRelease(as: current) ? nil : $0 }
+    }
+
+    /// Returns the current release.
+    ///
+    /// ``releases`` then contains the earlier ones.
+    mutating func finish() -> Release {
+        let isRollback =
+            service.updateStatus?.state.isRollback == true || service.spec.marker?.kind == .rollback
+        var runs = taskRuns()
+        var start = runs.last?.spec == current ? runs.popLast()?.start : nil
+        for run in runs { observe(run.spec, since: run.start) }
+        if let failed = forgottenFailure { observe(failed, since: nil) }
+        if let previous, releases.last?.spec.isSameRelease(as: current) != true || !runs.isEmpty {
+            if isRollback, releases.isEmpty { observe(current, since: nil) }
+            observe(previous, since: nil)
+            noteCanary(in: service.previousSpec)
+            start = min(start ?? service.meta.updatedAt, service.meta.updatedAt)
+        }
+        let count = releases.count
+        observe(current, since: start, isRollback: isRollback)
+        noteCanary(in: service.spec)
+        var release = releases.removeLast()
+        guard releases.count == count, let last = releases.indices.last else { return release }
+        if previous != nil { release.initialSettings = ServiceSettings(current) }
+        // Only an automatic rollback leaves no previous spec (UPD-61).
+        if isRollback, service.previousSpec == nil { releases[last].outcome = .failed }
+        return release
+    }
+
+    /// The release that skep deployed and Swarm rolled back, if Swarm has since removed its tasks.
+    private var forgottenFailure: ServiceSpec? {
+        guard service.isRolledBackBySwarm, let record, let next = record.next,
+            releases.last?.number ?? 0 < next.number, let start = service.updateStatus?.startedAt
+        else { return nil }
+        return start >= record.writtenAt ? next.spec : nil
+    }
+
+    /// Updates the newest release with the marker of a spec that Swarm reports for it.
+    private mutating func noteCanary(in spec: ServiceSpec?) {
+        guard let last = releases.indices.last, releases[last].outcome != .succeeded else { return }
+        if spec?.hasUnpromotedRelease == true {
+            releases[last].canary = .open
+        } else if releases[last].canary == .open {
+            releases[last].canary = .bypassed
+        }
+    }
+
+    /// The specs that new tasks were created from, in order, each with the time of its first task.
+    private func taskRuns() -> [(spec: ServiceSpec, start: Moment)] {
+        let known = [current, previous, record?.next?.spec, releases.last?.spec].compactMap(\.self)
+        let tasks = store.tasks(of: service.id).filter { task in
+            record.map { task.meta.createdAt >= $0.writtenAt } ?? true
+        }
+        var runs: [(spec: ServiceSpec, start: Moment)] = []
+        var comparison: TemplateComparison?
+        // A rollback can create its task at the same time as the restart of the failed task.
+        func order(_ task: SwarmTask) -> (Moment, Int) {
+            (task.meta.createdAt, task.spec == service.taskSpec ? 1 : 0)
+        }
+        for task in tasks.sorted(by: { order($0) < order($1) }) {
+            if comparison?.matches(task) == true { continue }
+            let spec = known.first { $0.task.runsSame(as: task.spec.value) }
+            runs.append((spec ?? specInferred(from: task), task.meta.createdAt))
+            comparison = TemplateComparison(task.spec.value)
+        }
+        return runs
+    }
+
+    private func specInferred(from task: SwarmTask) -> ServiceSpec {
+        var spec = current
+        spec.task = task.spec.value
+        spec.task.placement = current.task.placement
+        if spec.labels[StackLabel.image] != nil {
+            spec.labels[StackLabel.image] = String(task.image.prefix { $0 != "@" })
+        }
+        return spec
+    }
+
+    private mutating func observe(_ spec: ServiceSpec, since: Moment?, isRollback: Bool = false) {
+        if let last = releases.indices.last, releases[last].spec.isSameRelease(as: spec) {
+            // Keep only a spec that Swarm reports. The spec that skep recorded before a deployment
+            // may be out of date.
+            if spec == current || spec == previous { releases[last].spec = spec }
+            return
+        }
+        let number = (releases.last?.number ?? 0) + 1
+        var release = Release(number: number, spec: spec, startedAt: since)
+        if isRollback {
+            release.restores = releases.last { $0.spec.isSameRelease(as: spec) }?.number
+        } else if releases.last?.canary == .open,
+            service.spec.canary ?? service.previousSpec?.canary != nil
+        {
+            // Another client has changed the service during the canary.
+            release.canary = .open
+        }
+        if let next = record?.next, next.number == number, next.spec.isSameRelease(as: spec) {
+            release.restores = next.restores ?? release.restores
+            (release.initialSettings, release.startedAt) = (next.initialSettings, record?.writtenAt)
+            (release.author, release.canary) = (next.author, next.canary)
+        }
+        releases.append(release)
+    }
+}
