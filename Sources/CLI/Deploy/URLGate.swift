@@ -84,10 +84,7 @@ struct URLGate {
                 guard let old = member.old.first(where: \.isServing),
                     case .success(nil) = await request(old, at: port)
                 else { return .impossible("a direct request to an old task fails too") }
-                return .failed(
-                    failure,
-                    task: task.slot == 0 ? task.serviceName : "\(task.serviceName).\(task.slot)"
-                )
+                return .failed(failure, task: task.slotName)
             }
         }
         return tasks.isEmpty ? .impossible("no new task is running") : .passed(tasks: tasks.count)

@@ -62,7 +62,7 @@ extension ClusterSession {
         let bookkeeping = ReleaseBookkeeping(
             around: command,
             isRollback: isRollback,
-            by: ReleaseAuthor.current,
+            by: command.service == nil ? nil : ReleaseAuthor.current,
             in: snapshot.store,
             now: snapshot.now
         )

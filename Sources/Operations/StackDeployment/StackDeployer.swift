@@ -230,7 +230,8 @@ private struct StackRun {
     /// Waits until the snapshot has the version that the engine has, and returns the command for it.
     private func retry(of command: ClusterCommand) async -> ClusterCommand? {
         guard case .updateService(let id, let version, _) = command else { return nil }
-        for _ in 0..<40 where await session.snapshot().store.service(id)?.meta.version == version {
+        for _ in 0..<40 {
+            guard await session.snapshot().store.service(id)?.meta.version == version else { break }
             guard (try? await Task.sleep(for: .milliseconds(50))) != nil else { return nil }
         }
         let next = await renewed(command)

@@ -51,6 +51,7 @@ extension StackSteps {
         guard let record = request.record else { return [] }
         return restored(record).compactMap { spec in
             let stored = store.service(named: spec.name)
+            let spec = keepingVolumes(spec, of: stored)
             let error: StackError
             switch RollbackObstacle(of: spec, for: stored, networks: record.networks, in: store) {
             // The service steps check the ports, because the undo can free some.
@@ -70,9 +71,6 @@ extension StackSteps {
 
     /// Returns the record's specs with the current IDs of the objects that they refer to.
     func restored(_ record: StackRecord) -> [ServiceSpec] {
-        (record.services ?? []).map { spec in
-            let stored = acceptsDataLoss(of: spec.name) ? nil : store.service(named: spec.name)
-            return spec.adapted(to: stored, networks: record.networks, in: store)
-        }
+        (record.services ?? []).map { $0.adapted(to: nil, networks: record.networks, in: store) }
     }
 }

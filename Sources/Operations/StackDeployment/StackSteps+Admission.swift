@@ -16,11 +16,12 @@ extension StackSteps {
 
     /// Returns a spec that keeps the service with its moved volumes, if that is possible.
     func keepingVolumes(_ spec: ServiceSpec, of stored: Service?) -> ServiceSpec {
-        if acceptsDataLoss(of: spec.name) || request.record != nil && stored != nil { return spec }
+        if acceptsDataLoss(of: spec.name) { return spec }
+        if request.record != nil, let stored { return spec.keepingVolumes(of: stored, in: store) }
         return spec.pinnedToMovedVolumes(replacing: stored, in: store)
     }
 
-    func acceptsDataLoss(of service: String) -> Bool {
+    private func acceptsDataLoss(of service: String) -> Bool {
         request.rollout.accepted.accepts(.data, service: service, node: name.text)
     }
 

@@ -4,7 +4,7 @@ import SwarmModel
 /// The changes to a service that wait for the last step of its canary.
 ///
 /// More replicas or other constraints would add new tasks. Ports and labels route all traffic at
-/// once. Both specs contain only the fields that differ.
+/// once. Both specs omit the unchanged labels and most of the task template.
 struct DeferredChanges: Hashable, Codable, Sendable {
     private var held: ServiceSpec
     private var desired: ServiceSpec

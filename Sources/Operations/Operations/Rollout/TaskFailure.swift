@@ -38,5 +38,5 @@ extension SwarmTask {
     var hasError: Bool { state == .failed || state == .rejected || state == .orphaned }
 
     /// The slot name, such as `web.3`, or the service name if the task has no slot number.
-    var slotName: String { slot == 0 ? serviceName : "\(serviceName).\(slot)" }
+    package var slotName: String { slot == 0 ? serviceName : "\(serviceName).\(slot)" }
 }
