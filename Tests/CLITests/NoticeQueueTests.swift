@@ -15,6 +15,12 @@ struct NoticeQueueTests {
 
     private func time(_ second: Int64) -> WallTime { WallTime(nanoseconds: second * 1_000_000_000) }
 
+    @Test func `receivers get no control characters`() throws {
+        var notice = try notice(0)
+        notice.begun[0].reason = "\u{1B}]0;title\u{7}\nforged"
+        #expect(notice.lines == [#"down: \u001b]0;title\u0007 forged"#])
+    }
+
     @Test func `each receiver gets all notices in order, independently of other receivers`() throws
     {
         var queue = NoticeQueue()

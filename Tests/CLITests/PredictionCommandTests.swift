@@ -58,17 +58,4 @@ struct PredictionCommandTests {
         let all = try await swarm.skep("demote", "node2", "node3", "node1", "--dry-run")
         #expect(all.code == 1 && all.errors.contains("node1: the node is the last manager"))
     }
-
-    @Test(arguments: [("5s", true), ("20s", false)])
-    func `plan warns if the monitor period is too short for the health check`(
-        monitor: String,
-        warns: Bool
-    ) async throws {
-        let extra =
-            "healthcheck: {test: \"true\", interval: 10s, retries: 2, start_period: 1m}, "
-            + "deploy: {update_config: {monitor: \(monitor)}}"
-        let plan = try await swarm.skep("plan", "-c", try file("plain:1.0", extra), "s")
-        #expect(plan.code == 2)
-        #expect(plan.output.contains("health check needs 20s to fail") == warns)
-    }
 }

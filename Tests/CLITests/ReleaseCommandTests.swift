@@ -256,7 +256,7 @@ struct ReleaseCommandTests {
         )
     }
 
-    @Test func `a plan shows the waves and the settings that lose requests`() async throws {
+    @Test func `a plan shows the waves, and no general advice`() async throws {
         let text =
             "services:\n  db: {image: x, volumes: [\"/d\"]}\n  web: {image: x, depends_on: [db], ports: [\"80:80\"], deploy: {labels: [traefik.docker.network=a, traefik.http.services.w.loadbalancer.server.port=80]}}\n"
         let plan = try await swarm.skep(
@@ -266,11 +266,7 @@ struct ReleaseCommandTests {
             "s",
             "--ordered"
         ).output
-        for line in [
-            "Wave 1: s_db", "Wave 2: s_web", "\ns_web: one replica", "s_web: a published port",
-            "s_web: Traefik", "traefik.docker.lbswarm=true",
-        ] {
-            #expect(plan.contains(line), "\(plan)")
-        }
+        #expect(plan.contains("Wave 1: s_db\nWave 2: s_web\n"), "\(plan)")
+        #expect(!plan.contains("\ns_web: "), "\(plan)")
     }
 }

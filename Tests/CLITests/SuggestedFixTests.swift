@@ -167,6 +167,18 @@ struct SuggestedFixTests {
     }
 
     @Test(arguments: [
+        "--label skep.overlap=forbid",
+        "--replicas-max-per-node 1 --constraint node.hostname==node1",
+    ])
+    func `start-first is not suggested where it would cause another finding`(flags: String) throws {
+        var swarm = try TestSwarm(managers: 1)
+        try swarm.docker("\(Self.create) \(flags) plain:1.0")
+        swarm.run(.seconds(60))
+        let checks = SwarmChecks(swarm.snapshot, at: swarm.now).all.map(\.check)
+        #expect(!checks.contains("single-replica-stop-first"))
+    }
+
+    @Test(arguments: [
         (["node.platform.arch==amd64"], "--constraint-add 'node.platform.arch == x86_64'"),
         (["node.label.db == true"], "--constraint-add 'node.labels.db == true'"),
         (["nodes.labels.db==true"], "--constraint-add 'node.labels.db == true'"),

@@ -72,6 +72,9 @@ import Testing
             let names = String(decoding: entry.bytes[12...].prefix { $0 != 0 }, as: UTF8.self)
             #expect(names.split(separator: "|").contains { $0 == term })
         }
+        for term in ["alacritty", "foot-extra", "wezterm"] {
+            #expect(BuiltInTerminals.entry(for: term)?.name == "xterm-256color")
+        }
         let kitty = try #require(BuiltInTerminals.entry(for: "xterm-kitty"))
         #expect(kitty.name == "xterm-256color")
         #expect(TrueColorTerminfo.changed(kitty.bytes) != nil)

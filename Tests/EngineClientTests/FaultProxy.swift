@@ -29,6 +29,8 @@ final class FaultProxy: Sendable {
         var odds = 0
         /// Whether open event streams stop delivering data.
         var deafens = false
+        /// The paths that get the error page of docker-socket-proxy.
+        var denied: [String] = []
 
         static let calm = Weather()
         static let dead = Weather(errors: [.silence], odds: 100, deafens: true)
@@ -65,6 +67,11 @@ final class FaultProxy: Sendable {
     func set(_ new: Weather) { weather.withLock { $0 = new } }
 
     var deafens: Bool { weather.withLock { $0.deafens } }
+
+    fileprivate func denies(_ request: String) -> Bool {
+        let line = request.prefix { !$0.isNewline }
+        return weather.withLock { $0.denied.contains { line.contains($0) } }
+    }
 
     /// Returns the fault for the next request, chosen by the seeded generator.
     fileprivate func nextFault() -> Fault {
@@ -122,6 +129,13 @@ private final class ClientSide: ChannelInboundHandler {
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let buffer = unwrapInboundIn(data)
         let isEvents = String(buffer: buffer).contains("/events")
+        if proxy.denies(String(buffer: buffer)) {
+            return respond(
+                "403 Forbidden",
+                "<html><body><h1>403 Forbidden</h1></body></html>",
+                context
+            )
+        }
         let error = proxy.nextFault()
         switch error {
         case .none: forward(buffer)

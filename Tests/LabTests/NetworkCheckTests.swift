@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 
 /// Breaks the network between w1 and w2, inside their namespaces.
@@ -20,7 +21,7 @@ extension LabTests {
         try test()
     }
 
-    @Test func `network check finds nothing during a rolling update`() throws {
+    @Test func `network check finds no path problem during a rolling update`() throws {
         try withService(on: "healthy") {
             try lab.docker(
                 "m1",
@@ -34,7 +35,13 @@ extension LabTests {
                 "lab/web:2",
                 "healthy"
             )
-            #expect(try check("healthy", code: 0).contains("No network problems found"))
+            // Without IPVS in the kernel, the virtual IPs are really dead.
+            let hasIPVS = FileManager.default.fileExists(atPath: "/proc/net/ip_vs")
+            let report = try check("healthy", code: hasIPVS ? 0 : 1)
+            #expect(
+                report.contains(hasIPVS ? "No network problems found" : "Network problems found: 1")
+            )
+            #expect(report.contains("Virtual IPs accept no connections") != hasIPVS)
         }
     }
 

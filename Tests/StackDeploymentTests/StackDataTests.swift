@@ -66,6 +66,19 @@ import Testing
         #expect(await session.commands == [])
     }
 
+    @Test func `the plan rejects a renewal whose name is too long`() async throws {
+        let key = String(repeating: "k", count: 60)
+        let text = "{services: {w: {image: web, configs: [\(key)]}}, configs: {\(key): {file: k}}}"
+        let session = StubSession()
+        _ = try await session.deploy(stack(text, files: ["k": "one"]), as: "s")
+        let request = try StackRequest(
+            stack(text, files: ["k": "two"]),
+            as: "s",
+            options: StackOptions(renewsData: true)
+        )
+        #expect(StackPlan(request, in: await session.store).rejection != nil)
+    }
+
     @Test func `a changed template driver is reported, and applied by a renewal`() async throws {
         let session = StubSession()
         _ = try await session.deploy(keyed(), as: "s")

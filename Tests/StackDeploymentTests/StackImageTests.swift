@@ -30,6 +30,10 @@ import Testing
         #expect(await session.options.allSatisfy(\.replacesSpec))
     }
 
+    @Test func `a file that has the running digest changes nothing`() async throws {
+        #expect(try await deployed().plan(web(Self.pinned("web:1", "a")), as: "s") == [])
+    }
+
     @Test func `rolls out a moved tag and shows it in the plan`() async throws {
         let session = try await deployed()
         await session.register(["web:1": Self.pinned("web:1", "b")])

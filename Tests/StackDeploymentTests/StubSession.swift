@@ -22,6 +22,7 @@ actor StubSession: ClusterSession {
     /// The engine's networks other than the swarm's, by name.
     private var local: [String: FoundNetwork] = [:]
     private var lookups = 0
+    private var concurrentRequests = 1
     /// The highest number of concurrent registry lookups.
     private(set) var peakLookups = 0
     private(set) var options: [RequestOptions] = []
@@ -92,14 +93,19 @@ actor StubSession: ClusterSession {
         change(&store)
     }
 
+    /// Makes the session ask for concurrent requests, as it does over a slow link.
+    func slowDown() { concurrentRequests = 8 }
+
     func snapshot() -> ClusterSnapshot {
-        ClusterSnapshot(
+        var snapshot = ClusterSnapshot(
             store: store,
             now: .zero,
             epoch: WallTime(nanoseconds: 0),
             source: .simulated(name: "stub"),
             managers: ManagersSummary(nodes: [])
         )
+        snapshot.concurrentRequests = concurrentRequests
+        return snapshot
     }
 
     func snapshots() -> AsyncStream<ClusterSnapshot> { AsyncStream { $0.finish() } }
@@ -213,7 +219,7 @@ extension StubSession {
     ) async throws -> [String] {
         let request = try await StackRequest(stack, as: name, options: options).lookedUp(in: self)
         let plan = StackPlan(request, in: store)
-        return plan.notes.filter { if case .downtime = $0 { false } else { true } }.map(\.line.text)
+        return plan.notes.map(\.line.text)
             + plan.items.filter { $0.change != .unchanged }.map(\.text)
     }
 

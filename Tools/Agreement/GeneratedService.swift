@@ -93,6 +93,8 @@ struct GeneratedService: Sendable {
             "mode: \(mode.rawValue)", "restart_policy: {delay: 1s, condition: \(restart)}",
         ]
         if mode == .replicated || mode == .replicatedJob { deploy.append("replicas: \(replicas)") }
+        // Without a port, skep would take this for a one-shot service.
+        if !isJob, restart == "none" { deploy.append("labels: {skep.workload: server}") }
         if !isJob {
             deploy.append("update_config: {monitor: 3s, \(update)}")
             deploy.append("rollback_config: {monitor: 1s, parallelism: 2}")

@@ -2,9 +2,10 @@ import CPseudoTerminal
 import ClusterSession
 import Foundation
 import Hosting
+import NIOCore
 import SwarmStore
 
-/// Measures `skep status` and `skep plan` against an engine with many services.
+/// Measures the commands against an engine with many services.
 ///
 /// The budgets are ratios within one run, so they apply on any machine.
 extension Measurement {
@@ -17,6 +18,14 @@ extension Measurement {
             body: statusFigures
         ),
         Measurement("command-plan", runs: 1, needsProgram: true, body: planFigures),
+        Measurement("command-deploy", runs: 1, needsProgram: true, body: deployFigures),
+        Measurement(
+            "command-latency",
+            runs: 1,
+            needsProgram: true,
+            lack: { docker == nil ? "the docker command is not installed" : nil },
+            body: latencyFigures
+        ),
     ]
 
     private static let mostServices = Extent.isQuick ? 20 : 1_000
@@ -58,6 +67,61 @@ extension Measurement {
             Figure("command-plan-1k-wall", times[1], "s"),
             Figure("command-plan-growth", times[1] / times[0], "x"),
         ]
+    }
+
+    private static func deployFigures(_ subject: BenchSubject) throws -> [Figure] {
+        let times = try [mostServices / 10, mostServices].map { count in
+            try withDeployedStack(services: count, subject) { shell in
+                let file = try shell.writeStack(
+                    services: count,
+                    replicas: replicasPerService,
+                    tag: 2
+                )
+                let start = ProcessUsage.childrenCPU
+                _ = try shell.time(subject.program, "deploy", "-c", file, "bench")
+                let deployed = ProcessUsage.childrenCPU
+                _ = try shell.time(subject.program, "rollout", "undo", "bench")
+                return (deploy: deployed - start, undo: ProcessUsage.childrenCPU - deployed)
+            }
+        }
+        return [
+            Figure("command-deploy-1k-cpu", times[1].deploy, "s"),
+            Figure("command-deploy-growth", times[1].deploy / times[0].deploy, "x"),
+            Figure("command-undo-1k-cpu", times[1].undo, "s"),
+            Figure("command-undo-growth", times[1].undo / times[0].undo, "x"),
+        ]
+    }
+
+    private static func latencyFigures(_ subject: BenchSubject) throws -> [Figure] {
+        let count = Extent.isQuick ? 2 : 20
+        return try withDeployedStack(services: count, subject) { near in
+            let far = EngineShell(
+                socket: near.fixture.directory.appending(path: "slow.sock").path,
+                fixture: near.fixture
+            )
+            let link = try SlowLink(at: far.socket, to: near.socket, latency: .milliseconds(100))
+            defer { link.close() }
+            let files = try [2, 3].map {
+                try far.writeStack(services: count, replicas: replicasPerService, tag: $0)
+            }
+            let own = try far.time(subject.program, "deploy", "-c", files[0], "bench")
+            let peer = try far.time(
+                docker ?? "",
+                "stack",
+                "deploy",
+                "--detach",
+                "--resolve-image",
+                "never",
+                "-c",
+                files[1],
+                "bench"
+            )
+            return [
+                Figure("command-latency-wall", own, "s"),
+                Figure("command-latency-docker-wall", peer, "s"),
+                Figure("command-latency-ratio", own / peer, "x"),
+            ]
+        }
     }
 
     /// Deploys a stack with skep, so that the swarm also has the record that a plan reads.

@@ -6,6 +6,15 @@ enum ProcessUsage {
     /// CPU seconds of all threads.
     static var cpu: Double { Double(cm_process_cpu()) / 1e9 }
 
+    /// CPU seconds of the child processes that have exited.
+    static var childrenCPU: Double {
+        var usage = rusage()
+        getrusage(RUSAGE_CHILDREN.rawValue, &usage)
+        return [usage.ru_utime, usage.ru_stime].reduce(0) {
+            $0 + Double($1.tv_sec) + Double($1.tv_usec) / 1e6
+        }
+    }
+
     /// The bytes currently allocated.
     static var liveBytes: Double { Double(cm_live_bytes()) }
 

@@ -73,6 +73,7 @@ struct BackupCommand: AsyncParsableCommand {
         if let lost = snapshot.lostContact {
             throw Failure("the cluster is unreachable: \(lost.reason)")
         }
+        try snapshot.requireAccess(to: ["network", "secret", "config"])
         guard snapshot.unreadable.isEmpty else {
             throw Failure(
                 "skep cannot read \(snapshot.unreadable.count) of the swarm's objects. Run skep status to list them."
@@ -99,7 +100,10 @@ extension Service {
             let image = approved.spec.task.container.image
             return "\(name) is in a canary, so its last approved release is saved (\(image))."
         }
-        guard spec.canary != nil || UpdatePause.isPaused(self) else { return nil }
+        let runs = OneShotRuns(of: self, in: snapshot.store, now: snapshot.now)
+        guard spec.canary != nil || UpdatePause.isPaused(self), runs?.ignoresPause != true else {
+            return nil
+        }
         return
             "\(name) has an unfinished update. A restore starts all its tasks with the new release."
     }

@@ -36,6 +36,7 @@ struct StackExportCommand: AsyncParsableCommand {
         let progress = ProgressLine()
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
+            try snapshot.requireAccess(to: ["network", "config"])
             let store = try await session.addingPredefinedNetworks(to: snapshot.store)
             let services = store.services.filter { $0.stack == name }
             guard !services.isEmpty else { throw Failure("no such stack: \(name)") }

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import StackDeployment
 import SwarmModel
 import SwarmStore
 
@@ -21,7 +22,11 @@ extension ClusterSession {
         reporting progress: ProgressLine? = nil
     ) async throws -> ClusterSnapshot {
         var desired: [ServiceID: UInt64] = [:]
-        for id in services { desired[id] = try await version(of: id, reporting: progress) }
+        let versions = await services.mapAtOnce(atMost: snapshot().concurrentRequests) {
+            try? await self.version(of: $0, reporting: progress)
+        }
+        if versions.count < services.count { throw CancellationError() }
+        for (id, version) in zip(services, versions) { desired[id] = version }
         while true {
             let snapshot = await snapshot()
             let isNew = desired.allSatisfy { id, version in

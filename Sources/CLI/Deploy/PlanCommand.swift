@@ -52,7 +52,7 @@ struct PlanCommand: AsyncParsableCommand {
                 expected: expected
             )
             try output.print(response.response, after: progress)
-            return plan.rejection != nil ? .failed : plan.isEmpty ? .done : .changes
+            return response.rejection != nil ? .failed : plan.isEmpty ? .done : .changes
         }
     }
 }
@@ -63,6 +63,9 @@ struct PlanResponse {
     let stack: String
     let store: Store
     let expected: ExpectedResult?
+
+    /// The error that the plan or its forecast shows.
+    var rejection: String? { plan.rejection?.message ?? expected?.forecast.rejections.first }
 
     private var index: PlanIndex { PlanIndex(of: stack, in: store) }
     private var items: [StackPlan.Item] { plan.items.filter { $0.change != .unchanged } }
@@ -77,7 +80,7 @@ struct PlanResponse {
             .init(key: "Stack", value: .string(stack)),
             .init(key: "Index", value: .number("\(index)")),
             .init(key: "IsEmpty", value: .bool(plan.isEmpty)),
-            .init(key: "Refusal", value: plan.rejection.map { .string($0.message) } ?? .null),
+            .init(key: "Refusal", value: rejection.map { .string($0) } ?? .null),
             .init(key: "Restarts", value: .number("\(items.map(restarts).reduce(0, +))")),
             .init(key: "Notes", value: .array(plan.notes.map { .string($0.line.text) })),
             .init(key: "Waves", value: .array(plan.waves.map { .array($0.map { .string($0) }) })),
@@ -98,7 +101,7 @@ struct PlanResponse {
     }
 
     private var summary: String {
-        if plan.rejection != nil { return "The deployment would be rejected." }
+        if rejection != nil { return "The deployment would be rejected." }
         if plan.isEmpty { return "No changes." }
         let marks = items.map { PlanMark($0.change) }
         let restarts = items.map(restarts).reduce(0, +)

@@ -22,6 +22,8 @@ struct LogMerger: Sendable {
     ///
     /// An engine does not end a service's log while one of its nodes is unreachable.
     private static let quietTicks = 8
+    /// The ticks without a new line after which a log that should end counts as hanging.
+    private static let hangingTicks = 50
 
     /// Runs until all streams end, the task is canceled or `deliver` returns false.
     func run(_ feed: LogFeed, progress: ProgressLine, deliver: ([LogFeed.Entry]) throws -> Bool)
@@ -75,6 +77,12 @@ struct LogMerger: Sendable {
                 case .tick:
                     quiet += 1
                     if follows || quiet == Self.quietTicks, try !flush() { return }
+                    if !follows, quiet == Self.hangingTicks {
+                        progress.warn(
+                            "skep: the engine has sent nothing for 20s and has not ended the log, so lines may be missing. "
+                                + "A node may be unreachable: run skep status. Press Ctrl-C to stop waiting."
+                        )
+                    }
                 case .unread: return
                 }
                 if open == 0, !follows { return }

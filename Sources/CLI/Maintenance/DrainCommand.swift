@@ -192,7 +192,7 @@ struct DrainOptions: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Accept a risk: capacity, constraint, data, operation, quorum or service. Add :NAME to limit it to one service or node. Can be repeated.",
+            "Accept a risk: capacity, constraint, data, job, operation, quorum or service. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         )
     )

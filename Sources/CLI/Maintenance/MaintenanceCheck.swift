@@ -53,6 +53,7 @@ struct MaintenanceCheck {
         } else {
             risks += DrainRisk.operations(on: node, in: snapshot, for: .maintenance)
             risks += DrainRisk.abandonedData(on: node, in: store)
+            risks += DrainRisk.runs(on: node, in: snapshot)
         }
         risks.removeAll { risk in stopped.contains { $0.name == risk.service } }
         rejected = work.refused(risks, on: node)

@@ -39,7 +39,7 @@ struct HealthNotice: Hashable, Codable, Sendable {
         begun.map { item in
             let reason = item.reason.isEmpty ? "" : ": \(item.reason)"
             return "\(item.subject)\(item.words)\(reason)"
-        } + ended.map { "\($0.subject)\($0.end)" }
+        }.map(escaped) + ended.map { escaped("\($0.subject)\($0.end)") }
     }
 
     /// Returns the JSON payload for webhooks and commands.
@@ -66,9 +66,15 @@ extension HealthNotice.Item {
 
     fileprivate var json: JSONValue {
         [
-            "Kind": .string(kind), "ID": .string(id), "Name": .string(name),
-            "Message": .string(words), "Reason": .string(reason), "Since": .string(since.rfc3339),
-            "End": .string(end),
+            "Kind": .string(kind), "ID": .string(id), "Name": .string(escaped(name)),
+            "Message": .string(escaped(words)), "Reason": .string(escaped(reason)),
+            "Since": .string(since.rfc3339),
+            "End": .string(escaped(end)),
         ]
     }
+}
+
+/// Receivers print this text, and a container or a node can have written it.
+private func escaped(_ text: String) -> String {
+    TerminalText(text).string.replacing("\n", with: " ")
 }

@@ -39,6 +39,10 @@ package struct ClusterSnapshot: Sendable {
     package var replay: ReplayStatus?
     /// The objects that could not be decoded and are therefore missing from ``store``.
     package var unreadable: [UnreadableObject] = []
+    /// The kinds of object, such as `secret`, that a socket proxy does not let skep list.
+    package var deniedKinds: [String] = []
+    /// How many requests a client should send at once, which is more than one over a slow link.
+    package var concurrentRequests = 1
     /// The standalone containers on the nodes whose engines are reachable.
     package var singleContainers: [SingleContainerInfo] = []
     /// A warning about the attached engine, shown to the user.

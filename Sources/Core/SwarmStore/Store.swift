@@ -313,6 +313,11 @@ extension Store {
     /// All configs, sorted by name.
     package var configs: [Config] { configTable.sorted }
 
+    /// Returns the matching configs, sorted by name, without sorting the others.
+    package func configs(where isIncluded: (Config) -> Bool) -> [Config] {
+        configTable.table.all.filter(isIncluded).sorted { ($0.name, $0.id) < ($1.name, $1.id) }
+    }
+
     package func network(_ id: NetworkID) -> Network? { networkTable[id] }
     package func secret(_ id: SecretID) -> Secret? { secretTable[id] }
     package func config(_ id: ConfigID) -> Config? { configTable[id] }

@@ -1,3 +1,4 @@
+import Basics
 import SwarmModel
 import Synchronization
 
@@ -13,8 +14,7 @@ final class ClusterPin: Sendable {
 
     /// Throws if the engine belongs to a different swarm or does not respond.
     func verify(_ connection: EngineConnection) async throws(EngineError) {
-        let response = try await connection.unverified.send(EngineRead.list(.cluster).request)
-        try verify(response, from: connection.target.address)
+        try verify(try await connection.swarm(), from: connection.target.address)
     }
 
     /// - Parameters:
@@ -42,6 +42,22 @@ final class ClusterPin: Sendable {
 
     private struct MissingID: Error, CustomStringConvertible {
         let description = "it contains no swarm ID"
+    }
+}
+
+extension EngineConnection {
+    /// Returns the swarm object, from `/info` if a socket proxy denies `/swarm` for its join tokens.
+    func swarm() async throws(EngineError) -> [UInt8] {
+        do throws(EngineError) {
+            return try await unverified.send(EngineRead.list(.cluster).request)
+        } catch {
+            guard error.status == 403 else { throw error }
+            let info = try await unverified.send(EngineRequest(.get, "/info"))
+            guard let swarm = (try? JSONValue(bytes: info))?["Swarm"]?["Cluster"],
+                let text = try? OrderedJSON.compact(swarm)
+            else { throw error }
+            return Array(text.utf8)
+        }
     }
 }
 

@@ -9,6 +9,7 @@ final class ConnectionUse: Sendable {
         /// Each command has its own connection.
         var terminals = 0
         var hasFailed = false
+        var latency: Duration?
     }
 
     private let state = Mutex(State())
@@ -26,6 +27,13 @@ final class ConnectionUse: Sendable {
             state.last = .now
             state.hasFailed = hasFailed
         }
+    }
+
+    /// The shortest time that a response has taken.
+    var latency: Duration { state.withLock { $0.latency } ?? .zero }
+
+    func note(responseTime: Duration) {
+        state.withLock { $0.latency = min($0.latency ?? responseTime, responseTime) }
     }
 
     func openTerminal() { state.withLock { $0.terminals += 1 } }

@@ -1,3 +1,4 @@
+import Basics
 import Glibc
 import NIOCore
 import NIOHTTP1
@@ -22,6 +23,28 @@ extension EngineConnection {
         case nil, .cutOff: .unreachable(address, message)
         default: .refusedCertificate(address, message + ". " + target.certificateAdvice)
         }
+    }
+
+    static func rejection(_ status: Int, _ body: [UInt8], of request: EngineRequest? = nil)
+        -> EngineError
+    {
+        let text = String(decoding: body.prefix(2_000), as: UTF8.self)
+        guard text.drop(while: \.isWhitespace).hasPrefix("<") else {
+            return EngineError(
+                status: status,
+                message: (try? JSONValue(bytes: body))?["message"]?.text ?? text
+            )
+        }
+        // An engine never sends HTML.
+        let page = text.replacing(/<[^>]*>/, with: " ").split(whereSeparator: \.isWhitespace)
+        let call = request.map { "\($0.method.rawValue) \($0.path)" } ?? "the request"
+        return EngineError(
+            status: status,
+            message:
+                "a proxy returned HTTP \(status) for \(call) (\(page.prefix(20).joined(separator: " ")))"
+                + (status == 403
+                    ? ". Allow it in the socket proxy, or connect to the engine directly" : "")
+        )
     }
 
     func text(for error: any Error) -> String { relay?.complaint ?? Self.text(for: error) }
@@ -61,7 +84,7 @@ extension EngineConnection {
 
     /// Whether the request failed before a connection was established.
     static func isUnsent(_ error: any Error) -> Bool {
-        if error is NIOConnectionError { return true }
+        if error is NIOConnectionError || error is HTTPProxy.Failure { return true }
         if let error = error as? TLSFailure { return error != .cutOff }
         if isConnectTimeout(error) { return true }
         let rejections = [ENOENT, ECONNREFUSED, EACCES, EPERM, ENETUNREACH, EHOSTUNREACH]

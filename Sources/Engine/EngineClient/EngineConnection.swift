@@ -60,11 +60,15 @@ package struct EngineConnection: Sendable {
         var relay: SSHRelay?
         let location: EngineTransport.Location
         var security: EngineTransport.Security?
+        var proxy: HTTPProxy?
         switch target.address {
         case .socket(let path): location = .socket(path: path)
         case .tcp(let address, let port, _):
             let host = address.filter { $0 != "[" && $0 != "]" }
             location = .host(host, port: port)
+            do { proxy = try HTTPProxy(for: host, port: port, isSecure: target.tls != nil) } catch {
+                throw .unreachable("\(target.address)", error.description)
+            }
             security = try target.tls.map { material throws(AttachFailure) in
                 .init(context: try Self.context(material, target), host: host)
             }
@@ -74,9 +78,8 @@ package struct EngineConnection: Sendable {
             relay = own
         }
         self.relay = relay
-        let transport = EngineTransport(location: location, security: security)
-        self.transport = transport
-        calls = HTTPConnections { prepare in try await transport.connect(prepare) }
+        transport = EngineTransport(location: location, security: security, proxy: proxy)
+        calls = transport.httpConnections()
     }
 
     private static func context(
@@ -132,8 +135,23 @@ package struct EngineConnection: Sendable {
 
     private func ask(_ path: String) async throws -> HTTPReply {
         let timeout = min(limit, .seconds(10))
-        return try await calls.send(head(.GET, path), body: nil, timeout: timeout)
+        return try await timed(head(.GET, path), body: nil, timeout: timeout)
     }
+
+    private func timed(_ head: HTTPRequestHead, body: [UInt8]?, timeout: TimeAmount?) async throws
+        -> HTTPReply
+    {
+        let start = ContinuousClock.now
+        let response = try await calls.send(head, body: body, timeout: timeout)
+        use.note(responseTime: .now - start)
+        return response
+    }
+
+    /// How many requests to send at once.
+    ///
+    /// On a fast link, one at a time keeps their order and spares the managers. Over SSH, each
+    /// request needs one of the ten sessions that sshd allows by default.
+    var concurrentRequests: Int { use.latency < .milliseconds(20) ? 1 : relay == nil ? 24 : 3 }
 
     /// A user-facing warning about this engine, or `nil`.
     var caution: String? {
@@ -219,7 +237,7 @@ extension EngineConnection {
             let bytes = try await response.bytes(atMost: Self.largestResponse)
             use.note(hasFailed: false)
             guard (200..<400).contains(response.status) else {
-                throw Self.rejection(response.status, bytes)
+                throw Self.rejection(response.status, bytes, of: request)
             }
             return bytes
         } catch let rejection as EngineError {
@@ -243,7 +261,11 @@ extension EngineConnection {
             // Streams may be idle for hours.
             let response = try await send(request, timeout: nil)
             guard (200..<300).contains(response.status) else {
-                throw Self.rejection(response.status, try await response.bytes(atMost: 1 << 20))
+                throw Self.rejection(
+                    response.status,
+                    try await response.bytes(atMost: 1 << 20),
+                    of: request
+                )
             }
             return EngineStream(reply: response)
         } catch let rejection as EngineError {
@@ -272,7 +294,7 @@ extension EngineConnection {
             body = archive
         }
         if let body { head.headers.add(name: "Content-Length", value: "\(body.count)") }
-        return try await calls.send(head, body: body, timeout: timeout)
+        return try await timed(head, body: body, timeout: timeout)
     }
 
     /// The value of the Host header, which is a placeholder for a socket because engines reject a
@@ -288,19 +310,14 @@ extension EngineConnection {
     private func head(_ method: HTTPMethod, _ path: String) -> HTTPRequestHead {
         var headers: HTTPHeaders = ["Host": hostHeader, "User-Agent": "skep"]
         if let machine = target.machine { headers.add(name: Self.machineHeader, value: machine) }
-        return HTTPRequestHead(
-            version: .http1_1,
-            method: method,
-            uri: pathPrefix + path,
-            headers: headers
+        return transport.addressed(
+            HTTPRequestHead(
+                version: .http1_1,
+                method: method,
+                uri: pathPrefix + path,
+                headers: headers
+            )
         )
-    }
-
-    static func rejection(_ status: Int, _ body: [UInt8]) -> EngineError {
-        let message =
-            (try? JSONValue(bytes: body))?["message"]?.text
-            ?? String(decoding: body.prefix(2_000), as: UTF8.self)
-        return EngineError(status: status, message: message)
     }
 }
 

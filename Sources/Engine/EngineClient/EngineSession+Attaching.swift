@@ -1,3 +1,4 @@
+import Basics
 import ClusterSession
 
 // Starts a session and waits for the cluster's state.
@@ -33,9 +34,9 @@ extension EngineSession {
 
     private func begin(needsState: Bool, onDelay: (String) -> Void) async throws(AttachFailure) {
         work = Task {
-            await readFirstState()
+            let start = await readFirstState()
             guard !Task.isCancelled else { return }
-            events = Task { await followEvents() }
+            events = Task { await followEvents(since: start) }
             await readAgainAndAgain()
         }
         let start = ContinuousClock.now
@@ -70,20 +71,25 @@ extension EngineSession {
         throw .unreachable("\(attached.address)", "the request was canceled")
     }
 
-    private func readFirstState() async {
+    /// Returns the engine's time before the first list was read, if the engine reports it.
+    private func readFirstState() async -> WallTime? {
+        var start: WallTime?
         do throws(AttachFailure) {
             // On a manager, `/info` also waits for a leader.
             let watch = watchForSilence(timeout * 2 / 3)
             defer { watch.cancel() }
             let status = try await EngineStatus(of: connection.unverified)
             take(status)
+            start = status.clock?.time
             if status.isLocked { failure = EngineStatus.lockedText }
         } catch {
             (startFailure, failure) = (error, "\(error)")
         }
-        guard startFailure == nil, failure != EngineStatus.lockedText else {
-            return publisher.publish(current)
+        if startFailure == nil, failure != EngineStatus.lockedText {
+            await readWhatIsDue()
+        } else {
+            publisher.publish(current)
         }
-        await readWhatIsDue()
+        return start
     }
 }

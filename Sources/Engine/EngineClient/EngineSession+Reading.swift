@@ -3,7 +3,7 @@ import ClusterSession
 import SwarmModel
 import SwarmStore
 
-// Polling, and the events that trigger reads.
+// Polling.
 extension EngineSession {
     func readAgainAndAgain() async {
         while !Task.isCancelled {
@@ -29,20 +29,35 @@ extension EngineSession {
         var differs = false
         let reads = schedule.due(at: .now)
         let listsNodes = !hasLoaded || reads.contains(.list(.nodes))
-        var next: Task<Result<[UInt8], EngineError>, Never>?
+        let batch = await responsesOverSlowLink(to: reads)
+        var next: Task<Response, Never>?
         defer { next?.cancel() }
         for (index, read) in reads.enumerated() {
-            let start = ContinuousClock.now
-            let response = if let next { await next.value } else { await response(to: read) }
+            let response =
+                if let batch { batch[index] } else if let next { await next.value } else {
+                    await response(to: read)
+                }
+            let start = response.start
             next = nil
             // At startup, let the engine prepare the next list while this one is decoded.
-            if !hasLoaded, case .success = response, index + 1 < reads.count {
+            if !hasLoaded, batch == nil, case .success = response.result, index + 1 < reads.count {
                 next = Task { await self.response(to: reads[index + 1]) }
             }
             do throws(EngineError) {
-                let difference = try await merge(try response.get(), of: read, from: generation)
+                let bytes = try bytes(of: response.result, to: read)
+                let difference = try await merge(
+                    bytes,
+                    of: read,
+                    from: generation,
+                    isVerified: batch != nil
+                )
                 guard generation == self.generation else { return }
-                record(difference, of: read, at: start)
+                record(
+                    difference,
+                    of: read,
+                    at: start,
+                    took: batch == nil ? .now - start : response.took
+                )
                 differs = differs || difference.isThere
             } catch {
                 guard generation == self.generation, !isClosed else { return }
@@ -103,11 +118,17 @@ extension EngineSession {
     private func record(
         _ difference: EngineMirror.Difference,
         of read: EngineRead,
-        at start: ContinuousClock.Instant
+        at start: ContinuousClock.Instant,
+        took: Duration
     ) {
-        let took = start.duration(to: .now)
         schedule.wasRead(read, at: start, took: took, differs: difference.isThere)
         for service in difference.services { schedule.touch(service, at: .now) }
+        if difference.isThere, hasLoaded, read == .list(.services) {
+            // A denied list is derived from the services.
+            for list in deniedLists.intersection([.secrets, .configs]) {
+                schedule.reload(list, changedAt: .now)
+            }
+        }
         if difference.isAnnounced, schedule.sawChange(at: .now) { listenAgain() }
         lastContact = Self.wallNow
         if isSimulated, hasLoaded, read == .list(.cluster) { Task { await readStorageFailure() } }
@@ -122,13 +143,64 @@ extension EngineSession {
         Task { await readStatus() }
     }
 
-    private func response(to read: EngineRead) async -> Result<[UInt8], EngineError> {
-        do { return .success(try await ask(read)) } catch { return .failure(error) }
+    private struct Response: Sendable {
+        let start: ContinuousClock.Instant
+        let took: Duration
+        var result: Result<[UInt8], EngineError>
+    }
+
+    private func response(to read: EngineRead) async -> Response {
+        let start = ContinuousClock.now
+        let result: Result<[UInt8], EngineError>
+        do { result = .success(try await ask(read)) } catch { result = .failure(error) }
+        return Response(start: start, took: .now - start, result: result)
+    }
+
+    /// Sends the requests together and then verifies the swarm once, or returns `nil` on a fast link.
+    private func responsesOverSlowLink(to reads: [EngineRead]) async -> [Response]? {
+        let limit = connection.concurrentRequests
+        guard limit > 1, reads.count > 1 else { return nil }
+        var responses: [Response] = []
+        while responses.count < reads.count {
+            // Tasks are read after their services.
+            let rest = reads[responses.count...].prefix(limit)
+            let group = rest.prefix { $0.isAboutTasks == rest.first?.isAboutTasks }
+            let requests = group.map { read in Task { await response(to: read) } }
+            for request in requests { responses.append(await request.value) }
+        }
+        do throws(EngineError) {
+            try pin.verify(try await ask(.list(.cluster)), from: connection.target.address)
+        } catch {
+            responses[0].result = .failure(error)
+            return responses.map { _ in responses[0] }
+        }
+        return responses
+    }
+
+    /// Returns the body of a response, or a substitute for a list that a socket proxy denies.
+    private func bytes(of result: Result<[UInt8], EngineError>, to read: EngineRead)
+        throws(EngineError) -> [UInt8]
+    {
+        guard case .list(let list) = read else { return try result.get() }
+        guard case .failure(let error) = result, error.status == 403,
+            let standIn = list.standIn(in: mirror.store)
+        else {
+            let bytes = try result.get()
+            deniedLists.remove(list)
+            return bytes
+        }
+        deniedLists.insert(list)
+        return Array(((try? OrderedJSON.compact(standIn)) ?? "[]").utf8)
     }
 
     /// Merges a response into the cached state, decoding it off the actor so that other callers are
     /// not blocked.
-    private func merge(_ bytes: [UInt8], of read: EngineRead, from generation: Int)
+    private func merge(
+        _ bytes: [UInt8],
+        of read: EngineRead,
+        from generation: Int,
+        isVerified: Bool
+    )
         async throws(EngineError) -> EngineMirror.Difference
     {
         let taken: (mirror: EngineMirror, difference: EngineMirror.Difference)
@@ -136,7 +208,7 @@ extension EngineSession {
         guard generation == self.generation else { return taken.difference }
         if read == .list(.cluster) {
             try pin.verify(bytes, from: connection.target.address)
-        } else if taken.difference.isThere || failure != nil {
+        } else if !isVerified, taken.difference.isThere || failure != nil {
             // Other lists do not name their swarm, and the engine may have changed swarms.
             let response = try await ask(.list(.cluster))
             guard generation == self.generation else { return taken.difference }
@@ -169,6 +241,7 @@ extension EngineSession {
         defer { watch.cancel() }
         requestCount += 1
         if read == .list(.tasks) { fullListings += 1 }
+        if read == .list(.cluster) { return try await connection.swarm() }
         return try await connection.unverified.send(read.request)
     }
 
@@ -184,55 +257,6 @@ extension EngineSession {
         let key = bytes.flatMap { try? JSONValue(bytes: $0) }?["UnlockKey"]?.text
         mirror.takeUnlockKey(key?.isEmpty == false ? key : nil)
     }
-
-    // MARK: - Events
-
-    func followEvents() async {
-        var pause = Self.firstPause
-        /// The time of the last received event, by the engine's clock.
-        var newest: Int64?
-        var isFirst = true
-        while !Task.isCancelled {
-            if let stream = try? await connection.stream(Self.events(after: newest)) {
-                // Reload everything, because events may have been missed while the stream was
-                // closed.
-                if !isFirst { schedule.readEverything() }
-                isFirst = false
-                pause = Self.firstPause
-                nudge.yield()
-                var lines = LineCutter()
-                do {
-                    for try await bytes in stream {
-                        for line in lines.feed(bytes) {
-                            guard let event = EngineEventHint(line: line) else { continue }
-                            newest = max(newest ?? 0, event.time)
-                            clock.hear(of: WallTime(nanoseconds: event.time), at: .now)
-                            if schedule.record(event, at: .now) { nudge.yield() }
-                        }
-                    }
-                } catch {}
-            }
-            guard !Task.isCancelled, (try? await Task.sleep(for: pause)) != nil else { return }
-            pause = min(pause * 2, .seconds(5))
-        }
-    }
-
-    private static let firstPause = Duration.milliseconds(500)
-
-    private static func events(after time: Int64?) -> EngineRequest {
-        let types = ["config", "container", "network", "node", "secret", "service", "volume"]
-        var query = [EngineRequest.filters(["type": types])]
-        if let time, time > 0, time < .max {
-            query.append((name: "since", value: EngineRequest.seconds(time + 1)))
-        }
-        return EngineRequest(.get, "/events", query: query)
-    }
-
-    /// Reopens the event stream after it has stopped delivering events.
-    private func listenAgain() {
-        events?.cancel()
-        events = Task { await followEvents() }
-    }
 }
 
 extension EngineRead {
@@ -242,6 +266,8 @@ extension EngineRead {
         if case .list = self { return true }
         return false
     }
+
+    fileprivate var isAboutTasks: Bool { !isList || self == .list(.tasks) }
 }
 
 extension EngineError {

@@ -51,6 +51,8 @@ package actor EngineSession: ClusterSession {
     private var hasRealReplicas = false
     /// The reason why a simulated engine cannot save its cluster.
     var storageFailure: String?
+    /// The lists that a socket proxy denies.
+    var deniedLists: Set<EngineList> = []
     var isClosed = false
     /// The number of requests sent, for measurements.
     package internal(set) var requestCount = 0
@@ -130,6 +132,8 @@ package actor EngineSession: ClusterSession {
         snapshot.forecasts = .estimate
         snapshot.hasRealReplicas = hasRealReplicas
         snapshot.unreadable = mirror.unreadable
+        snapshot.deniedKinds = deniedLists.map(\.word).sorted()
+        snapshot.concurrentRequests = connection.concurrentRequests
         snapshot.singleContainers = mirror.singleContainers
         snapshot.caution = connection.caution
         snapshot.storageFailure = storageFailure
@@ -162,7 +166,12 @@ package actor EngineSession: ClusterSession {
         return await json(at: path)
     }
 
-    package func swarmJSON() async -> String? { await json(at: "/swarm") }
+    package func swarmJSON() async -> String? {
+        guard let bytes = try? await connection.swarm(),
+            (try? pin.verify(bytes, from: connection.target.address)) != nil
+        else { return nil }
+        return try? OrderedJSON.indented(JSONValue(bytes: bytes))
+    }
 
     private func json(at path: String) async -> String? {
         guard let bytes = try? await verifiedResponse(to: EngineRequest(.get, path)),

@@ -355,8 +355,9 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
     }
 
     private func fail(_ error: any Error, _ context: ChannelHandlerContext) {
-        let (call, body) = (call, body)
-        (self.call, self.body, timer) = (nil, nil, nil)
+        // A proxy can fail before the first request is sent.
+        let (call, body) = (call ?? first, body)
+        (self.call, first, self.body, timer) = (nil, nil, nil, nil)
         call?.response.fail(error)
         body?.finish(error)
         context.close(promise: nil)

@@ -19,6 +19,7 @@ package struct HTTPEndpoint: Sendable {
     private let host: String
     private let target: String
     private let security: TLSContext?
+    private let proxy: HTTPProxy?
 
     /// - Parameters:
     ///   - address: `https://HOST[:PORT]/PATH`, or the same with `http`.
@@ -44,6 +45,11 @@ package struct HTTPEndpoint: Sendable {
         self.host = host.hasPrefix("[") ? String(host.dropFirst().dropLast()) : host
         self.port = port ?? (scheme == "https" ? 443 : 80)
         target = rest.hasPrefix("/") ? String(rest) : "/" + rest
+        do {
+            proxy = try HTTPProxy(for: self.host, port: self.port, isSecure: scheme == "https")
+        } catch {
+            throw Failure(description: error.description)
+        }
         guard scheme == "https" else {
             security = nil
             return
@@ -60,12 +66,21 @@ package struct HTTPEndpoint: Sendable {
         }
     }
 
+    private var transport: EngineTransport {
+        EngineTransport(
+            location: .host(host, port: port),
+            security: security.map { .init(context: $0, host: host) },
+            proxy: localPort == nil ? proxy : nil
+        )
+    }
+
     /// Returns a new connection pool, which does not retry requests.
     ///
     /// An ingress port accepts IPv6 connections and never responds on them (moby#53091), so a client
     /// of a service needs `prefersIPv4`.
     func connections(prefersIPv4: Bool = false) -> HTTPConnections {
-        let security = security.map { EngineTransport.Security(context: $0, host: host) }
+        guard transport.proxy == nil else { return transport.httpConnections(retries: false) }
+        let security = transport.security
         return HTTPConnections(retries: false) { prepare in
             func connect(_ host: String, _ port: Int) async throws -> any Channel {
                 try await EngineTransport(location: .host(host, port: port), security: security)
@@ -98,6 +113,8 @@ package struct HTTPEndpoint: Sendable {
     func head(_ method: HTTPMethod, _ headers: HTTPHeaders) -> HTTPRequestHead {
         var all: HTTPHeaders = ["Host": location, "User-Agent": "skep"]
         all.add(contentsOf: headers)
-        return HTTPRequestHead(version: .http1_1, method: method, uri: target, headers: all)
+        return transport.addressed(
+            HTTPRequestHead(version: .http1_1, method: method, uri: target, headers: all)
+        )
     }
 }

@@ -32,7 +32,8 @@ struct ReadSchedule: Sendable {
     /// When each list last changed, because a read that began earlier may not show the change.
     private var changedAt: [EngineList: Instant] = [:]
     private var touched: Set<ServiceID> = []
-    private var shaken: Set<NodeID> = []
+    /// The nodes whose tasks may have changed, with the time of the change.
+    private var shaken: [NodeID: Instant] = [:]
     private var warm: [ServiceID: Instant] = [:]
     private var restless: Set<ServiceID> = []
     private var orphans: Set<TaskID> = []
@@ -115,7 +116,7 @@ struct ReadSchedule: Sendable {
         }
         var reads: [EngineRead] = []
         if !services.isEmpty { reads.append(.tasksOf(services.sorted())) }
-        if !shaken.isEmpty { reads.append(.tasksOn(shaken.sorted())) }
+        if !shaken.isEmpty { reads.append(.tasksOn(shaken.keys.sorted())) }
         if !gone.isEmpty { reads.append(.tasks(gone.sorted())) }
         return reads
     }
@@ -126,29 +127,34 @@ struct ReadSchedule: Sendable {
         failures = 0
         switch read {
         case .list(let kind):
-            if changedAt[kind] ?? start <= start { marked.remove(kind) }
+            let isCurrent = changedAt[kind] ?? start <= start
+            if isCurrent || kind == .volumes || kind == .containers { marked.remove(kind) }
             switch kind {
             case .services: servicesDue = start + max(Self.calmPace, took * 20)
             case .nodes: nodesDue = start + max(Self.nodesPace, took * 20)
             case .volumes:
                 volumesFrom = start + max(Self.volumesPace, took * 20)
-                volumesDue = nil
+                volumesDue = isCurrent ? nil : volumesFrom
             case .containers:
                 containersFrom = start + max(Self.volumesPace, took * 20)
-                containersDue = nil
+                containersDue = isCurrent ? nil : containersFrom
             case .tasks:
                 allTasksFrom = start + took * 10
-                touched = []
-                shaken = []
+                touched = touched.filter { isTouched($0, after: start) }
+                shaken = shaken.filter { $0.value > start }
                 setPace(at: start, took: took, differs: differs)
             default: break
             }
         case .tasksOf(let ids):
-            touched.subtract(ids)
+            touched.subtract(ids.filter { !isTouched($0, after: start) })
             setPace(at: start, took: took, differs: differs)
-        case .tasksOn(let ids): shaken.subtract(ids)
+        case .tasksOn(let ids): shaken = shaken.filter { $0.value > start || !ids.contains($0.key) }
         case .tasks: setPace(at: start, took: took, differs: differs)
         }
+    }
+
+    private func isTouched(_ service: ServiceID, after time: Instant) -> Bool {
+        warm[service].map { $0 > time + Self.warmth } ?? false
     }
 
     private mutating func setPace(at start: Instant, took: Duration, differs: Bool) {
@@ -176,10 +182,19 @@ struct ReadSchedule: Sendable {
 
     mutating func readEverything() { marked = Set(EngineList.allCases) }
 
-    /// Schedules a reload of the lists that a command is about to change.
-    mutating func expectChange() { marked.formUnion([.services, .nodes, .cluster, .volumes]) }
+    /// Reloads everything, including the lists that are being read, because events were missed.
+    mutating func missedEvents(until time: Instant) {
+        for list in EngineList.allCases { reload(list, changedAt: time) }
+    }
 
-    /// Schedules a reload of a list that is otherwise read only once a minute.
+    /// Schedules a reload of the lists that a command may have changed.
+    mutating func expectChange(at time: Instant = .now) {
+        for list in [EngineList.services, .nodes, .cluster, .volumes] {
+            reload(list, changedAt: time)
+        }
+    }
+
+    /// Schedules a reload of a list, which a request that is already in progress does not satisfy.
     mutating func reload(_ list: EngineList, changedAt time: Instant) {
         marked.insert(list)
         changedAt[list] = time
@@ -203,22 +218,23 @@ struct ReadSchedule: Sendable {
     mutating func record(_ event: EngineEventHint, at now: Instant) -> Bool {
         switch event.type {
         case "node":
-            marked.formUnion([.nodes, .services])
-            if event.action != "remove", let node = NodeID(event.id) { shaken.insert(node) }
+            reload(.nodes, changedAt: now)
+            reload(.services, changedAt: now)
+            if event.action != "remove", let node = NodeID(event.id) { shaken[node] = now }
         case "service":
             hearing.heard(at: now)
-            marked.insert(.services)
+            reload(.services, changedAt: now)
             if event.action != "remove", let id = ServiceID(event.id) { touch(id, at: now) }
         case "network" where ["create", "remove", "destroy", "update"].contains(event.action):
             reload(.networks, changedAt: now)
         case "secret": reload(.secrets, changedAt: now)
         case "config": reload(.configs, changedAt: now)
         case "volume" where ["create", "destroy"].contains(event.action):
-            volumesDue = max(now, volumesFrom)
+            (volumesDue, changedAt[.volumes]) = (max(now, volumesFrom), now)
         // Ignore exec events, which health checks generate constantly.
         case "container" where !event.action.hasPrefix("exec_"):
             guard let id = ServiceID(event.service) else {
-                containersDue = max(now, containersFrom)
+                (containersDue, changedAt[.containers]) = (max(now, containersFrom), now)
                 return true
             }
             touch(id, at: now)

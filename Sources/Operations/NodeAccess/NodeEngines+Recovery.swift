@@ -3,6 +3,7 @@ import ClusterSession
 package import EngineClient
 import NodeCalls
 package import Operations
+import StackDeployment
 import SwarmModel
 import SwarmStore
 

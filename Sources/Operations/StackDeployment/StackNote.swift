@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import Compose
 import Localization
-package import Operations
+import Operations
 import SwarmModel
 
 /// A warning about a stack that does not prevent its deployment.
@@ -13,8 +13,6 @@ package enum StackNote: Hashable, Sendable {
     ///
     /// Carries the warning.
     case unknown(String)
-    /// The update stops monitoring a task before its health check can declare it unhealthy.
-    case shortMonitor(service: String, monitor: Duration, needed: Duration)
     case wave(Int, services: [String])
     case canary(service: String, steps: String)
     /// The service has a canary's marker, but gets its changes only at the last step.
@@ -23,24 +21,6 @@ package enum StackNote: Hashable, Sendable {
     case endsCanary(service: String)
     /// A warning that concerns another operation or the service's data.
     case hazard(String)
-    case downtime(DowntimeRisk, services: [String])
-
-    /// Returns a warning if the spec's monitor period is too short for its health check.
-    ///
-    /// Monitoring starts when a task is running, which it is after its first successful check
-    /// (swarmkit: manager/orchestrator/update/updater.go). From then on, failures count even during
-    /// the start period (moby: daemon/health.go, `handleProbeResult`).
-    init?(monitorOf spec: ServiceSpec) {
-        let update = spec.update ?? .standard
-        guard let check = spec.task.container.healthCheck, !check.isDisabled, !spec.mode.isJob,
-            update.failureAction != .continue
-        else { return nil }
-        let interval = check.interval > .zero ? check.interval : HealthConfig.defaultInterval
-        let retries = check.retries > 0 ? check.retries : HealthConfig.defaultRetries
-        let needed = interval * min(retries, 1_000_000)
-        guard update.effectiveMonitor < needed else { return nil }
-        self = .shortMonitor(service: spec.name, monitor: update.effectiveMonitor, needed: needed)
-    }
 }
 
 extension StackSteps {

@@ -41,7 +41,7 @@ package struct StackPlan: Hashable, Sendable {
         /// The name in the cluster.
         package var name: String
         package var change: Change
-        /// Whether the service is a job, which every update reruns (JOB-6).
+        /// Whether the service is a job or a one-shot service, which an update can rerun (JOB-6).
         package var isJob = false
     }
 
@@ -97,13 +97,6 @@ package struct StackPlan: Hashable, Sendable {
         notes =
             waves.enumerated().map { .wave($0 + 1, services: $1) } + steps.notes
             + steps.rolloutNotes(for: services)
-        for step in services where step.item.change != .credentials {
-            switch step.command {
-            case .createService(let spec), .updateService(_, _, let spec):
-                if let note = StackNote(monitorOf: spec) { notes.append(note) }
-            default: break
-            }
-        }
     }
 
     /// Creates a plan from the store alone, without any lookups.

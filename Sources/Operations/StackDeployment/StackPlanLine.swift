@@ -1,5 +1,4 @@
 import Basics
-import Operations
 import SwarmModel
 
 /// A user-facing plan line for one object, with its template and values kept separate.
@@ -40,13 +39,6 @@ extension StackNote {
             )
         case .unknown(let warning), .hazard(let warning):
             StackPlanLine(message: "%@", kind: nil, values: [warning])
-        case .shortMonitor(let service, let monitor, let needed):
-            StackPlanLine(
-                message:
-                    "%@: the update monitors each task for %@, but its health check needs %@ to fail. Increase update_config.monitor, or the update can succeed with unhealthy tasks.",
-                kind: nil,
-                values: [service, GoDuration.format(monitor), GoDuration.format(needed)]
-            )
         case .wave(let number, let services):
             StackPlanLine(
                 message: "Wave %@: %@",
@@ -73,29 +65,6 @@ extension StackNote {
                 kind: nil,
                 values: [service]
             )
-        case .downtime(let risk, let services):
-            StackPlanLine(
-                message: risk.message,
-                kind: nil,
-                values: [services.joined(separator: ", ")] + risk.values
-            )
-        }
-    }
-}
-
-extension DowntimeRisk {
-    fileprivate var values: [String] {
-        if case .traefikBypass(let label) = self { [label.rawValue] } else { [] }
-    }
-
-    fileprivate var message: String {
-        switch self {
-        case .singleReplica:
-            "%@: one replica with stop-first is down during each update. Use start-first or more replicas."
-        case .noHealthCheck:
-            "%@: a published port without a health check can get requests before it is ready. Add one, unless the image has one."
-        case .traefikBypass:
-            "%@: Traefik bypasses the virtual IP and can keep using stopped tasks. Set the label %@=true."
         }
     }
 }
@@ -130,7 +99,7 @@ extension StackPlan.Item {
             return StackPlanLine(message: "%@", kind: nil, values: [error.message])
         case .change(let fields, let effect):
             let list = fields.map(\.text).joined(separator: "; ")
-            if isJob { return line("%@ %@: %@ (reruns the job)", list) }
+            if isJob, effect == .replaced { return line("%@ %@: %@ (reruns the job)", list) }
             switch effect {
             case .none where fields.contains(where: \.isScalingDown):
                 return line("%@ %@: %@ (stops the extra tasks)", list)

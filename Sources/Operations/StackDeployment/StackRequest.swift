@@ -37,6 +37,13 @@ package struct StackRequest: Hashable, Sendable {
         let store = snapshot.store
         request.facts.now = snapshot.now
         let objects = stack.objects(of: name)
+        let needed = [
+            "network", objects.secrets.isEmpty ? nil : "secret",
+            objects.configs.isEmpty ? nil : "config",
+        ]
+        do throws(EngineError) { try snapshot.requireAccess(to: needed.compactMap(\.self)) } catch {
+            throw .refused("deploy stack \(name.text)", error)
+        }
         for network in objects.externalNetworks {
             request.facts.networks[network] = try await Self.network(network, in: session)
         }
@@ -49,18 +56,11 @@ package struct StackRequest: Hashable, Sendable {
         }
         let images = StackSteps(request, in: store).imagesToResolve
         let requestOptions = RequestOptions(sendsRegistryAuth: options.sendsRegistryAuth)
-        request.facts.images = await withTaskGroup(of: (String, ImageResponse).self) { group in
-            var responses: [String: ImageResponse] = [:]
-            for (index, image) in images.enumerated() {
-                if index >= Self.concurrentLookups, let done = await group.next() {
-                    responses[done.0] = done.1
-                }
-                group.addTask {
-                    (image, await ImageResponse(image, from: session, requestOptions))
-                }
-            }
-            return await group.reduce(into: responses) { $0[$1.0] = $1.1 }
+        let limit = max(Self.concurrentLookups, snapshot.concurrentRequests)
+        let responses = await images.mapAtOnce(atMost: limit) {
+            ($0, await ImageResponse($0, from: session, requestOptions))
         }
+        request.facts.images = Dictionary(uniqueKeysWithValues: responses)
         let steps = StackSteps(request, in: store)
         request.facts.missingImages = steps.missingImages(among: steps.unresolvedImages)
         return request

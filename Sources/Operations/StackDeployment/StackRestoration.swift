@@ -51,7 +51,13 @@ extension StackSteps {
         guard let record = request.record else { return [] }
         return restored(record).compactMap { spec in
             let stored = store.service(named: spec.name)
-            let spec = keepingVolumes(spec, of: stored)
+            guard
+                let spec = keepingVolumes(spec, of: stored).withoutRerun(
+                    replacing: stored,
+                    in: store,
+                    now: now
+                )
+            else { return nil }
             let error: StackError
             switch RollbackObstacle(of: spec, for: stored, networks: record.networks, in: store) {
             // The service steps check the ports, because the undo can free some.
@@ -71,6 +77,11 @@ extension StackSteps {
 
     /// Returns the record's specs with the current IDs of the objects that they refer to.
     func restored(_ record: StackRecord) -> [ServiceSpec] {
-        (record.services ?? []).map { $0.adapted(to: nil, networks: record.networks, in: store) }
+        (record.services ?? []).compactMap { recorded in
+            let spec = recorded.adapted(to: nil, networks: record.networks, in: store)
+            // Creating a job that has been removed would run it again.
+            return store.service(named: spec.name) == nil
+                ? spec.withoutRerun(replacing: nil, in: store, now: now) : spec
+        }
     }
 }

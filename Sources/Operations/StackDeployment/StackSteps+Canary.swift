@@ -85,7 +85,7 @@ extension StackSteps {
     private func update(_ step: Step, at index: Int) -> Update? {
         guard !step.item.isJob, case .change(_, let effect) = step.item.change,
             case .updateService(let id, _, let marked) = step.command,
-            let stored = store.service(id)
+            let stored = store.service(id), !Workload(of: marked, in: store, now: now).exits
         else { return nil }
         let spec = marked.withoutMarker
         return Update(
@@ -115,7 +115,7 @@ extension StackSteps {
     private func isUnfinishedJob(_ step: Step) -> Bool {
         guard step.item.isJob, step.command == nil, let job = store.service(named: step.item.name)
         else { return false }
-        return [.jobRunning, .jobFailing, .notRestarted].contains(state(ofJob: job))
+        return [.jobRunning, .jobFailing, .restarting, .notRestarted].contains(state(ofJob: job))
     }
 
     private func state(ofJob job: Service) -> ServiceDiagnosis.ReplicaState {

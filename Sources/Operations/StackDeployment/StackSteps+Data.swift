@@ -36,8 +36,7 @@ extension StackSteps {
                                 ? [] : ["template_driver"]),
                         isUsed: used.contains(secret.id)
                     ) { .updateSecret(secret.id, version: secret.meta.version, labels: $0) }
-                },
-                rejection: Self.rejection(of: spec)
+                }
             ) { name in
                 var spec = spec
                 spec.name = name
@@ -64,8 +63,7 @@ extension StackSteps {
                             ? [] : ["template_driver"],
                         isUsed: used.contains(config.id)
                     ) { .updateConfig(config.id, version: config.meta.version, labels: $0) }
-                },
-                rejection: DataValidation.rejection(of: spec)
+                }
             ) { name in
                 var spec = spec
                 spec.name = name
@@ -104,7 +102,6 @@ extension StackSteps {
         _ name: String,
         labels: [String: String],
         among versions: [Stored],
-        rejection: EngineError?,
         create: (String) -> ClusterCommand
     ) -> Step {
         let first = versions.first { $0.name == name }
@@ -114,10 +111,13 @@ extension StackSteps {
             ?? (options.renewsData ? nil : match(for: name, among: versions))
         if let found { return step(kind, found, labels: labels) }
         func added(_ name: String, _ change: StackPlan.Change) -> Step {
-            let rejection = rejection.map { refused("create \(kind.rawValue) \(name)", $0) }
+            let command = create(name)
+            let rejection = Self.rejection(of: command).map {
+                refused("create \(kind.rawValue) \(name)", $0)
+            }
             return Step(
                 item: .init(kind: kind, name: name, change: rejection ?? change),
-                command: rejection == nil ? create(name) : nil
+                command: rejection == nil ? command : nil
             )
         }
         guard first != nil, let last = versions.last else { return added(name, .add) }
@@ -163,10 +163,14 @@ extension StackSteps {
         return false
     }
 
-    /// Returns the error that the swarm would give for the secret, checking only the size of its
-    /// data, which is encrypted later.
-    private static func rejection(of spec: SecretSpec) -> EngineError? {
-        guard case .plain(let bytes) = spec.data else { return nil }
+    /// Returns the error that the swarm would give for a new config or secret.
+    ///
+    /// Only the size of a secret's data is checked, because the data is encrypted later.
+    private static func rejection(of command: ClusterCommand) -> EngineError? {
+        if case .createConfig(let spec) = command { return DataValidation.rejection(of: spec) }
+        guard case .createSecret(let spec) = command, case .plain(let bytes) = spec.data else {
+            return nil
+        }
         var sealed = spec
         sealed.data = .sealed([], size: bytes.count)
         return DataValidation.rejection(of: sealed)

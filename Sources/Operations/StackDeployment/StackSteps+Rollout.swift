@@ -56,7 +56,8 @@ extension StackRequest {
 
     /// Returns the canary plan that the flags or the labels give a service.
     func canaryPlan(for spec: ServiceSpec) throws(CanaryPlan.Invalid) -> CanaryPlan? {
-        record == nil && !spec.mode.isJob ? try rollout.canaryPlan(labels: spec.labels) : nil
+        record == nil && !Workload(of: spec).exits
+            ? try rollout.canaryPlan(labels: spec.labels) : nil
     }
 }
 
@@ -75,7 +76,7 @@ extension StackSteps {
         )
     }
 
-    /// The notes about canaries that the steps start or end, and about lost requests.
+    /// The notes about canaries that the steps start or end, and about data.
     func rolloutNotes(for steps: [Step]) -> [StackNote] {
         var (notes, replaced) = ([StackNote](), [ServiceSpec]())
         for step in steps {
@@ -93,10 +94,6 @@ extension StackSteps {
         }
         return notes + canaryWarnings(for: steps)
             + replaced.compactMap(DataUse.overlapWarning).map { .hazard($0.english) }
-            + DowntimeRisk.allCases.compactMap { risk in
-                let names = replaced.filter(risk.applies).map(\.name)
-                return names.isEmpty ? nil : .downtime(risk, services: names)
-            }
     }
 }
 

@@ -64,6 +64,7 @@ extension StackSteps {
         -> Step
     {
         var note: String?
+        let workload = Workload(of: desired, in: store, now: now)
         func step(
             _ change: StackPlan.Change,
             _ command: ClusterCommand? = nil,
@@ -74,7 +75,7 @@ extension StackSteps {
                     kind: .service,
                     name: desired.name,
                     change: change,
-                    isJob: desired.mode.isJob
+                    isJob: workload.isAwaited && desired.mode.replicas != 0
                 ),
                 command: command,
                 undo: undo,
@@ -92,8 +93,9 @@ extension StackSteps {
             note =
                 "\(spec.name) keeps the constraint '\(pin)', because skep moved its volumes there."
         }
+        if let stored, workload.exits { note = protectRuns(of: stored, in: &spec) ?? note }
         let plan: CanaryPlan?
-        do { plan = try request.canaryPlan(for: spec) } catch {
+        do { plan = workload.exits ? nil : try request.canaryPlan(for: spec) } catch {
             return step(
                 .refused(request.located(.invalid("service \(spec.name): \(error)"), of: spec.name))
             )
@@ -130,7 +132,11 @@ extension StackSteps {
             if let claim, claim.kind != .rollout, !refreshesPinned(stored) {
                 return step(.unchanged)
             }
-            if stored.hasPausedUpdate { return step(.resume(isRolledBack: false), update) }
+            if stored.hasPausedUpdate,
+                OneShotRuns(of: stored, in: store, now: now)?.hasOutdatedSlots != false
+            {
+                return step(.resume(isRolledBack: false), update)
+            }
             // Only an update clears the rollback status, which would make a later wait fail.
             if stored.isRolledBackBySwarm { return step(.resume(isRolledBack: true), update) }
             return sendsCredentials(to: stored) ? step(.credentials, update) : step(.unchanged)
@@ -228,6 +234,14 @@ extension StackSteps {
         var spec = desired
         if let stored { spec.task.forceUpdate = stored.task.forceUpdate }
         if request.record != nil { return spec }
+        // An export has the digest where the original file had only the tag.
+        if let stored, Self.image(of: stored) == Self.image(of: desired),
+            Self.image(of: stored).contains("@")
+        {
+            spec.labels[StackLabel.image] = stored.labels[StackLabel.image]
+            spec.task.placement.platforms = stored.task.placement.platforms
+            return spec
+        }
         if let stored, options.resolveImage != .always, Self.isSameImage(stored, desired) {
             spec.task.container.image = stored.task.container.image
             spec.task.placement.platforms = stored.task.placement.platforms
@@ -275,13 +289,9 @@ extension StackSteps {
         let tasks = store.tasks(of: service.id).filter {
             $0.jobIteration == service.jobStatus?.iteration
         }
-        if service.spec.mode.isJob {
-            return tasks.contains { $0.state == .rejected }
-                && !tasks.contains { $0.state == .complete }
-        }
-        let restarts = service.spec.task.restart?.condition ?? .any == .any
-        return restarts || service.spec.mode.replicas == 0
-            || !tasks.contains { $0.state == .complete }
+        guard Workload(of: service, in: store, now: now).exits, service.spec.mode.replicas != 0
+        else { return true }
+        return tasks.contains { $0.state == .rejected } && !tasks.contains { $0.state == .complete }
     }
 }
 

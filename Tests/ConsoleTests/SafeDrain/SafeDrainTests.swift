@@ -133,7 +133,9 @@ struct SafeDrainTests {
     @Test(arguments: [RestartPolicy(condition: .none), RestartPolicy(delay: .seconds(3_600))])
     func `does not wait for a replica that was already missing`(policy: RestartPolicy) throws {
         var stage = try Stage()
-        try stage.create("web", replicas: 4) { $0.task.restart = policy }
+        try stage.create("web", replicas: 4) {
+            ($0.task.restart, $0.labels[Workload.label]) = (policy, "server")
+        }
         try stage.perform(.removeContainer(try #require(stage.tasks(on: "node2").first).id))
         stage.run(.seconds(10))
         let holder = try #require(

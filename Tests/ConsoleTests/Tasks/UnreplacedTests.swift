@@ -9,10 +9,13 @@ import Testing
 struct UnreplacedTests {
     /// Returns a cluster whose replica was killed `kills` times, and the name of the replica's
     /// node.
-    private func replica(_ policy: RestartPolicy, kills: Int) throws -> (LiveCluster, String) {
+    private func replica(_ policy: RestartPolicy, kills: Int, workload: String? = nil) throws -> (
+        LiveCluster, String
+    ) {
         var live = try LiveCluster()
         let id = try live.create("web") {
             $0.task.restart = policy
+            $0.labels["skep.workload"] = workload
             $0.task.placement.constraints = ["node.role==worker"]
         }
         live.run(.seconds(10))
@@ -52,7 +55,11 @@ struct UnreplacedTests {
     }
 
     @Test func `a safe drain replaces a task that the restart policy would not`() throws {
-        var (live, node) = try replica(RestartPolicy(condition: .none), kills: 0)
+        var (live, node) = try replica(
+            RestartPolicy(condition: .none),
+            kills: 0,
+            workload: "server"
+        )
         live.command("safe-drain \(node)")
         #expect(live.text.contains("web.1 \(node) → node") && !live.text.contains("▲ web"))
         live.type("<enter>")

@@ -28,7 +28,7 @@ extension OperationWatch {
 
     func checkEnd(of restore: SwarmRestore, in store: Store, _ findings: inout Findings) {
         let missing = (backup?.store.services ?? []).filter {
-            !$0.spec.mode.isJob && store.service(named: $0.name) == nil
+            !Workload(of: $0.spec).exits && store.service(named: $0.name) == nil
         }
         findings.expect(
             missing.isEmpty && restore.failure == nil,

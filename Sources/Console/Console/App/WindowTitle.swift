@@ -33,7 +33,9 @@ extension RolloutTrackers {
     fileprivate var titleText: String {
         var open: [RolloutTracker] = []
         for tracker in trackers.values {
-            guard let state = tracker.state, state.isActive || state.isPaused else { continue }
+            guard let state = tracker.state, state.isActive || state.isPaused,
+                !Workload(of: tracker.service.spec).exits
+            else { continue }
             open.append(tracker)
         }
         if open.count > 1 { return "\(open.count) rollouts · " }

@@ -22,14 +22,14 @@ extension ActionContext {
 
     private func steps(for service: Service) -> [String] {
         guard let cluster else { return [] }
-        if UpdatePause.isPaused(service) {
+        let health = cluster.diagnosis(of: service)
+        if UpdatePause.isPaused(service), health.update != nil {
             return ["service.rollout", "service.rollback", "service.resume"]
         }
         if service.updateStatus?.state.isActive == true {
             return ["service.rollout", "service.rollback", "service.pause"]
         }
-        let health = cluster.diagnosis(of: service)
-        if health.passedOver > 0 || health.tasks == .notRestarted {
+        if health.passedOver > 0 || [.notRestarted, .exited].contains(health.tasks) {
             return ["why", "service.force"]
         }
         if health.restarting > 0 { return ["service.logs", "service.rollback"] }

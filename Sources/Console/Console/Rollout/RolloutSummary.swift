@@ -93,7 +93,7 @@ struct RolloutSummary {
         }
         guard tracker.isOver, diagnosis.tasks == .restarting else {
             return Line(
-                "▲ \(diagnosis.counts.replicas) running, \(diagnosis.taskWord)",
+                "▲ \(diagnosis.counts.presentText) running, \(diagnosis.taskWord)",
                 diagnosis.role
             )
         }

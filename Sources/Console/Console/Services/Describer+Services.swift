@@ -23,9 +23,10 @@ extension Describer {
                 diagnosis.text(of: diagnosis.updateFix ?? diagnosis.taskFix).localized
             )
         }
-        text.field("Replicas", "\(counts.replicas) running", counts.isMissing ? .warn : .ok)
+        text.field("Replicas", "\(counts.presentText) running", counts.isMissing ? .warn : .ok)
         text.field("Image", service.spec.task.container.image, .accent)
         text.field("Mode", service.spec.mode.arguments)
+        text.field("Workload", diagnosis.workload.text?.localized ?? "")
         text.field("Stack", service.stack ?? "")
         text.labels("Labels", service.spec.labels.filter { !$0.key.hasPrefix("com.docker.stack.") })
         describeUpdate(service, into: &text)

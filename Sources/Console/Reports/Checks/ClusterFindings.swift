@@ -119,6 +119,18 @@ extension ClusterFindings {
         if let caution = snapshot.caution {
             all.append(ClusterFinding(.caution, .warning, message: caution))
         }
+        if !snapshot.deniedKinds.isEmpty {
+            let kinds = Amount.list(snapshot.deniedKinds, limit: 9)
+            all.append(
+                ClusterFinding(
+                    .caution,
+                    .note,
+                    name: "access",
+                    message: "this connection does not allow listing these objects: \(kinds)",
+                    reason: "skep works without them; to see them, allow them in the socket proxy"
+                )
+            )
+        }
         if let failure = snapshot.storageFailure {
             let message: LocalizedText = "skep cannot save the cluster"
             all.append(
@@ -251,7 +263,9 @@ extension ClusterFindings {
     }
 
     private mutating func readTasks(_ diagnosis: ServiceDiagnosis) {
-        let isProblem = diagnosis.taskHealth >= .degraded || diagnosis.counts.isMissing
+        let counts = diagnosis.counts
+        let isProblem =
+            diagnosis.taskHealth >= .degraded || counts.isMissing && !diagnosis.workload.exits
         guard isProblem || diagnosis.mayHaveFailedHealthCheck else { return }
         let word = diagnosis.tasks == .missing ? diagnosis.statusWord : diagnosis.taskWord
         let fix = diagnosis.text(of: diagnosis.taskFix)
@@ -260,7 +274,7 @@ extension ClusterFindings {
                 .replicas,
                 diagnosis.taskHealth,
                 diagnosis.service,
-                "\(diagnosis.counts.replicas) running, \(word)",
+                "\(counts.presentText) running, \(word)",
                 // A note is shown without its fix.
                 diagnosis.reasonText + (isProblem ? "" : "; \(fix.localized)"),
                 fix

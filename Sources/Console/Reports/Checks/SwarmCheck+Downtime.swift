@@ -1,6 +1,7 @@
 import Basics
 import Localization
 import Operations
+import Scheduling
 import SwarmModel
 
 extension SwarmCheck {
@@ -11,18 +12,26 @@ extension SwarmCheck {
             .note,
             "Services that are down during each update",
             reason: "the only replica stops before its replacement starts",
-            fix: "docker service update --update-order start-first SERVICE",
-            subjects: subjects(with: .singleReplica)
-        ),
+            fix: "docker service update --update-order start-first SERVICE"
+        ) { context in
+            // Without room for a second task, start-first would stall every update.
+            context.services.filter {
+                DowntimeRisk.singleReplica.applies(to: $0.userSpec)
+                    && TaskFit($0, in: context.store).room(for: 1).limit == nil
+            }.map { context.subject($0) }
+        },
         SwarmCheck(
             "port-without-health-check",
             .note,
             "Published ports without a health check",
             reason:
                 "unless the image has a health check, a new task gets requests as soon as its container starts",
-            fix: "docker service update --health-cmd COMMAND SERVICE",
-            subjects: subjects(with: .noHealthCheck)
-        ),
+            fix: "docker service update --health-cmd COMMAND SERVICE"
+        ) { context in
+            context.services.filter { DowntimeRisk.noHealthCheck.applies(to: $0.userSpec) }.map {
+                context.subject($0)
+            }
+        },
         SwarmCheck(
             "traefik-bypasses-vip",
             .note,
@@ -41,12 +50,4 @@ extension SwarmCheck {
             }
         },
     ]
-
-    private static func subjects(with risk: DowntimeRisk)
-        -> @Sendable (CheckContext) -> [CheckFinding.Subject]
-    {
-        { context in
-            context.services.filter { risk.applies(to: $0.userSpec) }.map { context.subject($0) }
-        }
-    }
 }

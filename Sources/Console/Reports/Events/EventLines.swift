@@ -151,7 +151,7 @@ package struct EventLines: Sendable {
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id) else { continue }
             let diagnosis = ServiceDiagnosis(of: service, in: cluster.snapshot)
-            let (replicas, message) = (diagnosis.counts.replicas, diagnosis.statusWord)
+            let (replicas, message) = (diagnosis.counts.presentText, diagnosis.statusWord)
             lines.append(time + " service \(service.name): \(replicas), \(message)".safe)
         }
         return lines

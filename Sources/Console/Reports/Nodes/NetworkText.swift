@@ -38,7 +38,7 @@ package struct NetworkText {
                 fix: "use --image to name an image with BusyBox that the nodes have"
             ),
         ]
-        return report.findings.map(finding) + overlaps + unchecked.compactMap(\.self)
+        return report.findings.map(finding) + balancers + overlaps + unchecked.compactMap(\.self)
     }
 
     /// The problems in the form that `skep watch` tracks.
@@ -153,6 +153,32 @@ package struct NetworkText {
         )
     }
 
+    private var balancers: [CheckFinding] {
+        [false, true].compactMap { isIngress in
+            let dead = report.deadBalancers.filter { $0.test.network.spec.ingress == isIngress }
+            guard !dead.isEmpty else { return nil }
+            return CheckFinding(
+                check: isIngress ? "network-ingress" : "network-vip",
+                severity: .failure,
+                message: isIngress
+                    ? "Ingress ports accept no connections" : "Virtual IPs accept no connections",
+                reason: isIngress
+                    ? "the node's load balancer does not forward, or the service does not listen on its target port"
+                    : "the task responds at its own address, so the node's load balancer does not forward",
+                fix:
+                    "on the node, run modprobe ip_vs and sysctl -w net.ipv4.ip_forward=1, and then restart Docker",
+                subjects: dead.map { test, targets in
+                    let names = targets.map { "\($0.address) (\($0.task.serviceName))" }
+                    return CheckFinding.Subject(
+                        .node(test.node),
+                        name(test.node),
+                        LocalizedText(named: Amount.list(names, limit: 4))
+                    )
+                }
+            )
+        }
+    }
+
     private var overlaps: [CheckFinding] {
         guard !report.overlaps.isEmpty else { return [] }
         return [
@@ -208,6 +234,14 @@ package struct NetworkText {
             text.line(
                 Line(
                     "Only service discovery and subnets were checked. Add --probe to send test packets.",
+                    .dim
+                )
+            )
+        }
+        if report.isProbed, !report.isSimulated {
+            text.line(
+                Line(
+                    "Probed \(report.probedBalancers) load balancers through a virtual IP or the ingress ports.",
                     .dim
                 )
             )

@@ -50,8 +50,10 @@ package struct DrainRisk: Hashable, Sendable {
             MoveObstacle(pausing: service).map { "\(service.name): \($0.message)" }
         }
         let rejections = forecast.rejections.map { "rejected by the cluster: \($0)" }
+        let runs = runs(on: node, in: snapshot)
         let blocking = (rejections + forecast.obstacles + paused).uniqued()
-        var risks = blocking.map { DrainRisk(RiskKind(message: $0), $0) }
+            .filter { message in !runs.contains { $0.text == message } }
+        var risks = runs + blocking.map { DrainRisk(RiskKind(message: $0), $0) }
         let reduced = Set(forecast.services.filter { $0.lowest < $0.before }.map(\.service))
         for service in services {
             risks += [data(of: service, on: node, in: store)].compactMap(\.self)
@@ -61,6 +63,19 @@ package struct DrainRisk: Hashable, Sendable {
             }
         }
         return risks + quorum(without: node, snapshot.managers)
+    }
+
+    /// Returns the risks of the one-shot services and cron jobs that are running on the node.
+    package static func runs(on node: Node, in snapshot: ClusterSnapshot) -> [DrainRisk] {
+        let store = snapshot.store
+        let tasks = store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }
+        return tasks.map(\.serviceID).uniqued().compactMap { store.service($0) }.compactMap {
+            let workload = Workload(of: $0, in: store, now: snapshot.now)
+            guard workload.isOrdinaryJob else { return nil }
+            var risk = DrainRisk(.job, "\($0.name): \(MoveObstacle.runInProgress.message)")
+            risk.fix = workload.adding(to: "Try again when \($0.name) has exited").english + "."
+            return risk
+        }
     }
 
     /// Returns the risk of disrupting an operation that uses the node.

@@ -44,7 +44,7 @@ package struct ForecastResponse {
         if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
             return ("The swarm loses its quorum and cannot accept changes", .bad)
         }
-        let lost = forecast.services.filter { $0.before > 0 && $0.lowest == 0 }
+        let lost = forecast.services.filter { $0.before > 0 && $0.lowest == 0 && !$0.isOrdinaryJob }
         let meanwhile = lost.filter { $0.after > 0 }
         if let longest = meanwhile.map(\.below).max() {
             let time = Age.length(longest)
@@ -140,13 +140,17 @@ extension Forecast.Outlook {
     /// value.
     package var isShort: Bool { lowest < min(before, after) }
 
+    fileprivate var isOrdinaryJob: Bool { spec.map { Workload(of: $0).isOrdinaryJob } ?? false }
+
     /// Whether the update ends up waiting for an operator to resume it.
     package var isPausedByOperator: Bool { update == .updating && spec?.isPausedByOperator == true }
 
     /// Whether the update stalls, or pauses or rolls back on a failure.
     func failsToUpdate(in forecast: Forecast) -> Bool {
         switch update {
-        case .paused, .rollbackPaused: true
+        case .paused, .rollbackPaused:
+            !isOrdinaryJob
+                || forecast.replicas.contains { $0.service == service && $0.outcome.isProblem }
         case .rollbackStarted: isRolledBackBySwarm || (forecast.isStuck && !isDelayed)
         case .rollbackCompleted: isRolledBackBySwarm
         case .updating: forecast.isStuck && !isDelayed && !isPausedByOperator

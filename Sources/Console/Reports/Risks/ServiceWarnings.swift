@@ -60,9 +60,20 @@ struct ServiceWarnings {
     /// The warnings other than those about data, which a removed service never has.
     var others: [ForecastWarning] {
         guard let spec = outlook.spec else { return [] }
+        if Workload(of: spec, in: store, now: forecast.start).isOrdinaryJob {
+            let stops = stoppedRun.map { [$0, unreplaced(spec)] } ?? []
+            return (stops + [exited(spec), ineligible(spec), pending, failing]).compactMap(\.self)
+        }
         let own =
             spec.mode.isJob ? job(spec) : [writers(spec), downtime, unreplaced(spec), exited(spec)]
         return (own + [ineligible(spec), pending, failing, update]).compactMap(\.self)
+    }
+
+    private var stoppedRun: ForecastWarning? {
+        let running = store.tasks(of: outlook.service).filter(\.isServing)
+        let spared = tasks.filter { $0.desired <= .running || $0.state == .complete }.map(\.id)
+        return running.allSatisfy { spared.contains($0.id) }
+            ? nil : warning(.job, "\(name): running job tasks are stopped, even if unfinished")
     }
 
     /// Warns if the change makes two tasks write to one local volume.

@@ -25,6 +25,7 @@ package struct RolloutDescriber: RolloutDescribing {
         switch failure {
         case .updatePaused: "\(diagnosis.statusWord): \(diagnosis.updateCause)"
         case .noEligibleNode: "\(diagnosis.taskWord): \(diagnosis.reasonText)"
+        case .exited(let task): "\(task.location) has ended: \(diagnosis.reasonText)"
         case .notRestarted(let task, let end):
             "\(task.location) has ended (\(task.error)), and \(end.text.english)"
         }

@@ -11,11 +11,8 @@ extension Store {
             return nil
         }
         let node = task.nodeID.map { self.node($0)?.displayName ?? $0.short }
-        let slot = task.slot == 0 ? task.serviceName : "\(task.serviceName).\(task.slot)"
-        let error =
-            task.status.error.isEmpty && task.state == .complete
-            ? "exited with code 0" : task.status.error
-        return slot + (node.map { " on \($0)" } ?? "") + (error.isEmpty ? "" : ": \(error)")
+        return task.slotName + (node.map { " on \($0)" } ?? "")
+            + (task.errorText.map { ": \($0)" } ?? "")
     }
 }
 

@@ -200,17 +200,13 @@ extension DeathReport {
 
     private func startHelp(_ service: String) -> LocalizedText {
         let error = task.status.error + (remains?.error ?? "")
-        if error.contains("No such image") {
-            return
-                "\(nodeName) cannot pull the image: check the image name, or run docker service update --with-registry-auth \(service)"
-        }
-        if error.contains("bind source path does not exist") {
-            return "create the directory on \(nodeName), or use a volume"
-        }
-        if error.contains("executable file not found") || error.contains("no such file") {
-            return "the command was not found in the image: check --entrypoint and --args"
-        }
-        return "see the error from \(nodeName) below"
+        return TaskErrorAdvice.fix(
+            for: error,
+            of: task.spec.value,
+            service: service,
+            node: nodeName.string
+        )
+            ?? "see the error from \(nodeName) below"
     }
 
     private func exitHelp(_ service: String) -> LocalizedText {

@@ -63,7 +63,6 @@ extension ServiceDiagnosis {
     package var taskWord: String {
         let (ended, isDown) = (counts.ended, counts.present == 0)
         switch tasks {
-        case .running where ended.complete > 0: return "running, \(ended.complete) complete"
         case .running: return counts.lost > 0 ? "running, \(counts.lost) lost" : "running"
         case .complete: return "complete"
         case .scaledToZero: return "scaled to 0"
@@ -82,6 +81,7 @@ extension ServiceDiagnosis {
                 return "\(ended.failed) not restarted"
             }
             return ended.reason == .never ? "not restarted" : "no restarts left"
+        case .exited: return isDown ? "exited" : "\(ended.complete) exited"
         case .noEligibleNode: return "no eligible node"
         case .notScheduled: return isNeverBegun ? "never scheduled" : "no tasks"
         case .jobRunning: return "job running"
@@ -134,6 +134,16 @@ extension ServiceDiagnosis {
         case .checkPlacement:
             PlacementAdvice(service, in: store)?.fix
                 ?? "see why each node is rejected: skep why \(name)"
+        case .restartAlways:
+            "restart it after every exit: docker service update --restart-condition any \(name)"
+        case .handleError(let error):
+            TaskErrorAdvice.fix(
+                for: error,
+                of: service.spec.task,
+                service: name,
+                node: localized("the node")
+            )
+                ?? text(of: .readLogs)
         case .restoreNode:
             "restore the node, or rerun the job: docker service update --force \(name)"
         case nil: ""
@@ -169,6 +179,11 @@ extension ServiceDiagnosis.Reason {
         case .jobFailing: "the job's tasks keep failing and being replaced"
         case .jobNotRetried: JobEnds.neverStartedText
         case .notRestarted(let end): end.text
+        case .serverExited(let workload):
+            workload.adding(
+                to: "a task exited with code 0, and the restart policy does not replace it"
+            )
+        case .awaitsExit(let workload): workload.adding(to: "waiting for the task to exit")
         case .restartLoop(let policy?, _) where policy.neverAddsUp:
             "tasks exit soon after they start, and the restart limit is never reached because the restart window is no longer than the delay"
         case .restartLoop(_, isAfterUpdate: true):
@@ -177,6 +192,14 @@ extension ServiceDiagnosis.Reason {
         case .noEligibleNode: "no ready and active node satisfies the constraints"
         case .noTasks: "Swarm has not created a task on any eligible node"
         }
+    }
+}
+
+extension Workload {
+    /// Adds the classification and how to correct it to a message that depends on it.
+    package func adding(to message: LocalizedText) -> LocalizedText {
+        guard let text, let override else { return message }
+        return "\(message) (\(text); \(override))"
     }
 }
 

@@ -54,7 +54,8 @@ package struct WhyText {
             case let diagnosis = cluster.diagnosis(of: service), diagnosis.taskHealth >= .degraded
         else { return [] }
         var text = Description()
-        let status = "\(service.name): \(diagnosis.counts.replicas), \(diagnosis.statusWord)"
+        let status =
+            "\(service.name): \(diagnosis.counts.presentText), \(diagnosis.statusWord)"
         text.respond(LocalizedText(named: status), diagnosis.role)
         return text.lines(width: width)
     }

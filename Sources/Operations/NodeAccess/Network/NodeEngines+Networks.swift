@@ -3,6 +3,7 @@ import ClusterSession
 import EngineClient
 package import NodeCalls
 package import Operations
+import StackDeployment
 package import SwarmModel
 import SwarmStore
 
@@ -60,6 +61,9 @@ extension NodeEngines {
             report.isProbed = true
             let sources = Set(sample).subtracting(report.unchecked.keys)
             await probe(probed, from: sources, image: image, into: &report)
+            if !snapshot.source.isEmbedded {
+                await probeBalancers(of: networks, from: sources, image: image, into: &report)
+            }
         }
         report.add(await lasting)
         return report

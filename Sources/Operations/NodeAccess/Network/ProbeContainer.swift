@@ -44,33 +44,63 @@ struct ProbeContainer {
         echo done
         """
 
+    /// The script that prints `open` or `closed` and the port, for each port that it tests.
+    ///
+    /// Its arguments are a virtual IP and the task's own address, or 127.0.0.1 and the ingress ports.
+    /// Without IPVS, the load balancer itself refuses connections, so only a port on which the task
+    /// listens gives a result. No data is sent. `nc` exits with 1 only if it cannot connect.
+    private static let balancerScript = """
+        for tool in nc timeout awk; do command -v $tool >/dev/null || exit; done
+        connects() { timeout 4 nc -w 2 $1 $2 </dev/null >/dev/null 2>&1; [ $? != 1 ]; }
+        check() { connects $1 $2 || connects $1 $2 || connects $1 $2 && echo open $2 || echo closed $2; }
+        balancer=$1; shift
+        if [ $balancer = 127.0.0.1 ]; then
+            for port; do check $balancer $port & done
+            wait
+        else
+            for port in $(awk '$4 == "0A" && $2 ~ /^0+:/ {print substr($2, length($2) - 3)}' /proc/net/tcp /proc/net/tcp6 | head -3); do
+                connects $1 $((0x$port)) && check $balancer $((0x$port)) && break
+            done
+        fi
+        echo done
+        """
+
     let engine: EngineConnection
     let image: String
-    /// The container of the task.
-    let task: String
+    /// The container of the task, or `nil` to use the node's own network.
+    let task: String?
+
+    /// Returns whether each ingress port accepts connections, by its number.
+    func connect(toPorts ports: [String]) async throws(EngineError) -> [String: Bool] {
+        try await connections(["127.0.0.1"] + ports)
+    }
+
+    /// Returns whether a task reaches its own virtual IP, or `nil` if it listens on no port.
+    func connect(to target: BalancerTest.Target, on network: NetworkID) async throws(EngineError)
+        -> Bool?
+    {
+        try await connections([target.address, target.task.address(on: network)]).values.first
+    }
+
+    private func connections(_ arguments: [String]) async throws(EngineError) -> [String: Bool] {
+        let lines = try await lines(of: Self.balancerScript, arguments).filter { $0.count == 2 }
+        return Dictionary(lines.map { ($0[1], $0[0] == "open") }) { first, _ in first }
+    }
 
     /// - Parameter tests: Tests that have the same source task and network.
     /// - Returns: The outcome of each test.
     /// - Throws: An error if the container cannot start, or lacks a tool.
     func run(_ tests: [PathTest]) async throws(EngineError) -> [PathTest.Outcome] {
         let network = tests[0].network
-        func address(_ task: SwarmTask) -> String {
-            let text = task.networks.first { $0.network == network.id }?.addresses.first ?? ""
-            return String(text.prefix { $0 != "/" })
-        }
+        func address(_ task: SwarmTask) -> String { task.address(on: network.id) }
         let overhead = network.spec.driver.options["encrypted"] == nil ? 50 : 76
         let arguments = tests.enumerated().map { index, test in
             (["\(index)", test.targets[0].name] + test.targets.map(address)).joined(separator: ",")
         }
-        let output = try await output(
-            of: ["sh", "-fc", Self.script, "probe", address(tests[0].source), "\(overhead)"]
-                + arguments
+        let lines = try await lines(
+            of: Self.script,
+            [address(tests[0].source), "\(overhead)"] + arguments
         )
-        let lines = output.split(separator: "\n").map { $0.split(separator: " ").map(String.init) }
-        guard lines.last == ["done"] else {
-            let message = "the probe did not finish. Check that \(image) has the BusyBox tools."
-            throw EngineError(status: 500, message: message)
-        }
         return tests.enumerated().map { index, test in
             let facts = lines.filter { $0.first == "\(index)" }.map { Array($0.dropFirst()) }
             var outcome = PathTest.Outcome()
@@ -85,6 +115,18 @@ struct ProbeContainer {
         }
     }
 
+    private func lines(of script: String, _ arguments: [String]) async throws(EngineError)
+        -> [[String]]
+    {
+        let output = try await output(of: ["sh", "-fc", script, "probe"] + arguments)
+        let lines = output.split(separator: "\n").map { $0.split(separator: " ").map(String.init) }
+        guard lines.last == ["done"] else {
+            let message = "the probe did not finish. Check that \(image) has the BusyBox tools."
+            throw EngineError(status: 500, message: message)
+        }
+        return lines
+    }
+
     private func output(of command: [String]) async throws(EngineError) -> String {
         var engine = engine
         engine.give(.seconds(20))
@@ -94,7 +136,8 @@ struct ProbeContainer {
             "Image": .string(image), "Entrypoint": ["sleep", "60"], "Labels": [Self.label: ""],
             "Healthcheck": ["Test": ["NONE"]],
             "HostConfig": [
-                "NetworkMode": .string("container:\(task)"), "AutoRemove": true,
+                "NetworkMode": .string(task.map { "container:\($0)" } ?? "host"),
+                "AutoRemove": true,
                 "CapDrop": ["ALL"], "CapAdd": ["NET_RAW"], "ReadonlyRootfs": true,
             ],
         ]
@@ -112,5 +155,12 @@ struct ProbeContainer {
         where container["Created"]?.integer ?? 0 < Int64(Date().timeIntervalSince1970) - 600 {
             await engine.removeContainer(container["Id"]?.text ?? "")
         }
+    }
+}
+
+extension SwarmTask {
+    fileprivate func address(on network: NetworkID) -> String {
+        let text = networks.first { $0.network == network }?.addresses.first ?? ""
+        return String(text.prefix { $0 != "/" })
     }
 }

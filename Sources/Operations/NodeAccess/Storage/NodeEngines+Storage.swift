@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import EngineClient
 import NodeCalls
+import StackDeployment
 import SwarmModel
 import SwarmStore
 

@@ -258,7 +258,11 @@ package struct RestorePlan: Sendable {
             }
             return
         }
-        guard !spec.mode.isJob || options.runsJobs else {
+        // A cron job waits for its next run at 0 replicas.
+        guard
+            let spec = options.runsJobs
+                ? spec : spec.withoutRerun(replacing: nil, in: store, now: now)
+        else {
             return add(
                 "service",
                 spec.name,

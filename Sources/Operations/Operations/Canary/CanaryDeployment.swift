@@ -24,8 +24,9 @@ package struct CanaryDeployment: Hashable, Codable, Sendable {
 
     func jobs(in store: Store, now: Moment) -> Jobs {
         var state = Jobs.complete
-        for job in jobs.compactMap({ store.service(named: $0) }) where job.spec.mode.isJob {
+        for job in jobs.compactMap({ store.service(named: $0) }) {
             let diagnosis = ServiceDiagnosis(ofJob: job, in: store, now: now)
+            guard diagnosis.workload.isAwaited, diagnosis.tasks != .scaledToZero else { continue }
             if let failure = Self.failure(of: diagnosis) {
                 return .failed("job \(failure.message)")
             }
@@ -37,6 +38,10 @@ package struct CanaryDeployment: Hashable, Codable, Sendable {
     private static func failure(of diagnosis: ServiceDiagnosis) -> TaskFailure? {
         if case .failed(.notRestarted(let task, _)) = diagnosis.verdict { return task }
         let (job, store) = (diagnosis.service, diagnosis.store)
+        if let runs = diagnosis.runs {
+            let hasFailed = diagnosis.verdict == .failed(.updatePaused) || runs.keepsFailing
+            return hasFailed ? runs.failures.last.map { TaskFailure($0, in: store) } : nil
+        }
         guard diagnosis.tasks == .jobFailing, job.spec.task.restart?.maxAttempts ?? 0 == 0 else {
             return nil
         }

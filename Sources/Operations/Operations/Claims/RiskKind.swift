@@ -10,6 +10,8 @@ package enum RiskKind: String, Hashable, Sendable, CaseIterable {
     case constraint
     /// A service can start on missing, partial or stale data, or the data gets a second writer.
     case data
+    /// A run of a one-shot service or a cron job would be stopped.
+    case job
     /// The change can disrupt another skep operation.
     case operation
     /// The managers would lose their quorum without this node.
@@ -21,6 +23,10 @@ package enum RiskKind: String, Hashable, Sendable, CaseIterable {
 
     /// Classifies a message of Swarm's scheduler.
     package init(message: String) {
+        if message.hasSuffix(MoveObstacle.runInProgress.message) {
+            self = .job
+            return
+        }
         let isFull = ["insufficient resources", "max replicas", "host-mode port"]
             .contains { message.contains($0) }
         self = isFull ? .capacity : message.contains("constraints") ? .constraint : .service
@@ -32,6 +38,7 @@ package enum RiskKind: String, Hashable, Sendable, CaseIterable {
         case .noRoom(.notReady, _): self = .capacity
         case .noRoom(let limit, _): self.init(message: limit.explanation(nodes: 1))
         case .localVolume: self = .data
+        case .runInProgress: self = .job
         default: self = .service
         }
     }

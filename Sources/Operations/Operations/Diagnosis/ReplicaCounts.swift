@@ -59,11 +59,14 @@ package struct ReplicaCounts: Sendable {
 
     /// The replica count as `docker service ls` shows it, such as `3/3` (LIF-62).
     package var replicas: String { "\(running)/\(desired)" }
+    /// The replica count without the tasks on nodes that are down.
+    package var presentText: String { "\(present)/\(desired)" }
 }
 
 /// The slots of a service whose last task has ended and will not be replaced.
 package struct EndedSlots: Sendable {
-    package private(set) var complete = 0
+    /// The last task of each slot that exited with code 0.
+    private(set) var completions: [SwarmTask] = []
     /// The last task of each slot that failed.
     private(set) var failures: [SwarmTask] = []
     /// Whether a job keeps failing.
@@ -73,6 +76,7 @@ package struct EndedSlots: Sendable {
     /// The number of job tasks that remain on nodes that are down.
     package private(set) var cutOff = 0
 
+    package var complete: Int { completions.count }
     package var failed: Int { failures.count }
     /// The reason that the first failed slot, or else a completed slot, gets no new task.
     package var reason: RestartEnd? {
@@ -100,7 +104,7 @@ package struct EndedSlots: Sendable {
                 !store.isGivenUp(slot, by: service),
                 let end = RestartEnd(last)
             else { continue }
-            if end == .complete { complete += 1 } else { failures.append(last) }
+            if end == .complete { completions.append(last) } else { failures.append(last) }
         }
     }
 }

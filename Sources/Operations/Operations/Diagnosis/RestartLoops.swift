@@ -76,8 +76,8 @@ package struct RestartLoops: Sendable {
         slots[task.serviceID, default: [:]][task.slotKey] = last + gap * 2
     }
 
-    /// Whether the task failed or completed, as opposed to being shut down.
+    /// Whether the task failed or completed and is restarted for that, as opposed to being shut down.
     private static func endedByItself(_ task: SwarmTask) -> Bool {
-        task.state == .failed || task.state == .complete
+        task.state == .failed || task.state == .complete && task.hasFailed
     }
 }

@@ -29,6 +29,9 @@ extension ServiceDiagnosis {
         case lostWithNode(String)
         case jobTaskOnDownNode, jobFailing, jobNotRetried
         case notRestarted(RestartEnd)
+        case serverExited(Workload)
+        /// A wait continues until the tasks have exited.
+        case awaitsExit(Workload)
         case restartLoop(RestartPolicy?, isAfterUpdate: Bool)
         case noEligibleNode
         case noTasks
@@ -36,7 +39,9 @@ extension ServiceDiagnosis {
 
     package enum Fix: Hashable, Sendable {
         case rollBack, resume, promote, forceUpdate, readLogs, readHealthCheck, checkPlacement,
-            restoreNode
+            restoreNode, restartAlways
+        /// The error of a task can show the fix. Otherwise the logs do.
+        case handleError(String)
     }
 
     /// How long every new task may wait for its addresses or its container.
@@ -52,10 +57,10 @@ extension ServiceDiagnosis {
 
     /// Whether a replica with a health check exited with 0 and was not replaced.
     ///
-    /// This is not a failure, because managers report the same for a task that finished its work.
+    /// For a one-shot service this is not a failure, because managers report the same for a task
+    /// that finished its work.
     package var mayHaveFailedHealthCheck: Bool {
-        counts.ended.complete > 0 && !service.spec.mode.isJob
-            && service.spec.task.container.hasHealthCheck
+        counts.ended.completions.contains(where: \.mayHaveFailedHealthCheck)
     }
 
     /// The distinct reasons of the tasks that are not running.
@@ -84,6 +89,8 @@ extension ServiceDiagnosis {
         case .noEligibleNode: return .noEligibleNode
         case .notScheduled: return isNeverBegun ? .jobNotRetried : .noTasks
         case .jobFailing: return .jobFailing
+        case .exited: return .serverExited(workload)
+        case .jobRunning where workload.kind == .oneShot: return .awaitsExit(workload)
         case .restarting:
             let isAfterUpdate = service.updateStatus?.state == .completed
             return .restartLoop(service.spec.task.restart, isAfterUpdate: isAfterUpdate)
@@ -104,7 +111,8 @@ extension ServiceDiagnosis {
         else { return nil }
         if let task = status.culprit.flatMap({ store.task($0) }) { return task }
         return store.tasks(of: service.id)
-            .filter { $0.hasFailed && ($0.spec == service.taskSpec) == status.state.isPaused }
+            .filter { $0.hasFailed || $0.mayHaveFailedHealthCheck }
+            .filter { ($0.spec == service.taskSpec) == status.state.isPaused }
             .max { $0.meta.createdAt < $1.meta.createdAt }
     }
 
@@ -113,6 +121,7 @@ extension ServiceDiagnosis {
         switch update {
         case .pausedByOperator: .resume
         case .canary: .promote
+        case .paused where runs?.needsResume == true: .resume
         case .paused: service.updateStatus?.state == .paused ? .rollBack : .readLogs
         case .stalled(.blocked): rollout?.stranded.isEmpty == false ? .forceUpdate : .checkPlacement
         case .stalled: .forceUpdate
@@ -122,7 +131,10 @@ extension ServiceDiagnosis {
     }
 
     /// The fix for the tasks, or `nil` if they need none.
-    package var taskFix: Fix? { reasons.reversed().lazy.compactMap(\.fix).first }
+    package var taskFix: Fix? {
+        let fixes = reasons.compactMap(\.fix)
+        return fixes.last == .readLogs ? fixes.first : fixes.last
+    }
 
     private func reason(of task: SwarmTask) -> Reason? {
         guard task.desiredState != .remove else { return nil }
@@ -200,12 +212,14 @@ extension ServiceDiagnosis.Reason {
 
     fileprivate var fix: ServiceDiagnosis.Fix? {
         switch self {
-        case .inProgress, .healthCheck, .noTasks, .notRestarted(.complete): nil
+        case .inProgress, .healthCheck, .noTasks, .notRestarted(.complete), .awaitsExit: nil
+        case .serverExited: .restartAlways
+        case .taskError(let error): .handleError(error)
         case .unschedulable, .portInUse, .noAddress, .noEligibleNode: .checkPlacement
         case .passedOver, .jobNotRetried, .notRestarted, .lostWithNode: .forceUpdate
         case .jobTaskOnDownNode: .restoreNode
         case .exited(hasHealthCheck: true): .readHealthCheck
-        case .taskError, .exited, .jobFailing, .restartLoop: .readLogs
+        case .exited, .jobFailing, .restartLoop: .readLogs
         }
     }
 }

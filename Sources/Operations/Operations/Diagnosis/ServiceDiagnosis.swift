@@ -62,6 +62,8 @@ package struct ServiceDiagnosis: Sendable {
         case restarting
         /// Tasks have failed, and the restart policy does not replace them.
         case notRestarted
+        /// A server has exited with code 0, and the restart policy does not replace it.
+        case exited
         /// A global service or job has no tasks, because no node is eligible.
         case noEligibleNode
         /// A global service or job has no tasks although a node is eligible.
@@ -81,12 +83,16 @@ package struct ServiceDiagnosis: Sendable {
     package enum Failure: Hashable, Sendable {
         case updatePaused, noEligibleNode
         case notRestarted(TaskFailure, RestartEnd)
+        case exited(TaskFailure)
     }
 
     /// How long Swarm may take to replace a task after the task or its service has changed.
     private static let reactionTime = Duration.seconds(2)
 
     package let service: Service
+    package let workload: Workload
+    /// The runs of a one-shot service or a cron job, or `nil` for any other service.
+    let runs: OneShotRuns?
     package let counts: ReplicaCounts
     package let update: UpdateState?
     /// The progress of the update, or `nil` if none is in progress.
@@ -110,11 +116,14 @@ package struct ServiceDiagnosis: Sendable {
         self.now = now
         self.rollout = service.updateStatus?.state.isActive == true ? rollout : nil
         counts = ReplicaCounts(of: service, in: store)
-        update = UpdateState(of: service, standstill: self.rollout?.standstill(at: now))
+        workload = Workload(of: service, in: store, now: now)
+        runs = OneShotRuns(of: service, workload, in: store)
+        let reported = UpdateState(of: service, standstill: self.rollout?.standstill(at: now))
+        update = reported == .paused && runs?.ignoresPause == true ? nil : reported
         restarting =
             counts.ended.isFailingJob
             ? max(1, counts.tally.live) : restarts.count(of: service.id, at: now)
-        tasks = service.spec.mode.isJob ? jobState : replicaState
+        tasks = service.spec.mode.isJob ? jobState : runs.map(state(of:)) ?? replicaState
     }
 
     /// Diagnoses a service in O(tasks of the service).
@@ -181,28 +190,33 @@ package struct ServiceDiagnosis: Sendable {
         case .missing where isReplacingTasks: return isDown ? .degraded : .converging
         case .missing: return isDown ? .failing : .degraded
         case .restarting: return isDown || restarting >= counts.desired ? .failing : .degraded
-        case .notRestarted: return isDown || service.spec.mode.isJob ? .failing : .degraded
+        case .notRestarted: return isDown || workload.exits ? .failing : .degraded
+        case .exited: return isDown ? .failing : .degraded
         case .starting, .noEligibleNode, .notScheduled, .jobBlocked: return .degraded
         case .jobFailing: return .failing
         }
     }
 
     package var verdict: Verdict {
-        if update == .paused { return .failed(.updatePaused) }
+        if update == .paused {
+            return runs?.needsResume == true ? .pending : .failed(.updatePaused)
+        }
         if tasks == .noEligibleNode { return .failed(.noEligibleNode) }
         switch update {
         case nil, .rolledBack: break
         case .stalled(.lostTask) where isUpdated: break
         default: return .pending
         }
+        // The runs of a cron job are not part of a deployment.
+        if workload.kind == .scheduled { return .converged }
         switch tasks {
         case .running, .complete, .scaledToZero, .surplus: return .converged
-        case .notRestarted: return finalFailure.map { .failed($0) } ?? .pending
+        case .notRestarted, .exited: return finalFailure.map { .failed($0) } ?? .pending
         default: return .pending
         }
     }
 
-    package var isCompleteJob: Bool { service.spec.mode.isJob && tasks == .complete }
+    package var isCompleteJob: Bool { workload.exits && tasks == .complete }
 
     /// Whether a global job got no task.
     ///
@@ -224,6 +238,7 @@ package struct ServiceDiagnosis: Sendable {
 
     private var replicaState: ReplicaState {
         if counts.ended.failed > 0 { return .notRestarted }
+        if counts.ended.complete > 0, !workload.exits { return .exited }
         if counts.desired == 0 {
             if counts.present > 0 { return .surplus }
             if counts.ended.complete > 0 { return .complete }
@@ -233,6 +248,19 @@ package struct ServiceDiagnosis: Sendable {
         if counts.isMissing { return areMissingTasksStarting ? .starting : .missing }
         if counts.present == 0 { return .complete }
         return counts.present > counts.desired ? .surplus : .running
+    }
+
+    private func state(of runs: OneShotRuns) -> ReplicaState {
+        let state = replicaState
+        switch state {
+        case .running: return .jobRunning
+        case .complete where runs.hasOutdatedSlots: return .jobStarting
+        case .starting, .missing:
+            guard runs.isInProgress || store.tasks(of: service.id).isEmpty else { return state }
+            let isRefused = store.tasks(of: service.id).contains { $0.isRefused && $0.isDesired }
+            return isRefused || !runs.failures.isEmpty ? state : .jobStarting
+        default: return state
+        }
     }
 
     private var areMissingTasksStarting: Bool {
@@ -264,13 +292,14 @@ package struct ServiceDiagnosis: Sendable {
 
     /// The first failed task that Swarm has had time to replace and has not.
     private var finalFailure: Failure? {
-        for task in counts.ended.failures {
+        for task in tasks == .exited ? counts.ended.completions : counts.ended.failures {
             // An update refills the slots of a replicated service, however late they are listed.
             guard service.spec.mode.replicas == nil || RolloutTracker.isClean(task, for: service),
                 now - max(task.meta.updatedAt, service.meta.updatedAt) >= Self.reactionTime,
                 let end = RestartEnd(task)
             else { continue }
-            return .notRestarted(TaskFailure(task, in: store), end)
+            let failure = TaskFailure(task, in: store)
+            return tasks == .exited ? .exited(failure) : .notRestarted(failure, end)
         }
         return nil
     }

@@ -84,7 +84,7 @@ package struct Maintenance: ClusterOperation {
             let running = snapshot.store.tasks(of: service.id).filter {
                 $0.state == .running && $0.isDesired
             }
-            return !service.spec.mode.isJob
+            return !Workload(of: service, in: snapshot.store, now: snapshot.now).exits
                 && Set(running.map(\.slotKey)).count + slots.complete < slots.desired
         }
     }

@@ -7,6 +7,7 @@ extension MoveObstacle {
         switch self {
         case .globalService: "a global service runs one task on each node"
         case .job: "moving a job would run it twice"
+        case .runInProgress: "a run is in progress, and a drain would stop it"
         case .serviceRemoved: "the service or its node was removed"
         case .missingReplicas: "not all of its replicas are running"
         case .localVolume(let name): "its volume \(name) would stay behind"

@@ -6,6 +6,8 @@ package enum MoveObstacle: Hashable, Sendable {
     // Obstacles that are found before the service is changed.
     case globalService, job, serviceRemoved
     case missingReplicas
+    /// A task of a one-shot service or a cron job is running on the node.
+    case runInProgress
     case localVolume(String)
     /// A task would have to stop before its replacement starts, which is allowed only if the user
     /// names the service.

@@ -101,6 +101,7 @@ package struct RebalancePlan: Hashable, Sendable {
         case .replicatedJob, .globalJob: return .job
         case .replicated: break
         }
+        if Workload(of: service, in: store, now: store.now).exits { return .job }
         if let obstacle = MoveObstacle(pausing: service) { return obstacle }
         if service.spec.marker != nil { return .otherOperation }
         let uses = dataUses(of: service, in: store)

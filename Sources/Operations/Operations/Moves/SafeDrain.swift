@@ -85,7 +85,7 @@ package struct SafeDrain: ClusterOperation {
         name = node.displayName
         availability = node.userAvailability
         cleanup = NodeCleanup(node.id)
-        addServices(in: store)
+        addServices(in: store, now: store.now)
     }
 
     // MARK: - Progress
@@ -231,7 +231,7 @@ package struct SafeDrain: ClusterOperation {
     }
 
     private mutating func move(in store: Store, now: Moment) -> [ClusterCommand] {
-        addServices(in: store)
+        addServices(in: store, now: now)
         var commands: [ClusterCommand] = []
         var claimed = moves.filter { $0.state == .moving }
         for index in moves.indices {
@@ -276,7 +276,7 @@ package struct SafeDrain: ClusterOperation {
 
     /// Adds the services that now have tasks on the node, because tasks can arrive until the node
     /// is paused.
-    private mutating func addServices(in store: Store) {
+    private mutating func addServices(in store: Store, now: Moment) {
         let present = store.tasks(on: node).filter { $0.isLive && $0.isDesired }.map(\.serviceID)
         let ids = Set(present + store.servicesMoving(from: node).map(\.id))
             .subtracting(moves.map(\.service))
@@ -284,7 +284,9 @@ package struct SafeDrain: ClusterOperation {
         for service in store.services where ids.contains(service.id) {
             if service.spec.mode.isJob {
                 jobs.append(service.name)
-            } else if service.isGlobal || PinnedService.isPinned(service, to: node) {
+            } else if service.isGlobal && !Workload(of: service, in: store, now: now).exits
+                || PinnedService.isPinned(service, to: node)
+            {
                 stopping.append(service.name)
             } else {
                 moves.append(

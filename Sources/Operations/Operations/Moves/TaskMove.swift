@@ -125,7 +125,9 @@ package struct TaskMove: Sendable {
             state = .moved
             return nil
         }
-        if let obstacle = obstacleToStart(service, store, now: now) {
+        if Workload(of: service, in: store, now: now).exits {
+            state = .blocked(kind == .drain ? .runInProgress : .job)
+        } else if let obstacle = obstacleToStart(service, store, now: now) {
             state = .blocked(obstacle)
             blockedSince = nil
         }

@@ -67,13 +67,19 @@ package struct NetworkReport: Sendable {
     /// The number of ready nodes that were left out, because the cluster is large.
     package var skippedNodes = 0
     package private(set) var probed: Set<Path> = []
+    /// The number of load balancers, one for each node and network, for which a test had a result.
+    package private(set) var probedBalancers = 0
+    package private(set) var deadBalancers: [(test: BalancerTest, targets: [BalancerTest.Target])] =
+        []
     package var isProbed = false
     package var isProbeSample = false
     package var isSimulated = false
 
     package init(nodes: [NodeID]) { self.nodes = nodes }
 
-    package var hasProblems: Bool { !failures.isEmpty || !overlaps.isEmpty }
+    package var hasProblems: Bool {
+        !failures.isEmpty || !overlaps.isEmpty || !deadBalancers.isEmpty
+    }
 
     package mutating func noteCompared(_ table: DiscoveryTable, _ members: NetworkMembership) {
         for host in (members.tasks[table.network] ?? [:]).keys {
@@ -112,6 +118,14 @@ package struct NetworkReport: Sendable {
                 workingMTU: outcome.workingMTU
             )
         )
+    }
+
+    /// Adds the result of a load balancer, after the results of the paths.
+    package mutating func add(_ test: BalancerTest, dead targets: [BalancerTest.Target]) {
+        probedBalancers += 1
+        // A load balancer also fails if it cannot reach the tasks on other nodes.
+        let isExplained = failures.contains { [$0.path.from, $0.path.to].contains(test.node) }
+        if !targets.isEmpty, !isExplained { deadBalancers.append((test, targets)) }
     }
 
     /// Compares the subnets of overlay networks with all other known addresses.

@@ -3,7 +3,7 @@ package import SwarmModel
 /// A label that makes Traefik send requests to a service's virtual IP instead of its tasks.
 ///
 /// - Source: traefik `pkg/provider/docker`, `extractSwarmLabels` and `parseService`.
-package enum TraefikLabel: String, CaseIterable, Sendable {
+package enum TraefikLabel: String, Sendable {
     case docker = "traefik.docker.lbswarm"
     case swarm = "traefik.swarm.lbswarm"
 

@@ -46,7 +46,12 @@ package struct ReleaseHistory: Sendable {
             }
             earlier[index].spec = release.spec.adapted(to: service, networks: networks, in: store)
         }
-        if current.outcome != .succeeded { current.outcome = currentOutcome(of: service) }
+        if current.outcome != .succeeded {
+            current.outcome = currentOutcome(
+                of: service,
+                Workload(of: service, in: store, now: now)
+            )
+        }
     }
 
     /// The release that a rollback restores.
@@ -109,13 +114,15 @@ package struct ReleaseHistory: Sendable {
         return matches.last { $0.startedAt ?? time <= time } ?? matches.first { $0.author == nil }
     }
 
-    private func currentOutcome(of service: Service) -> ReleaseOutcome {
+    private func currentOutcome(of service: Service, _ workload: Workload) -> ReleaseOutcome {
         let health = currentHealth
         let isAlone = !isUnfinished
         let isRollingOut =
             !isAlone || !health.hasRunningTask
             || service.previousSpec?.withoutMarker.isSameRelease(as: current.spec) != true
-        if service.updateStatus?.state.isPaused == true, isRollingOut { return .failed }
+        if service.updateStatus?.state.isPaused == true, isRollingOut, !workload.exits {
+            return .failed
+        }
         let isSettled = health.isConclusive || service.updateStatus?.state.isActive != true
         if isAlone, isSettled, health.isHealthy { return .succeeded }
         if health.isFailing || current.outcome == .failed { return .failed }

@@ -137,7 +137,7 @@ package struct ReleaseRecord: Codable, Sendable {
     /// There is more than one only if skep was interrupted.
     static func configs(of service: ServiceID, in store: Store) -> [Config] {
         let id = service.description
-        return store.configs.filter { $0.spec.labels[label] == id }
+        return store.configs { $0.spec.labels[label] == id }
             .sorted { generation(of: $0) < generation(of: $1) }
     }
 
@@ -153,7 +153,7 @@ package struct ReleaseRecord: Codable, Sendable {
 
     /// The records of services that no longer exist.
     package static func orphans(in store: Store, now: Moment) -> [Config] {
-        store.configs.filter { config in
+        store.configs { config in
             // An engine's service list can lag behind its config list.
             guard let id = config.spec.labels[label].flatMap({ ServiceID($0) }) else {
                 return false

@@ -63,6 +63,18 @@ package struct RolloutWatch: Sendable {
             }
         }
         return commands
+            + resumptions(in: snapshot).filter { resumption in
+                !commands.contains { $0.service == resumption.service }
+            }
+    }
+
+    /// Continues the updates that a successful exit has paused, which reruns no completed slot.
+    private func resumptions(in snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        services.filter { !$0.state.isOver }.compactMap { snapshot.store.service($0.id) }
+            .filter {
+                OneShotRuns(of: $0, in: snapshot.store, now: snapshot.now)?.needsResume == true
+            }
+            .map { $0.updating(to: $0.spec) }
     }
 
     /// Records that the caller has rolled back a failed update.

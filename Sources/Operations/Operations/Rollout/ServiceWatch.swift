@@ -97,6 +97,8 @@ package struct ServiceWatch: Sendable {
     private let beganAt: Moment
     private let isCanary: Bool
     private var hasLooked = false
+    /// Whether the service's tasks are meant to exit.
+    private var exits = false
     private var reportedRunning: Set<TaskID> = []
     private var reportedObstacles: Set<String> = []
     private var filledSince: Moment?
@@ -156,11 +158,13 @@ package struct ServiceWatch: Sendable {
             {
                 recordFailures(of: task.spec, in: snapshot.store)
             }
+            let diagnosis = ServiceDiagnosis(of: service, in: snapshot)
+            exits = diagnosis.workload.exits
             events = record(snapshot.store, slots)
             // Do not report events that happened before the wait began.
             if isFirst, occasion != .change { events = [] }
             (up, desired) = (slots.up + slots.complete, slots.desired)
-            state = state(ServiceDiagnosis(of: service, in: snapshot), slots, in: snapshot)
+            state = state(diagnosis, slots, in: snapshot)
         } else {
             state = end(.superseded("its removal"))
         }
@@ -207,8 +211,12 @@ package struct ServiceWatch: Sendable {
 
     /// Collects the tasks of a rolled-back spec that failed before the watch began.
     private mutating func recordFailures(of spec: Shared<TaskSpec>, in store: Store) {
-        failures += store.tasks(of: id).filter { $0.spec == spec && $0.hasError }
+        failures += store.tasks(of: id).filter { $0.spec == spec && isFailure($0) }
             .sorted { $0.meta.createdAt < $1.meta.createdAt }.map { TaskFailure($0, in: store) }
+    }
+
+    private func isFailure(_ task: SwarmTask) -> Bool {
+        task.hasError || !exits && task.mayHaveFailedHealthCheck
     }
 
     private mutating func record(_ store: Store, _ slots: ServiceSlots) -> [RolloutEvent] {
@@ -216,7 +224,7 @@ package struct ServiceWatch: Sendable {
         var risen: [SwarmTask] = []
         for task in store.tasks(of: id)
         where task.spec == revision && task.meta.createdAt >= beganAt {
-            if task.hasError {
+            if isFailure(task) {
                 if failures.contains(where: { $0.task == task.id }) { continue }
                 let failure = TaskFailure(task, in: store)
                 failures.append(failure)
@@ -281,14 +289,14 @@ extension ServiceWatch {
         case .converged: break
         }
         // The diagnosis cannot know about an update that Swarm has not started yet.
-        guard slots.areFilled else {
+        guard slots.areFilled || diagnosis.workload.kind == .scheduled else {
             filledSince = nil
             return .turning(up: up, desired: desired, obstacle: nil)
         }
         // Swarm has not monitored a task that started after the update ended.
         let isMonitored =
             status != nil && slots.lastUp ?? .zero <= status?.completedAt ?? snapshot.now
-        if isMonitored || service.spec.mode.isJob { return .done }
+        if isMonitored || diagnosis.workload.exits { return .done }
         return settled(service, slots, now: snapshot.now)
     }
 

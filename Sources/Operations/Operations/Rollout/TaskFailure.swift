@@ -24,7 +24,7 @@ package struct TaskFailure: Hashable, Sendable {
         service = task.serviceID
         location = task.slotName
         node = task.nodeID.flatMap { store.node($0) }?.displayName ?? ""
-        error = task.status.error.isEmpty ? task.state.word : task.status.error
+        error = task.errorText ?? task.state.word
         exitCode = task.status.container.flatMap { $0.exitCode == 0 ? nil : $0.exitCode }
         moment = task.status.timestamp
     }
@@ -36,6 +36,19 @@ package struct TaskFailure: Hashable, Sendable {
 extension SwarmTask {
     /// Whether Swarm reports the task as failed, rejected or orphaned.
     var hasError: Bool { state == .failed || state == .rejected || state == .orphaned }
+
+    /// Swarm reports an unhealthy container that stops cleanly as complete, without an error.
+    var mayHaveFailedHealthCheck: Bool {
+        state == .complete && jobIteration == nil && spec.value.container.hasHealthCheck
+    }
+
+    /// The task's error, or why it ended without one.
+    package var errorText: String? {
+        guard status.error.isEmpty else { return status.error }
+        guard state == .complete else { return nil }
+        return "exited with code 0"
+            + (mayHaveFailedHealthCheck ? ", possibly after a failed health check" : "")
+    }
 
     /// The slot name, such as `web.3`, or the service name if the task has no slot number.
     package var slotName: String { slot == 0 ? serviceName : "\(serviceName).\(slot)" }

@@ -83,6 +83,12 @@ package struct VolumeMovePlan: Sendable {
         guard service.isReplicated else {
             throw Rejection("\(name) is not a replicated service, so it cannot move to one node")
         }
+        let workload = Workload(of: service, in: store, now: store.now)
+        guard !workload.exits || service.spec.mode.replicas == 0 || marker != nil else {
+            throw Rejection(
+                "\(name) is meant to exit, and a move would run it again. Scale it to 0 first, or add the label \(Workload.label)=server."
+            )
+        }
         guard marker?.kind ?? .volume == .volume, !UpdatePause.isPaused(service),
             marker != nil || service.updateStatus?.state.isActive != true
         else {

@@ -70,7 +70,7 @@ package struct VolumeRecord: Sendable {
     }
 
     package static func all(in store: Store) -> [VolumeRecord] {
-        store.configs.compactMap { Self($0, in: store) }
+        store.configs { !ReleaseRecord.isRecord($0) }.compactMap { Self($0, in: store) }
     }
 
     package static func all(of spec: ServiceSpec, in store: Store) -> [VolumeRecord] {

@@ -11,7 +11,7 @@ package struct DeploymentRecord: Sendable {
     package struct Baseline: Codable, Sendable {
         package let name: String
         /// The last good spec, or `nil` if the deployment created the service.
-        package let spec: ServiceSpec?
+        package internal(set) var spec: ServiceSpec?
         /// The images that the service had or was given.
         ///
         /// A service with any other image was deployed by another client, and is not undone.

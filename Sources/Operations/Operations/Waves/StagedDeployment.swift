@@ -185,14 +185,11 @@ package struct StagedDeployment: RolloutFollowing {
         guard progress.wave < waves.count else { return stage = .pruning }
         let (store, wave, before) = (snapshot.store, waves[progress.wave], progress)
         let specs = wave.compactMap { item in
-            item.spec
-                ?? store.service(named: item.name).flatMap {
-                    Self.isFailedJob($0, snapshot) ? $0.spec : nil
-                }
+            item.spec ?? store.service(named: item.name).flatMap { Self.retry(of: $0, snapshot) }
         }
         progress.wave += 1
         for spec in specs {
-            if spec.mode.isJob {
+            if Workload(of: spec, in: store, now: snapshot.now).isAwaited, spec.mode.replicas != 0 {
                 if !progress.jobs.contains(spec.name) { progress.jobs.append(spec.name) }
             } else if let index = progress.baselines.firstIndex(where: { $0.name == spec.name }) {
                 progress.baselines[index].images += [spec, spec.withoutMarker].map(
@@ -224,10 +221,13 @@ package struct StagedDeployment: RolloutFollowing {
         stage = .sending(WaveSender(specs))
     }
 
-    /// A migration that failed runs again, even if its spec is unchanged.
-    private static func isFailedJob(_ service: Service, _ snapshot: ClusterSnapshot) -> Bool {
-        service.spec.mode.isJob
-            && ServiceDiagnosis(of: service, in: snapshot).tasks == .notRestarted
+    /// Returns the spec that runs a failed migration again, although the file has not changed.
+    private static func retry(of service: Service, _ snapshot: ClusterSnapshot) -> ServiceSpec? {
+        let diagnosis = ServiceDiagnosis(ofJob: service, in: snapshot.store, now: snapshot.now)
+        guard diagnosis.workload.isAwaited, diagnosis.tasks == .notRestarted else { return nil }
+        var spec = service.spec
+        if !spec.mode.isJob { spec.task.forceUpdate &+= 1 }
+        return spec
     }
 
     private mutating func wait(for names: [String], changed: [String], _ snapshot: ClusterSnapshot)
@@ -250,6 +250,7 @@ package struct StagedDeployment: RolloutFollowing {
         -> [ClusterCommand]
     {
         let store = snapshot.store
+        keepJobs(in: snapshot)
         for baseline in progress.baselines {
             guard let obstacle = baseline.obstacle(in: store) else { continue }
             // A port can be free again once the other services are restored.
@@ -283,6 +284,26 @@ package struct StagedDeployment: RolloutFollowing {
         )
         stage = .waitingForUndo
         return []
+    }
+
+    /// Changes the baselines so that the undo starts and stops no run.
+    ///
+    /// A service can turn out to be a one-shot service only after its baseline was recorded.
+    private mutating func keepJobs(in snapshot: ClusterSnapshot) {
+        var kept: [String] = []
+        progress.baselines = progress.baselines.compactMap { baseline in
+            guard let spec = baseline.spec else { return baseline }
+            let service = snapshot.store.service(named: baseline.name)
+            var baseline = baseline
+            baseline.spec = spec.withoutRerun(
+                replacing: service,
+                in: snapshot.store,
+                now: snapshot.now
+            )
+            if baseline.spec == nil { kept.append(baseline.name) }
+            return baseline.spec == nil ? nil : baseline
+        }
+        progress.jobs = (progress.jobs + kept).uniqued()
     }
 
     // MARK: - Results

@@ -194,5 +194,9 @@ extension KoreanTexts {
             %@에서 볼륨 %@의 데이터 없이 실행 중
         an unfinished move may have left a partial copy of volume %@ on %@
             끝나지 않은 이동 때문에 볼륨 %@의 일부 사본이 %@에 남아 있을 수 있음
+        this connection does not allow listing these objects: %@
+            이 연결로는 다음 객체를 조회할 수 없습니다: %@
+        skep works without them; to see them, allow them in the socket proxy
+            skep은 이것 없이 동작합니다. 보려면 소켓 프록시에서 허용하세요
         """#
 }

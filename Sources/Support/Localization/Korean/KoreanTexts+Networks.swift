@@ -208,5 +208,17 @@ extension KoreanTexts {
             각 행은 한 노드에서 본 결과입니다. ? 점검 못 함, - 시험 안 함
         The matrix shows %@ of %@ nodes.
             표에는 노드 %2$@개 중 %1$@개만 표시됩니다.
+        Ingress ports accept no connections
+            인그레스 포트가 연결을 받지 않습니다
+        Virtual IPs accept no connections
+            가상 IP가 연결을 받지 않습니다
+        the node's load balancer does not forward, or the service does not listen on its target port
+            노드의 로드 밸런서가 전달하지 않거나 서비스가 대상 포트에서 대기하지 않습니다
+        the task responds at its own address, so the node's load balancer does not forward
+            태스크는 자기 주소에서 응답하므로 노드의 로드 밸런서가 전달하지 않는 것입니다
+        on the node, run modprobe ip_vs and sysctl -w net.ipv4.ip_forward=1, and then restart Docker
+            노드에서 modprobe ip_vs와 sysctl -w net.ipv4.ip_forward=1을 실행한 뒤 Docker를 재시작합니다
+        Probed %@ load balancers through a virtual IP or the ingress ports.
+            가상 IP나 인그레스 포트로 로드 밸런서 %@개를 시험했습니다.
         """#
 }

@@ -68,12 +68,6 @@ extension KoreanTexts {
             Traefik은 15초마다 태스크를 조회하므로 멈춘 태스크를 계속 사용할 수 있습니다
         route to the virtual IP
             가상 IP로 라우팅하세요
-        %@: one replica with stop-first is down during each update. Use start-first or more replicas.
-            %@: stop-first인 단일 레플리카는 업데이트할 때마다 중단됩니다. start-first를 쓰거나 레플리카를 늘리세요.
-        %@: a published port without a health check can get requests before it is ready. Add one, unless the image has one.
-            %@: 헬스 체크 없이 공개된 포트는 준비되기 전에 요청을 받을 수 있습니다. 이미지에 없다면 추가하세요.
-        %@: Traefik bypasses the virtual IP and can keep using stopped tasks. Set the label %@=true.
-            %@: Traefik이 가상 IP를 우회해 멈춘 태스크를 계속 사용할 수 있습니다. %@=true 레이블을 설정하세요.
         the new release returns errors (%@)
             새 릴리스가 오류를 반환합니다(%@)
         abort or undo the release, and read its logs with skep logs SERVICE

@@ -126,5 +126,9 @@ extension KoreanTexts {
             지원하는 플랫폼을 가진 다른 노드가 없습니다
         it is in a canary release; promote or abort it first
             카나리 릴리스 중입니다. 먼저 승격하거나 중단하세요
+        a run is in progress, and a drain would stop it
+            실행 중인 작업이 있으며 드레인하면 중단됩니다
+        Try again when %@ has exited
+            %@{이} 끝난 뒤 다시 시도하세요
         """#
 }

@@ -214,5 +214,47 @@ extension KoreanTexts {
             컨테이너가 시작 중이거나, 이미지에 헬스 체크가 있다면 아직 통과하지 못했습니다
         a service can have at most %@ replicas
             서비스의 레플리카는 최대 %@개입니다
+        Workload
+            워크로드
+        server
+            서버
+        one-shot
+            일회성 서비스
+        cron job
+            크론 잡
+        %@, because %@
+            %@ (근거: %@)
+        it has the label %@
+            %@ 레이블이 있음
+        it has a published port or a proxy route
+            공개된 포트나 프록시 라우트가 있음
+        its name suggests a set-up task
+            이름이 초기화 작업을 나타냄
+        it has a health check
+            헬스 체크가 있음
+        its restart condition is none
+            재시작 조건이 none임
+        its last run completed
+            마지막 실행이 완료됨
+        a task has run for a long time
+            태스크가 오래 실행됨
+        no task has completed yet
+            완료된 태스크가 아직 없음
+        if it is a server, add the label %@=server
+            서버라면 %@=server 레이블을 추가하세요
+        if it is meant to exit, add the label %@=one-shot
+            종료되는 것이 정상이라면 %@=one-shot 레이블을 추가하세요
+        a task exited with code 0, and the restart policy does not replace it
+            태스크가 종료 코드 0으로 끝났고 재시작 정책이 교체하지 않습니다
+        waiting for the task to exit
+            태스크가 끝나기를 기다리는 중
+        restart it after every exit: docker service update --restart-condition any %@
+            종료될 때마다 재시작: docker service update --restart-condition any %@
+        the node
+            노드
+        stop the process that uses the port on %@, or publish another port
+            %@에서 그 포트를 쓰는 프로세스를 멈추거나 다른 포트를 공개합니다
+        the task probably exceeded its memory limit of %@; confirm that with skep why %@
+            태스크가 메모리 한도 %@{을} 넘은 것으로 보입니다. 확인: skep why %@
         """#
 }

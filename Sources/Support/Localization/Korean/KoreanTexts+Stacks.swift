@@ -124,8 +124,6 @@ extension KoreanTexts {
             %@ %@: %@ (모든 태스크 교체)
         %@ is kept because it is used outside the stack by %@
             %@{은} 남습니다. 스택 밖의 %@에서 사용 중입니다
-        %@: the update monitors each task for %@, but its health check needs %@ to fail. Increase update_config.monitor, or the update can succeed with unhealthy tasks.
-            %@: 업데이트는 각 태스크를 %@ 동안 감시하지만 헬스 체크가 실패하려면 %@{이} 걸립니다. update_config.monitor를 늘리지 않으면 비정상 태스크가 있어도 업데이트가 성공할 수 있습니다.
         stack %@ is deployed; Swarm now updates its tasks
             스택 %@ 배포를 마쳤습니다. 이제 Swarm이 태스크를 업데이트합니다
         %@ %@ is unchanged; its rollback status is cleared

@@ -2,7 +2,7 @@ import Synchronization
 
 extension Collection where Element: Sendable {
     /// Runs `body` for each element with limited concurrency.
-    func forEachAtOnce(
+    package func forEachAtOnce(
         atMost limit: Int,
         _ body: @escaping @Sendable (Element) async -> Void
     ) async {
@@ -24,7 +24,7 @@ extension Array where Element: Sendable {
     /// Transforms the elements concurrently, and returns the results in the elements' order.
     ///
     /// After a cancellation, the results of the last elements are missing.
-    func mapAtOnce<Value: Sendable>(
+    package func mapAtOnce<Value: Sendable>(
         atMost limit: Int,
         _ transform: @escaping @Sendable (Element) async -> Value
     ) async -> [Value] {

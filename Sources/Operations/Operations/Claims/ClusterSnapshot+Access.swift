@@ -1,0 +1,16 @@
+package import ClusterSession
+package import SwarmModel
+
+extension ClusterSnapshot {
+    /// Throws if a socket proxy hides one of these kinds of object, which would then look absent.
+    package func requireAccess(to kinds: [String]) throws(EngineError) {
+        guard let kind = kinds.first(where: deniedKinds.contains) else { return }
+        let section = kind + "s"
+        throw EngineError(
+            status: 403,
+            message:
+                "this connection does not allow GET /\(section). Allow it in the socket proxy, "
+                + "for example with \(section.uppercased())=1, or connect to the engine directly."
+        )
+    }
+}

@@ -1,0 +1,44 @@
+import Testing
+
+@testable import EngineClient
+
+struct HTTPProxyTests {
+    @Test(arguments: [
+        ("a.example.org", "", true), ("localhost", "", false), ("127.0.0.5", "", false),
+        ("::1", "", false),
+        ("a.example.org", "*", false), ("a.example.org", "other, EXAMPLE.org", false),
+        ("example.org", ".example.org", true), ("a.example.org", "*.example.org", false),
+        ("badexample.org", "example.org", true), ("example.org", "example.org:81", true),
+        ("example.org", "example.org:80", false), ("10.1.2.3", "10.0.0.0/8", false),
+        ("10.1.2.3", "10.1.2.4", true), ("fd00::1", "[fd00::1]:80", false),
+    ])
+    func `applies NO_PROXY as Go does`(server: String, exceptions: String, isProxied: Bool) throws {
+        let environment = ["http_proxy": "proxy:3128", "NO_PROXY": exceptions]
+        let proxy = try HTTPProxy(for: server, port: 80, isSecure: false, environment: environment)
+        #expect((proxy != nil) == isProxied)
+    }
+
+    @Test func `chooses the variable by the scheme, and decodes the login`() throws {
+        let environment = ["HTTP_PROXY": "plain:1", "HTTPS_PROXY": "http://a:b%40c@secure:2/"]
+        let proxy = try HTTPProxy(
+            for: "example.org",
+            port: 443,
+            isSecure: true,
+            environment: environment
+        )
+        #expect(proxy?.host == "secure" && proxy?.port == 2)
+        #expect(proxy?.authorization == "Basic YTpiQGM=")
+    }
+
+    @Test func `rejects another kind of proxy without printing its password`() {
+        let failure = #expect(throws: HTTPProxy.Failure.self) {
+            try HTTPProxy(
+                for: "h",
+                port: 80,
+                isSecure: false,
+                environment: ["HTTP_PROXY": "socks5://a:word@p"]
+            )
+        }
+        #expect(failure?.description.contains("word") == false)
+    }
+}

@@ -1,0 +1,154 @@
+import Basics
+import Operations
+import StackDeployment
+import SwarmModel
+import SwarmStore
+import Testing
+
+/// Tests ordinary services that are meant to exit.
+struct OneShotTests {
+    private static let once = "deploy: {restart_policy: {condition: none}}"
+    private static let cron = """
+        cron: {image: "plain:1", deploy: {replicas: 0, restart_policy: {condition: none}, \
+        labels: {swarm.cronjob.enable: "true"}}}
+        """
+
+    private var cluster: TestCluster
+
+    init() throws { cluster = try TestCluster() }
+
+    private func diagnosis(_ name: String) throws -> ServiceDiagnosis {
+        ServiceDiagnosis(of: try cluster.service(name), in: cluster.snapshot)
+    }
+
+    private func tasks(_ name: String) throws -> [TaskID] {
+        cluster.store.tasks(of: try cluster.service(name).id).map(\.id)
+    }
+
+    private mutating func create(_ name: String, script: String, replicas: UInt64 = 1) throws {
+        try cluster.create(name, replicas: replicas) {
+            $0.task.restart = RestartPolicy(condition: .none)
+            $0.task.container.args = ["sh", "-c", script]
+        }
+    }
+
+    private mutating func wait(for name: String) throws -> RolloutWatch.Outcome? {
+        let service = try cluster.service(name)
+        var watch = RolloutWatch([
+            ServiceWatch(service, after: .change, now: cluster.now, describedBy: nil)
+        ])
+        try cluster.follow(&watch)
+        return watch.outcome
+    }
+
+    @Test(arguments: [
+        ("s_migrate", RestartPolicy.Condition.any, "", Workload.Kind.server),
+        ("s_db-migrate", .onFailure, "", .oneShot), ("s_init-db", .onFailure, "", .oneShot),
+        ("setup_redis", .onFailure, "", .server), ("s_task", .none, "", .oneShot),
+        ("s_task", .none, "skep.workload=server", .server),
+        ("s_task", .onFailure, "skep.workload=one-shot", .oneShot),
+        ("s_task", .none, "swarm.cronjob.enable=true", .scheduled),
+        ("s_task", .none, "traefik.http.services.a.loadbalancer.server.port=80", .server),
+    ])
+    func `classifies a spec`(
+        name: String,
+        condition: RestartPolicy.Condition,
+        label: String,
+        kind: Workload.Kind
+    ) {
+        var spec = ServiceSpec(name: name)
+        spec.task.restart = RestartPolicy(condition: condition)
+        let parts = label.split(separator: "=").map(String.init)
+        if parts.count == 2 { spec.labels[parts[0]] = parts[1] }
+        #expect(Workload(of: spec).kind == kind)
+    }
+
+    @Test
+    mutating func `a completed run makes an on-failure service one-shot, until a task outlasts it`()
+        throws
+    {
+        try cluster.create("task", replicas: 1) {
+            $0.task.restart = RestartPolicy(condition: .onFailure)
+            $0.task.container.args = ["true"]
+        }
+        #expect(try diagnosis("task").workload.kind == .oneShot)
+        try cluster.docker(try cluster.update("task") { $0.task.container.args = [] })
+        cluster.run(.seconds(700))
+        #expect(try diagnosis("task").workload.kind == .server)
+    }
+
+    @Test(arguments: [("sleep 60; exit 1", RolloutWatch.Outcome.failed), ("sleep 60", .done)])
+    mutating func `a wait ends when the task exits`(script: String, outcome: RolloutWatch.Outcome)
+        throws
+    {
+        try create("task", script: script)
+        #expect(try wait(for: "task") == outcome)
+        #expect(cluster.running("task").isEmpty)
+    }
+
+    @Test(arguments: [1, 3] as [UInt64])
+    mutating func `an update succeeds although Swarm pauses it at the first exit`(replicas: UInt64)
+        throws
+    {
+        try create("task", script: "sleep 1", replicas: replicas)
+        try cluster.docker(try cluster.update("task") { $0.task.container.image = "plain:2" })
+        #expect(try wait(for: "task") == .done)
+        let runs = cluster.store.tasks(of: try cluster.service("task").id).filter {
+            $0.image == "plain:2"
+        }
+        #expect(runs.map(\.state) == Array(repeating: .complete, count: Int(replicas)))
+        #expect(try diagnosis("task").health == .healthy)
+    }
+
+    @Test mutating func `a server that has exited with 0 is failing`() throws {
+        try cluster.create(replicas: 1) {
+            $0.task.restart = RestartPolicy(condition: .onFailure)
+            $0.task.container.args = ["sleep", "8"]
+            $0.endpoint = EndpointSpec(ports: [PortConfig(targetPort: 80, publishedPort: 8_080)])
+        }
+        #expect(try diagnosis("web").health == .failing)
+        #expect(try wait(for: "web") == .failed)
+    }
+
+    @Test mutating func `a safe drain does not stop a run`() throws {
+        try create("task", script: "sleep 600")
+        let before = try tasks("task")
+        let drain = try cluster.drain(try cluster.home(of: "task"))
+        #expect(drain.blocked.map(\.obstacle) == [.runInProgress])
+        #expect(cluster.running("task").map(\.id) == before)
+    }
+
+    @Test mutating func `an unchanged file does not stop a cron run`() throws {
+        try cluster.deploy(Self.cron)
+        try cluster.docker(try cluster.update("s_cron") { $0.mode = .replicated(replicas: 1) })
+        cluster.run(.seconds(20))
+        #expect(StackPlan(try cluster.request([Self.cron]), in: cluster.store).isEmpty)
+        #expect(try diagnosis("s_cron").verdict == .converged)
+    }
+
+    @Test(arguments: [once, "deploy: {mode: replicated-job}"])
+    mutating func `a stack undo does not rerun a migration`(settings: String) throws {
+        for tag in ["1", "2"] {
+            try cluster.deploy(
+                "web: {image: \"plain:\(tag)\"}",
+                "task: {image: \"plain:\(tag)\", command: \"true\", \(settings)}"
+            )
+        }
+        let before = try tasks("s_task")
+        try cluster.undoStack()
+        #expect(cluster.tags() == "1")
+        #expect(try tasks("s_task") == before)
+    }
+
+    @Test mutating func `a failed one-shot service aborts the canary`() throws {
+        for (tag, code) in [("1", 0), ("2", 1)] {
+            try cluster.deploy(
+                "web: {image: \"plain:\(tag)\", deploy: {replicas: 2}}",
+                "task: {image: \"plain:1\", command: [sh, -c, \"sleep 9; exit \(code)\"], \(Self.once)}",
+                steps: code == 0 ? nil : "1"
+            )
+        }
+        #expect(cluster.tags() == "11")
+        #expect(try tasks("s_task").count == 2)
+    }
+}

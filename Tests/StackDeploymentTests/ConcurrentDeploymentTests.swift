@@ -1,0 +1,30 @@
+import ClusterSession
+import Compose
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import StackDeployment
+
+struct ConcurrentDeploymentTests {
+    @Test(arguments: [(false, 0), (true, 2)])
+    func `over a slow link, an error reports the services that were sent with it`(
+        isSlow: Bool,
+        created: Int
+    ) async throws {
+        let session = StubSession()
+        if isSlow { await session.slowDown() }
+        await session.refuseOnce("createService", with: EngineError(status: 500, message: "no"))
+        let file = try stack("services: {a: {image: web}, b: {image: web}, c: {image: web}}")
+        let error = await #expect(throws: StackError.self) {
+            try await session.deploy(file, as: "s")
+        }
+        guard case .halfDone(_, let made)? = error else {
+            Issue.record("expected a partial deployment")
+            return
+        }
+        let names = await session.store.services.map(\.name)
+        #expect(names.count == created)
+        #expect(made.filter { $0.kind == .service }.map(\.name) == names)
+    }
+}
