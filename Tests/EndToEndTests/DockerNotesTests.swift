@@ -250,6 +250,13 @@ extension EndToEndTests {
 
         /// Confirms a plan, and plans again if Swarm rolled back a service in the meantime.
         private func deploy(in skep: TerminalSession) throws {
+            var isEmpty = false
+            try skep.wait(for: "the plan") { screen in
+                isEmpty = screen.contains("No changes.")
+                return isEmpty || screen.contains("press enter to confirm and deploy")
+            }
+            // On a busy machine, the plan can read the file before the previous command writes it.
+            if isEmpty { try skep.type("r") }
             try skep.see("press enter to confirm and deploy")
             try skep.type("<enter>")
             try skep.agree(to: "Deploy")
