@@ -166,6 +166,51 @@ struct SuggestedFixTests {
         }
     }
 
+    private static let generatedFlags = [
+        ["--replicas 1", "--replicas 2", "--mode global"],
+        ["", "--update-order start-first"],
+        ["", "-p 80:80", "-p mode=host,published=80,target=80", "--replicas-max-per-node 1"],
+        [
+            "", "--mount src=data,dst=/data",
+            "-l traefik.http.services.web.loadbalancer.server.port=80",
+        ],
+    ].reduce([""]) { heads, choices in heads.flatMap { head in choices.map { "\(head) \($0)" } } }
+        .filter { !($0.contains("global") && $0.contains("max-per-node")) }
+
+    @Test(arguments: [1, 5], generatedFlags)
+    func `no fix is undone by another, and the fixed service can be updated`(
+        nodes: Int,
+        flags: String
+    ) throws {
+        var swarm = try TestSwarm(workers: nodes - 1)
+        try swarm.docker(
+            "\(Self.create) --restart-window 1s --restart-max-attempts 3 \(flags) plain"
+        )
+        swarm.run(.seconds(60))
+        let running = swarm.world.store.taskTally.running
+        // Two replicas with a host port or a limit per node do not fit on one node.
+        guard nodes > 1 || !flags.contains("--replicas 2") || running == 2 else { return }
+        let (checks, choices) = (
+            SwarmCheck.services.map(\.name), ["IMAGE:VERSION": "plain:1.0", "COMMAND": "true"]
+        )
+        var fixed: Set<String> = []
+        while let finding = SwarmChecks(swarm.snapshot, at: swarm.now).all.first(where: {
+            checks.contains($0.check)
+        }) {
+            try #require(
+                fixed.insert(finding.check).inserted,
+                "\(finding.check) is back after \(fixed)"
+            )
+            try swarm.follow(ChecksText.fix(of: finding), choosing: choices)
+            swarm.run(.seconds(300))
+        }
+        #expect(fixed.isSuperset(of: ["restart-window", "moving-tag"]))
+        try swarm.docker("docker service update -d --image plain:2.0 web")
+        swarm.run(.seconds(600))
+        let images = swarm.world.store.allTasks.filter(\.isServing).map { $0.image.prefix(9) }
+        #expect(images == Array(repeating: "plain:2.0", count: running))
+    }
+
     @Test(arguments: [
         "--label skep.overlap=forbid",
         "--replicas-max-per-node 1 --constraint node.hostname==node1",

@@ -279,4 +279,22 @@ struct RollbackTests {
         try cluster.drain(try cluster.node("node2"))
         #expect(cluster.store.configs == [])
     }
+
+    @Test func `a cleanup restores the failure action after an update that had no task to replace`()
+        throws
+    {
+        var cluster = try TestCluster()
+        try cluster.create("web", replicas: 1) {
+            $0.update = UpdateConfig(failureAction: .rollback)
+        }
+        let service = try cluster.service()
+        try cluster.skep(
+            service.updating(to: ServiceMarker(.supervise).applied(to: service.spec) { _ in })
+        )
+        cluster.run(.seconds(30))
+        try #require(try cluster.service().updateStatus == nil)
+        var cleanup = MarkerCleanup(cluster.snapshot.store)
+        try cluster.follow(&cleanup)
+        #expect(try cluster.service().spec.update?.failureAction == .rollback)
+    }
 }

@@ -197,4 +197,33 @@ struct StagedDeploymentTests {
         cluster.run(.seconds(30))
         #expect(cluster.images("db") == ["plain:9.0", "plain:9.0"])
     }
+
+    @Test mutating func `a release that replaces the wave's before its wait begins supersedes it`()
+        throws
+    {
+        var deployment = OperationRunner(deployment(isAtomic: false))
+        while try cluster.service("db").spec.task.container.image != "plain:2.0" {
+            cluster.step(&deployment)
+        }
+        try cluster.docker(try cluster.update("db") { $0.task.container.image = "plain:3.0" })
+        #expect(run(deployment.operation).outcome == .superseded)
+    }
+
+    @Test mutating func `a migration that fails during a deployment is not run again`() throws {
+        try cluster.create("setup", replicas: 1) {
+            $0.task.container.image = "alpine"
+            $0.task.container.args = ["sh", "-c", "sleep 100; exit 1"]
+            $0.task.restart = RestartPolicy(condition: .none)
+            $0.labels[StackLabel.namespace] = "s"
+        }
+        try #require(cluster.running("setup").count == 1)
+        let plan = DeploymentPlan(waves: [[DeploymentPlan.Item(name: "setup", spec: nil)]])
+        var deployment = OperationRunner(
+            StagedDeployment(of: "s", plan, owner: .named("a"), describedBy: nil)
+        )
+        cluster.step(&deployment)
+        cluster.run(.seconds(120))
+        #expect(run(deployment.operation).outcome == .failed)
+        #expect(cluster.store.tasks(of: try cluster.service("setup").id).count == 1)
+    }
 }

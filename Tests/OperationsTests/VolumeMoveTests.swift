@@ -59,6 +59,28 @@ struct VolumeMoveTests {
         #expect(try cluster.home(of: "db").id == target.id)
     }
 
+    @Test(arguments: [false, true])
+    mutating func `a backup during a move is restored on the node with the complete data`(
+        isCopied: Bool
+    ) throws {
+        var move = try stopped()
+        if isCopied {
+            move.finish(.copyVolumes, .succeeded, now: cluster.now)
+            // skep is killed before it has recorded the switch.
+            for command in move.step(cluster.snapshot) { try cluster.skep(command) }
+            try #require(try cluster.service("db").spec.marker?.node == target.id)
+        }
+        let backup = try SwarmBackup(
+            cluster.store,
+            now: cluster.now,
+            time: WallTime(nanoseconds: 0)
+        )
+        var (other, restore) = (try TestCluster(), SwarmRestore(backup, .init()))
+        try other.follow(&restore)
+        #expect(restore.failure == nil)
+        #expect(try other.home(of: "db").displayName == (isCopied ? target : source).displayName)
+    }
+
     @Test mutating func `an abort after a crash restores the spec on the source`() throws {
         let spec = try cluster.service("db").spec
         _ = try stopped()

@@ -6,9 +6,10 @@ import Reports
 import StackDeployment
 import SwarmModel
 import SwarmStore
+import Synchronization
 
 /// Changes services with the same checks as the console's dialogs.
-struct ServiceWork: Sendable {
+final class ServiceWork: Sendable {
     static let attempts = 5
 
     let session: any ClusterSession
@@ -16,6 +17,8 @@ struct ServiceWork: Sendable {
     let accepted: [RiskAcceptance]
     /// Forecasts delay the changes of one command by at most a second in total.
     private let forecastDeadline = ContinuousClock.now + .seconds(1)
+    /// The specs that were sent, which the wait must find.
+    private let sent = Mutex<[ServiceID: ServiceSpec]>([:])
 
     init(session: any ClusterSession, progress: ProgressLine, accepted: [RiskAcceptance] = []) {
         self.accepted = accepted
@@ -60,6 +63,7 @@ struct ServiceWork: Sendable {
                     command,
                     isRollback: change.rollback != nil
                 )
+                sent.withLock { $0[service.id] = command.spec ?? current.previousSpec }
                 for warning in outcome.warnings { progress.warn("\(service.name): \(warning)") }
                 return true
             } catch {
@@ -105,8 +109,10 @@ struct ServiceWork: Sendable {
         // A task group would wait for the phases of a forecast that cannot be canceled.
         let (results, sink) = AsyncStream.makeStream(of: Forecast?.self)
         let tasks = [
-            Task { _ = sink.yield(try? await session.forecast(ForecastRequest([command]))) },
-            Task {
+            Task { [session] in
+                _ = sink.yield(try? await session.forecast(ForecastRequest([command])))
+            },
+            Task { [forecastDeadline] in
                 try? await Task.sleep(until: forecastDeadline)
                 sink.finish()
             },
@@ -136,6 +142,7 @@ struct ServiceWork: Sendable {
                     replicas: replicas[service.id],
                     now: snapshot.now
                 )
+                .expecting(sent.withLock { $0[service.id] }, of: service)
             }
         )
     }

@@ -43,22 +43,24 @@ struct StackWork: Sendable {
         let before = await session.snapshot().store
         let note = StackRecord(of: request, message, in: before)
         await warnOfVolumes(request, in: before)
-        let changed = try await explainingFailure { () async throws(StackError) in
-            try await StackDeployer(session: session).deploy(
+        let sent = try await explainingFailure { () async throws(StackError) in
+            try await StackDeployer(session: session).send(
                 request,
                 isStopped: { Task.isCancelled },
                 report: report
             )
         }
         let now = try await session.snapshot(
-            showing: changed,
+            showing: sent.map(\.id),
             without: request.pruned(in: before),
             reporting: progress
         )
         let services = request.serviceNames.compactMap { now.store.service(named: $0) }
+        let specs = Dictionary(sent.map { ($0.id, $0.spec) }) { $1 }
         let watches = services.map { service in
-            let isChanged = changed.contains(service.id)
-            return ServiceWatch(service, after: isChanged ? .change : .presence, now: now.now)
+            let spec = specs[service.id]
+            return ServiceWatch(service, after: spec == nil ? .presence : .change, now: now.now)
+                .expecting(spec ?? before.service(service.id)?.spec, of: service)
         }
         return Outcome(
             services: watches,

@@ -63,6 +63,8 @@ package struct ClusterSnapshot: Sendable {
         readOnlyReason: String? = nil
     ) {
         self.store = store
+        // A mirrored store has no clock of its own.
+        self.store.now = now
         self.now = now
         self.epoch = epoch
         self.source = source

@@ -8,6 +8,12 @@ protocol NamedObject: TableObject, Equatable {
     var meta: ObjectMeta { get set }
 }
 
+extension NamedObject {
+    fileprivate var series: String? {
+        name.utf8.lastIndex(of: UInt8(ascii: ".")).map { String(name[..<$0]) }
+    }
+}
+
 extension Service: NamedObject {}
 extension Network: NamedObject {}
 extension Secret: NamedObject {}
@@ -37,6 +43,8 @@ struct NamedTable<Object: NamedObject>: Sendable {
     ///
     /// It is a persistent tree because a `World` is copied for every request.
     private(set) var names: TreeDictionary<String, Object.ID> = [:]
+    /// The IDs of the objects that are named `SERIES.SUFFIX`, by series.
+    private var series: TreeDictionary<String, [Object.ID]> = [:]
 
     init() {}
 
@@ -44,6 +52,7 @@ struct NamedTable<Object: NamedObject>: Sendable {
     init(_ table: Table<Object>, names: [String: Object.ID]) {
         self.table = table
         self.names = TreeDictionary(uniqueKeysWithValues: names)
+        for object in table.all { joinSeries(object) }
     }
 
     /// The name index as a plain dictionary, for encoding.
@@ -63,6 +72,9 @@ struct NamedTable<Object: NamedObject>: Sendable {
     /// The object with the given name, ignoring case.
     subscript(named name: String) -> Object? { names[name.lowercased()].flatMap { table[$0] } }
 
+    /// The objects whose names have this text before their last period.
+    subscript(series name: String) -> [Object] { series[name]?.compactMap { table[$0] } ?? [] }
+
     /// Inserts an object, or replaces the object that has the same ID.
     ///
     /// - Returns: The previous object (`nil` if it is new) and the stored object.
@@ -77,6 +89,7 @@ struct NamedTable<Object: NamedObject>: Sendable {
     mutating func remove(_ id: Object.ID) -> Object? {
         guard let (object, _) = table.remove(id) else { return nil }
         names.release(object.name, of: id)
+        leaveSeries(object)
         return object
     }
 
@@ -94,9 +107,23 @@ struct NamedTable<Object: NamedObject>: Sendable {
     private mutating func write(_ object: Object, over before: Object?) {
         guard let before, let position = table.position(of: object.id) else {
             _ = table.insert(object)
+            joinSeries(object)
             return names.claim(object.name, for: object.id)
         }
         table.replace(object, at: position)
         names.rename(object.id, from: before.name, to: object.name)
+        guard before.name != object.name else { return }
+        leaveSeries(before)
+        joinSeries(object)
+    }
+
+    private mutating func joinSeries(_ object: Object) {
+        if let name = object.series { series[name, default: []].append(object.id) }
+    }
+
+    private mutating func leaveSeries(_ object: Object) {
+        guard let name = object.series else { return }
+        let others = series[name]?.filter { $0 != object.id } ?? []
+        series[name] = others.isEmpty ? nil : others
     }
 }

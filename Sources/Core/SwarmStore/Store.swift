@@ -318,6 +318,9 @@ extension Store {
         configTable.table.all.filter(isIncluded).sorted { ($0.name, $0.id) < ($1.name, $1.id) }
     }
 
+    /// Returns the configs that are named `SERIES.SUFFIX` in any order, without reading the others.
+    package func configs(inSeries name: String) -> [Config] { configTable[series: name] }
+
     package func network(_ id: NetworkID) -> Network? { networkTable[id] }
     package func secret(_ id: SecretID) -> Secret? { secretTable[id] }
     package func config(_ id: ConfigID) -> Config? { configTable[id] }

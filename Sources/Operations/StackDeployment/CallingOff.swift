@@ -11,14 +11,20 @@ extension ClusterSession {
     package func performUnlessCalledOff(
         _ command: ClusterCommand,
         options: RequestOptions = RequestOptions(),
-        isRollback: Bool = false
+        isRollback: Bool = false,
+        removesOrphans: Bool = true
     ) async throws(EngineError) -> CommandOutcome {
         let (responses, feed) = AsyncStream.makeStream(of: Result<CommandOutcome, EngineError>.self)
         let asking = Task {
             do throws(EngineError) {
                 feed.yield(
                     .success(
-                        try await performRecorded(command, options: options, isRollback: isRollback)
+                        try await performRecorded(
+                            command,
+                            options: options,
+                            isRollback: isRollback,
+                            removesOrphans: removesOrphans
+                        )
                     )
                 )
             } catch {

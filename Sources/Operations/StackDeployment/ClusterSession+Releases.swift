@@ -19,13 +19,18 @@ package enum ReleaseAuthor {
 extension ClusterSession {
     /// Sends a command and updates the stored history of the service's releases.
     ///
-    /// `isRollback` is needed only for a rollback that looks like an ordinary update.
+    /// See ``ReleaseBookkeeping`` for `isRollback` and `removesOrphans`.
     package func performRecorded(
         _ command: ClusterCommand,
         options: RequestOptions = RequestOptions(),
-        isRollback: Bool = false
+        isRollback: Bool = false,
+        removesOrphans: Bool = true
     ) async throws(EngineError) -> CommandOutcome {
-        try await recordingReleases(around: command, isRollback: isRollback) {
+        try await recordingReleases(
+            around: command,
+            isRollback: isRollback,
+            removesOrphans: removesOrphans
+        ) {
             () async throws(EngineError) in
             try await perform(command, options: options)
         }
@@ -56,12 +61,14 @@ extension ClusterSession {
     private func recordingReleases(
         around command: ClusterCommand,
         isRollback: Bool = false,
+        removesOrphans: Bool = true,
         _ send: () async throws(EngineError) -> CommandOutcome
     ) async throws(EngineError) -> CommandOutcome {
         let snapshot = await snapshot()
         let bookkeeping = ReleaseBookkeeping(
             around: command,
             isRollback: isRollback,
+            removesOrphans: removesOrphans,
             by: command.service == nil ? nil : ReleaseAuthor.current,
             in: snapshot.store,
             now: snapshot.now
@@ -92,8 +99,13 @@ extension ClusterSession {
         let snapshot = await snapshot()
         var recorded = request
         recorded.commands = request.commands.flatMap { command in
-            let write = ReleaseBookkeeping(around: command, in: snapshot.store, now: snapshot.now)
-                .write
+            let write = ReleaseBookkeeping(
+                around: command,
+                removesOrphans: false,
+                in: snapshot.store,
+                now: snapshot.now
+            )
+            .write
             return (write.map { [$0] } ?? []) + [command]
         }
         return try await forecast(recorded)

@@ -2,7 +2,7 @@ package import Basics
 package import ClusterSession
 package import Compose
 package import Operations
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 /// Deploys a stack in the same order as Docker, sending only the changes.
@@ -60,6 +60,15 @@ package struct StackDeployer: Sendable {
         isStopped: @Sendable () -> Bool = { false },
         report: @Sendable (StackEvent) -> Void
     ) async throws(StackError) -> [ServiceID] {
+        try await send(request, isStopped: isStopped, report: report).map(\.id)
+    }
+
+    /// Deploys a request, and returns the specs that it sent.
+    package func send(
+        _ request: StackRequest,
+        isStopped: @Sendable () -> Bool,
+        report: @Sendable (StackEvent) -> Void
+    ) async throws(StackError) -> [(id: ServiceID, spec: ServiceSpec)] {
         var (run, steps) = try await prepare(request, prunes: true, isStopped, report)
         let services = steps.services(resolver: run.resolver)
         warn(of: services, steps, report)

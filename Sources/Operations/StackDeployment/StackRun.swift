@@ -13,7 +13,8 @@ struct StackRun: Sendable {
     /// The cluster state from which the steps were planned.
     private let planned: Store
     private(set) var resolver: StackResolver
-    private(set) var services: [ServiceID] = []
+    /// The services that were created or updated, with the specs that were sent.
+    private(set) var services: [(id: ServiceID, spec: ServiceSpec)] = []
     private var made: [StackMade] = []
 
     init(
@@ -123,7 +124,8 @@ struct StackRun: Sendable {
                 return try await session.performUnlessCalledOff(
                     command,
                     options: options,
-                    isRollback: request.record != nil
+                    isRollback: request.record != nil,
+                    removesOrphans: services.isEmpty
                 )
             } catch {
                 guard error == .outOfSequence, let next = await retry(of: command) else {
@@ -199,9 +201,9 @@ struct StackRun: Sendable {
     private mutating func record(_ step: StackSteps.Step, _ outcome: CommandOutcome) {
         resolver.record(step, outcome)
         switch step.command {
-        case .createService:
-            if let id = outcome.createdID.flatMap({ ServiceID($0) }) { services.append(id) }
-        case .updateService(let id, _, _): services.append(id)
+        case .createService(let spec):
+            if let id = outcome.createdID.flatMap({ ServiceID($0) }) { services.append((id, spec)) }
+        case .updateService(let id, _, let spec): services.append((id, spec))
         default: break
         }
         guard let line = event(for: step)?.line,

@@ -1,7 +1,7 @@
 import Compose
 import Localization
 import Operations
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 // The waves and canaries of a deployment.
@@ -99,7 +99,7 @@ extension StackSteps {
 
 extension ClusterCommand {
     /// The spec of the service that the command creates or updates.
-    var spec: ServiceSpec? {
+    package var spec: ServiceSpec? {
         switch self {
         case .createService(let spec), .updateService(_, _, let spec): spec
         default: nil

@@ -37,6 +37,7 @@ extension RoundPlayer {
     private func restoreBackup() throws {
         let step = Disturbance.backupStep
         try judge.observe()
+        let saved = judge.cluster
         let backup = try runner.perform(step.command)
         guard backup.exitCode == 0 else { return }
         let spare = "unix://$PWD/spare.sock"
@@ -56,6 +57,7 @@ extension RoundPlayer {
         try RestoredBackup(
             step: step,
             output: backup.output + restore.output,
+            saved: saved,
             restored: ObservedCluster(stack: "shop", at: engine)
         ).check(against: judge)
         runner.record("kill $spare")

@@ -184,9 +184,7 @@ struct ServiceWarnings {
     /// Swarm does not reconcile a job when a node changes (JOB-2), and stops its tasks when the job
     /// is updated (JOB-6).
     private func job(_ spec: ServiceSpec) -> [ForecastWarning?] {
-        let running = store.tasks(of: outlook.service).filter {
-            $0.state == .running && $0.isDesired
-        }
+        let running = store.tasks(of: outlook.service).filter(\.isServing)
         var warnings: [ForecastWarning] = []
         let remaining = Set(tasks.filter { $0.desired <= .complete }.map(\.id))
         if spec != store.service(outlook.service)?.spec,

@@ -52,6 +52,7 @@ struct RestoredPlacement {
             replicas: replicas,
             in: store
         )
+        refusal = admission.dataRefusal(ofCreating: spec)
     }
 
     /// The nodes with the labels that the restore adds before it creates any service.

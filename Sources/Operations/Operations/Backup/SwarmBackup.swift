@@ -122,7 +122,7 @@ package struct SwarmBackup: Codable, Sendable {
         configs = store.configs.filter {
             !ReleaseRecord.isRecord($0) && !DeploymentRecord.isRecord($0)
                 && $0.name != MaintenanceRecord.configName
-        }.map(\.spec)
+        }.map { VolumeRecord.current($0, in: store, now: now) }
         services = try store.services.map {
             try SavedService($0, specs[$0.id], in: store, now: now)
         }

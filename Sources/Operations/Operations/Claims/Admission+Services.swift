@@ -115,6 +115,13 @@ extension Admission {
             ?? refusal(ofUsing: plan.target.id)
     }
 
+    /// A restore's pin counts, because it keeps the service away from a partial copy.
+    func dataRefusal(ofCreating spec: ServiceSpec) -> Refusal? {
+        var pinned = spec.withoutMarker
+        if spec.marker?.kind == .restore { pinned.task.placement = spec.task.placement }
+        return dataRefusal(of: pinned, replacing: nil)
+    }
+
     func dataRefusal(of spec: ServiceSpec, replacing service: Service?) -> Refusal? {
         guard let risk = MovedVolumeRisk(of: spec.withoutMarker, replacing: service, in: store)
         else { return nil }

@@ -54,7 +54,7 @@ package struct Admission: Sendable {
 
     package func decide(_ command: ClusterCommand) -> Decision {
         switch command {
-        case .createService(let spec): return decision(dataRefusal(of: spec, replacing: nil))
+        case .createService(let spec): return decision(dataRefusal(ofCreating: spec))
         case .updateService(let id, let version, let spec):
             return store.service(id).map { decide(updating: $0, at: version, to: spec) } ?? .allow
         case .rollbackService(let id, let version):

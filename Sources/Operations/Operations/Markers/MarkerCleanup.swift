@@ -121,7 +121,9 @@ extension Store {
                 && PinnedService.isBack(service, in: self)
         case .supervise, .rollback:
             let state = service.updateStatus?.state
+            // An update that finds no task to replace never gets a status.
             return state == .completed || state == .rollbackCompleted
+                || state == nil && RolloutSupervisor.isComplete(service, in: self, now: now)
         case .volume, .restore: return PinnedService.isRunning(service, in: self)
         case .pause, .canary: return false
         }

@@ -15,9 +15,12 @@ package struct ReleaseBookkeeping: Sendable {
     package private(set) var removals: [ClusterCommand] = []
 
     /// `isRollback` is needed only for a rollback that looks like an ordinary update.
+    ///
+    /// `removesOrphans` reads all configs, so a series of changes should set it only once.
     package init(
         around command: ClusterCommand,
         isRollback: Bool = false,
+        removesOrphans: Bool = true,
         by author: String? = nil,
         in store: Store,
         now: Moment
@@ -55,8 +58,8 @@ package struct ReleaseBookkeeping: Sendable {
         case .updateNode: break
         default: return
         }
-        removals = (obsolete + ReleaseRecord.orphans(in: store, now: now))
-            .map { .removeConfig($0.id) }
+        if removesOrphans { obsolete += ReleaseRecord.orphans(in: store, now: now) }
+        removals = obsolete.map { .removeConfig($0.id) }
     }
 
     /// Returns the configs that the new record replaces.

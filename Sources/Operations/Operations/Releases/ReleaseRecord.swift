@@ -123,7 +123,7 @@ package struct ReleaseRecord: Codable, Sendable {
         labels[StackLabel.namespace] = service.stack
         return .createConfig(
             ConfigSpec(
-                name: "skep-releases.\(service.id).\(generation)",
+                name: "\(Self.series(of: service.id)).\(generation)",
                 labels: labels,
                 data: data
             )
@@ -137,9 +137,11 @@ package struct ReleaseRecord: Codable, Sendable {
     /// There is more than one only if skep was interrupted.
     static func configs(of service: ServiceID, in store: Store) -> [Config] {
         let id = service.description
-        return store.configs { $0.spec.labels[label] == id }
-            .sorted { generation(of: $0) < generation(of: $1) }
+        return store.configs(inSeries: series(of: service)).filter { $0.spec.labels[label] == id }
+            .sorted { (generation(of: $0), $0.name) < (generation(of: $1), $1.name) }
     }
+
+    private static func series(of service: ServiceID) -> String { "skep-releases.\(service)" }
 
     static func isFromNewerSkep(_ config: Config) -> Bool {
         (try? JSONValue(bytes: config.spec.data))?["version"]?.integer ?? 0 > Int64(currentVersion)

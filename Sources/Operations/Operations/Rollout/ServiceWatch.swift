@@ -97,6 +97,8 @@ package struct ServiceWatch: Sendable {
     private let beganAt: Moment
     private let isCanary: Bool
     private var hasLooked = false
+    /// Whether another client replaced the requested spec before the watch began.
+    private var isReplaced = false
     /// Whether the service's tasks are meant to exit.
     private var exits = false
     private var reportedRunning: Set<TaskID> = []
@@ -134,6 +136,18 @@ package struct ServiceWatch: Sendable {
             case .presence: now
             }
         state = .turning(up: 0, desired: 0, obstacle: nil)
+    }
+
+    /// Returns a watch that ends at once if the service no longer has the requested task template.
+    package func expecting(_ requested: ServiceSpec?, of service: Service) -> Self {
+        guard let task = requested?.withoutMarker.task, !task.equals(userTask) else { return self }
+        // An engine fills in defaults, so the templates need not be equal.
+        var (watch, expected) = (self, service.userSpec)
+        expected.task = task
+        expected.task.forceUpdate = userTask.forceUpdate
+        watch.isReplaced =
+            service.previousSpec != nil && !service.userSpec.hasNoDifferences(from: expected)
+        return watch
     }
 
     package var hasFailed: Bool { if case .failed = state { true } else { false } }
@@ -277,7 +291,8 @@ extension ServiceWatch {
         if let status, service.isRolledBackBySwarm { return rollback(status, diagnosis) }
         let isSameTask =
             !isCanary && service.taskSpec == revision || service.userSpec.task.equals(userTask)
-        guard isSameTask, (isCanary ? service.userSpec : service.spec).endpoint == endpoint,
+        guard isSameTask, !isReplaced,
+            (isCanary ? service.userSpec : service.spec).endpoint == endpoint,
             replicas == nil || replicas == service.spec.mode.replicas
         else { return end(.superseded(Self.replacement(service, in: snapshot))) }
         switch diagnosis.verdict {

@@ -122,6 +122,25 @@ extension VolumeRecord {
             ?? Lease(owner: service.spec.marker?.owner ?? "", renewedAt: service.meta.updatedAt)
     }
 
+    /// Returns a config as it will be once its move has recorded the switch to the new node.
+    static func current(_ config: Config, in store: Store, now: Moment) -> ConfigSpec {
+        var spec = config.spec
+        guard labels.text(of: config) != nil else { return spec }
+        for service in store.services {
+            guard let marker = service.spec.marker else { continue }
+            let snapshot = ClusterSnapshot(of: store, now: now)
+            for case .updateConfig(config.id, _, let labels) in updates(
+                for: service.spec,
+                after: marker,
+                owner: nil,
+                in: snapshot
+            ) {
+                spec.labels = labels
+            }
+        }
+        return spec
+    }
+
     /// Returns the commands that bring the records up to date with the marker of a move.
     ///
     /// - Parameters:

@@ -43,6 +43,10 @@ package struct StagedDeployment: RolloutFollowing {
     /// The events that the next ``look(at:)`` returns.
     private var notes: [RolloutEvent] = []
     private var progressText: String
+    /// The spec that each service must have when its wave begins to wait.
+    private var requested: [String: ServiceSpec] = [:]
+    /// The specs that rerun the migrations that had failed before this deployment began.
+    private var retries: [String: ServiceSpec]?
     private var hasLock = false
     private var isWatchSending = false
 
@@ -114,6 +118,7 @@ package struct StagedDeployment: RolloutFollowing {
         let store = snapshot.store
         guard outcome == nil else { return [] }
         (sendsStackSpecs, isWatchSending) = (false, false)
+        if retries == nil { recordUnchangedServices(snapshot) }
         if let commands = recordCommands(snapshot) { return commands }
         switch stage {
         case .starting: startWave(snapshot)
@@ -121,7 +126,12 @@ package struct StagedDeployment: RolloutFollowing {
             let commands = sender.next(in: store)
             stage = .sending(sender)
             guard let commands else {
-                wait(for: waves[progress.wave - 1].map(\.name), changed: sender.names, snapshot)
+                for spec in sender.specs { requested[spec.name] = spec }
+                wait(
+                    for: waves[progress.wave - 1].map(\.name),
+                    changed: sender.specs.map(\.name),
+                    snapshot
+                )
                 stage = .waiting
                 break
             }
@@ -185,7 +195,7 @@ package struct StagedDeployment: RolloutFollowing {
         guard progress.wave < waves.count else { return stage = .pruning }
         let (store, wave, before) = (snapshot.store, waves[progress.wave], progress)
         let specs = wave.compactMap { item in
-            item.spec ?? store.service(named: item.name).flatMap { Self.retry(of: $0, snapshot) }
+            item.spec ?? retries?[item.name]
         }
         progress.wave += 1
         for spec in specs {
@@ -221,6 +231,16 @@ package struct StagedDeployment: RolloutFollowing {
         stage = .sending(WaveSender(specs))
     }
 
+    /// A run that fails later is this deployment's result, and is not repeated.
+    private mutating func recordUnchangedServices(_ snapshot: ClusterSnapshot) {
+        retries = [:]
+        for item in waves.joined() where item.spec == nil {
+            guard let service = snapshot.store.service(named: item.name) else { continue }
+            requested[item.name] = service.spec
+            retries?[item.name] = Self.retry(of: service, snapshot)
+        }
+    }
+
     /// Returns the spec that runs a failed migration again, although the file has not changed.
     private static func retry(of service: Service, _ snapshot: ClusterSnapshot) -> ServiceSpec? {
         let diagnosis = ServiceDiagnosis(ofJob: service, in: snapshot.store, now: snapshot.now)
@@ -241,6 +261,7 @@ package struct StagedDeployment: RolloutFollowing {
                     now: snapshot.now,
                     describedBy: text
                 )
+                .expecting(requested[$0.name], of: $0)
             }
         )
         if plan.allowsNoEligibleNode { watch.allowNoEligibleNode() }
@@ -389,6 +410,7 @@ package struct StagedDeployment: RolloutFollowing {
 
     private mutating func beginUndo() {
         stage = .undoing(restored: [])
+        requested = [:]
         progress.isUndoing = true
         progressText = progress.text
     }

@@ -19,7 +19,7 @@ struct WaveSender: Sendable {
 
     init(_ specs: [ServiceSpec]) { requests = specs.map { Request(spec: $0) } }
 
-    var names: [String] { requests.map(\.spec.name) }
+    var specs: [ServiceSpec] { requests.map(\.spec) }
 
     mutating func noteFailure() { hasFailed = true }
 

@@ -7,6 +7,9 @@ struct JobModel {
     private var requestedRuns = 0
     /// Whether the user has asked for a run in this round, which replaces the one in progress.
     private var isReplaced = false
+    /// The run that was in progress when a deployment started, and the time until which it can
+    /// fail before skep has read the cluster.
+    private var ending: (run: String, deadline: ContinuousClock.Instant)?
 
     init(_ job: ShopService) { self.job = job }
 
@@ -24,6 +27,7 @@ struct JobModel {
             current?.container.runKey == [file["MIGRATION"], script]
             && current?.image.contains("@") == true
         let last = cluster.tasks(of: job).last
+        ending = last.flatMap { $0.hasExited ? nil : ($0.id, .now + .seconds(3)) }
         guard !isUnchanged || last?.state != "complete" && last?.isDesired != true else { return }
         requestedRuns += 1
         isReplaced = true
@@ -35,6 +39,11 @@ struct JobModel {
         hasLostNode: Bool
     ) throws(GuaranteeViolation) {
         let tasks = cluster.tasks(of: job)
+        if let (run, deadline) = ending, .now < deadline,
+            tasks.contains(where: { $0.id == run && $0.state == "failed" })
+        {
+            (requestedRuns, ending) = (requestedRuns + 1, nil)
+        }
         let started = tasks.count { known.insert($0.id).inserted }
         let unasked = max(0, started - requestedRuns)
         requestedRuns -= started - unasked

@@ -3,11 +3,13 @@ struct RestoredBackup {
     let step: ShellStep
     /// What the backup and the restore printed, where they can name what they leave out.
     let output: String
+    /// The swarm before the backup began.
+    let saved: ObservedCluster
     let restored: ObservedCluster
 
     func check(against judge: GuaranteeJudge) throws(GuaranteeViolation) {
         for service in ShopService.allCases where service != .migrate {
-            guard judge.cluster[service] != nil, let difference = difference(of: service, judge)
+            guard saved[service] != nil, let difference = difference(of: service, judge)
             else { continue }
             throw GuaranteeViolation(.restoreDiffers, by: step, "\(service.name) \(difference)")
         }

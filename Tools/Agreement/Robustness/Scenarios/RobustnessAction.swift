@@ -54,7 +54,11 @@ package struct RobustnessAction: Sendable {
         Self("deploy", "config", on: [.web]) {
             let options = "--renew --rules stack --resolve-image changed"
             return $0.deploy(planned: options, "--wait", .waits, .mustSucceed)
-                .with { $0.edit = "echo '# edited' >>site.conf" }
+                .with { step in
+                    step.edit = "echo '# edited' >>site.conf"
+                    // As with docker, this option keeps an image that another client has set.
+                    for service in ShopService.subjects { step.goals[.release(service)] = nil }
+                }
         },
         Self("deploy", "checked") {
             $0.release()
