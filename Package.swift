@@ -177,13 +177,14 @@ let console = layer(
             "Reports",
             session + [
                 "Cells", "DockerCommands", "Localization", "NodeCalls", "Operations", "Scheduling",
+                "StackDeployment",
             ]
         ),
         library(
             "Console",
             session + [
                 "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls", "Operations",
-                "Reports", "Scheduling",
+                "Reports", "Scheduling", "StackDeployment",
             ]
         ),
         library(

@@ -5,7 +5,7 @@ title:
 about:
   en: Drain a node, replace a failed manager, and recover from lost quorum.
   ko: 노드를 비우고, 승격하고, 리더를 잃고, 쿼럼까지 잃었다가 되찾습니다.
-minutes: 15
+minutes: 18
 knows:
   - docker node ls
   - docker service ls
@@ -219,6 +219,70 @@ steps:
         스웜은 새 태스크를 가장 한가한 노드에 배치하므로 `node5`가 다시 태스크를 실행합니다. 강제 업데이트는 설정을
         바꾸지 않고 열 개를 모두 교체합니다. `:rebalance`는 옮겨야 하는 태스크만 교체합니다. 이 단계를 건너뛰고 다음
         릴리스 때 재분배되게 두는 팀도 많습니다.
+
+  - name: board
+    text:
+      en: |
+        Tonight `node5` needs a reboot too. A maintenance does the steps for you: it drains a node safely, waits for
+        the reboot, and returns the node to service.
+
+        Open `:nodes`, select `node5` and press `W`. A board then shows the step of each node, the quorum and the
+        tasks that move.
+      ko: |
+        오늘 밤에는 `node5`를 재부팅해야 합니다. 유지보수를 시작하면 노드를 안전하게 비우고, 재부팅을 기다린 다음, 다시
+        서비스에 넣는 일을 skep이 차례로 합니다.
+
+        `:nodes`에서 `node5`를 고르고 `W`를 누르세요. 보드에 노드별 단계, 쿼럼, 옮겨 가는 태스크가 나옵니다.
+    goal:
+      - once: [{node: node5, availability: drain, status: down}]
+        say: {en: node5 reboots while it is drained, ko: node5를 비운 채로 재부팅}
+      - node: node5
+        availability: active
+        status: ready
+      - service: gallery
+        replicas: 10
+        running: all
+    wrong:
+      - when:
+          - {node: node5, availability: active, status: down}
+        say:
+          en: |
+            `node5` went down with its tasks, so `gallery` lost replicas. Restart the step with `F2`, then `a`, and let a
+            maintenance drain the node first.
+          ko: |
+            `node5`가 태스크와 함께 꺼져서 `gallery`의 레플리카가 줄었습니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하고,
+            유지보수로 노드를 먼저 비우세요.
+        try:
+          - :fault kill node5
+    hints:
+      - en: The key is a capital `W`, in the list of nodes.
+        ko: 노드 목록에서 대문자 `W`를 누르세요.
+      - en: Leave the command empty and press Enter. skep then reboots the simulated machine.
+        ko: 명령은 비워 두고 엔터를 누르세요. skep이 시뮬레이션 머신을 재부팅합니다.
+      - en: Or type `:maintenance node5`, then press Enter twice.
+        ko: "또는 `:maintenance node5`를 쓰고 엔터를 두 번 누르세요."
+    solution:
+      docker:
+        - docker node update --availability drain node5
+        - wait 20s
+        - :fault kill node5
+        - wait 30s
+        - :fault start node5
+        - docker node update --availability active node5
+      keys:
+        - ":nodes<enter>"
+        - G
+        - W
+        - <enter>
+    explanation:
+      en: |
+        `node5` was empty while it rebooted. Mark several nodes with Space to process them in turn. On the board, `p`
+        pauses before the next node, `s` skips a node and `x` cancels. On a real swarm, skep runs your command at each
+        node, or waits until you confirm that the work is done.
+      ko: |
+        `node5`는 빈 상태로 재부팅되었습니다. 스페이스로 여러 노드를 표시하면 차례로 처리합니다. 보드에서 `p`는 다음 노드
+        전에 멈추고, `s`는 노드를 건너뛰고, `x`는 취소합니다. 실제 스웜에서는 노드마다 지정한 명령을 실행하거나, 작업이
+        끝났다고 확인할 때까지 기다립니다.
 
   - name: leader
     text:

@@ -117,4 +117,25 @@ struct OperationCommandTests {
         #expect(resumed.code == 0, "\(resumed.errors)")
         #expect(try await swarm.skep("status", "--exit-code").code == 0)
     }
+
+    @Test func `a skipped node returns to service without its command`() async throws {
+        let log = try swarm.write("", to: "nodes.log")
+        let command = ["--", "sh", "-c", "test $SKEP_NODE = node3 && echo $SKEP_NODE >>\(log)"]
+        let start = ["maintenance", "node2", "node3", "--steady", "1s"]
+        #expect(try await swarm.skep(start + command).code == 1)
+        let resumed = try await swarm.skep("maintenance", "--resume", "--skip-node")
+        #expect(resumed.code == 0, "\(resumed.errors)")
+        #expect(try String(contentsOfFile: log, encoding: .utf8) == "node3\n")
+        #expect(try await swarm.skep("status", "--exit-code").code == 0)
+    }
+
+    @Test func `past events name each release and its failure`() async throws {
+        let extra = "deploy: {update_config: {failure_action: rollback}}"
+        try await deploy("plain:1.0", extra)
+        try await deploy("plain:crash", extra)
+        let events = try await swarm.skep("events", "--since", "24h", "--no-stream")
+        #expect(events.code == 0)
+        #expect(events.output.contains("shop_web: release 2: image 1.0 → crash"))
+        #expect(events.output.contains("shop_web: rolled back after a failure"))
+    }
 }

@@ -150,6 +150,7 @@ import Testing
 
     private final class Watcher: ConsoleWatcher {
         func viewed(_: String) {}
+        func presented(_: Presentation) {}
         let seen = Recorder<String>()
         func saw(_ snapshot: ClusterSnapshot) { seen.record("snapshot") }
         func saw(_ lines: [LogLine]) { seen.record("lines") }

@@ -1,5 +1,6 @@
+import ClusterSession
 import Basics
-import Operations
+@testable import Operations
 import SwarmModel
 import SwarmStore
 import Testing

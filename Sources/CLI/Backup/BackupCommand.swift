@@ -1,6 +1,7 @@
 import ArgumentParser
 import Basics
 import ClusterSession
+import FoundationEssentials
 import Operations
 import POSIX
 import SwarmModel
@@ -32,6 +33,9 @@ struct BackupCommand: AsyncParsableCommand {
     )
     var output: String
 
+    @Flag(name: .customLong("no-clobber"), help: "Fail if the file exists.")
+    var keepsExisting = false
+
     @Flag(name: .shortAndLong, help: "Print errors only.")
     var quiet = false
 
@@ -39,6 +43,10 @@ struct BackupCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = ProgressLine(isQuiet: quiet)
+        let output = StackFiles.expanded(output)
+        if keepsExisting, FileManager.default.fileExists(atPath: output) {
+            throw Failure("\(output) exists. Choose another name.")
+        }
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
             let backup = try await Self.backup(of: snapshot, session)

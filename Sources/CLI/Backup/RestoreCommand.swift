@@ -94,6 +94,7 @@ struct RestoreCommand: AsyncParsableCommand {
             if isDryRun, backup.hasLostServices { return .failed }
             if isDryRun { return plan.hasChanges ? .changes : .done }
             try await session.writeGate.check()
+            if plan.hasChanges { try await HostingConsole.current?.confirm("Restore \(file)?") }
             var restore = OperationRunner(SwarmRestore(backup, options), accepted: options.accepted)
             try await OperationLoop(session: session, progress: progress).run(&restore)
             for name in restore.pinned {

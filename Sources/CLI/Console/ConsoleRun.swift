@@ -261,7 +261,12 @@ struct ConsoleRun {
             starts[0].notes += user.notes
             let recorder = RunRecorder.current
             starts[0].watcher = recorder
-            if let first = recorder?.firstTab { starts[0].announce(of: first) }
+            if let first = recorder?.firstTab {
+                starts[0].announce(of: first)
+                starts[0].notes.append(
+                    inUsersLanguage("the recording includes the logs that you view")
+                )
+            }
             for index in starts.indices.dropFirst() {
                 starts[index] = recorded(starts[index], by: recorder)
             }

@@ -225,6 +225,9 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             if to == nil, let record = DeploymentRecord(of: name, in: store) {
                 let admission = Admission(snapshot, accepting: risks.accept)
                 if let refusal = admission.refusal(ofDeploying: name) { throw refusal }
+                try await HostingConsole.current?.confirm(
+                    "Undo the unfinished deployment of stack \(name)?"
+                )
                 return try output.finish(
                     try await StackWork(session: session, progress: progress).undo(
                         record,
@@ -238,6 +241,7 @@ struct RolloutUndoCommand: AsyncParsableCommand {
                 let service = try? ServiceSelection.one(name, in: store)
             {
                 let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
+                try await HostingConsole.current?.confirm("Roll back service \(service.name)?")
                 try await work.change(service, .rollback(to: to))
                 let watch = try await work.watch([service])
                 let mustWait = await wait.needsSupervision(watch)
@@ -252,7 +256,12 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             let time = record.moment.toTheSecond.rfc3339
             progress.note("rolling back stack \(name) to deployment \(record.number) from \(time)")
             for line in Self.notes(on: record, in: history, store) { progress.note(line) }
-            let outcome = try await StackWork(session: session, progress: progress).deploy(
+            let work = StackWork(session: session, progress: progress)
+            if let console = HostingConsole.current {
+                await work.preview(request, in: store)
+                try await console.confirm("Roll back stack \(name) to deployment \(record.number)?")
+            }
+            let outcome = try await work.deploy(
                 request,
                 message: record.undoMessage
             )

@@ -41,8 +41,7 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
                     after: progress
                 )
             } else if let service = try? ServiceSelection.one(name, in: store) {
-                let history = ReleaseHistory(of: service, in: store, now: snapshot.now)
-                try output.print(Self.response(history, of: service, in: snapshot), after: progress)
+                try output.print(Self.response(of: service, in: snapshot), after: progress)
             } else {
                 throw Failure("nothing found in stack: \(name)")
             }
@@ -51,7 +50,6 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
     }
 
     private static func response(
-        _ history: ReleaseHistory,
         of service: Service,
         in snapshot: ClusterSnapshot
     ) -> CommandReport {
@@ -60,19 +58,18 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
             list: "Releases",
             titles: ["RELEASE", "IMAGE", "OUTCOME", "TIME", "BY", "DIGEST", "NOTE"]
         )
+        let known = ServiceReleases(of: service, in: snapshot)
+        let history = known.history
         let target = history.previousGood?.number
         response.facts = [
             .init(key: "Service", value: .string(service.name)),
             .init(key: "PreviousGood", value: target.map { JSONValue($0) } ?? .null),
         ]
         let releases = history.releases
-        let stack = service.stack.map { StackHistory(of: $0, in: snapshot.store) }
         response.remarks = unpinnedRemarks(for: releases.map(\.spec))
-        response.rows = releases.reversed().map { release in
-            let start = release.startedAt ?? (release.number == 1 ? service.meta.createdAt : nil)
-            let time = start.map { snapshot.wallTime(of: $0).toTheSecond.rfc3339 }
-            let author =
-                release.author ?? (release.number == 1 ? stack?.creator(of: service.name) : nil)
+        response.rows = known.entries.reversed().map { entry in
+            let (release, author) = (entry.release, entry.author)
+            let time = entry.start.map { snapshot.wallTime(of: $0).toTheSecond.rfc3339 }
             let image = release.spec.task.container.image
             let notes = [
                 release.number == history.current.number ? "current" : nil,

@@ -78,12 +78,25 @@ struct StackWork: Sendable {
                 $0.spec.task.container.mounts.contains { $0.kind == .volume }
             })
         else { return }
+        for warning in await warnings(about: request, in: store)
+        where [.data, .unknown].contains(warning.kind) {
+            progress.warn(warning.message)
+        }
+    }
+
+    /// Prints the changes of a deployment, and the warnings from its forecast.
+    func preview(_ request: StackRequest, in store: Store) async {
+        for item in StackPlan(request, in: store).items where item.isRecorded {
+            progress.note(item.markedText)
+        }
+        for warning in await warnings(about: request, in: store) { progress.warn(warning.message) }
+    }
+
+    private func warnings(about request: StackRequest, in store: Store) async -> [ForecastWarning] {
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
             try await session.rehearse(StackDryRun(request))
         }
-        for warning in expected?.warnings ?? [] where [.data, .unknown].contains(warning.kind) {
-            progress.warn(warning.message)
-        }
+        return expected?.warnings ?? []
     }
 
     @Sendable func report(_ event: StackEvent) {

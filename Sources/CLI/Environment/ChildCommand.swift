@@ -39,9 +39,41 @@ struct ChildCommand: Sendable {
         return (status, String(decoding: tail.prefix(max(0, count)), as: UTF8.self))
     }
 
-    private func wait(for process: SpawnedProcess) async throws -> Int32 {
+    /// Runs the program, and passes each line of its output to `report`.
+    ///
+    /// `input` must be set.
+    func run(reporting report: (String) -> Void) async throws -> Int32 {
+        let file = try Self.file(holding: [])
+        defer { fclose(file) }
+        var (offset, line, buffer) = (0, [UInt8](), [UInt8](repeating: 0, count: 65_536))
+        func flush() {
+            if !line.isEmpty { report(String(decoding: line, as: UTF8.self)) }
+            line = []
+        }
+        func read() -> Bool {
+            let count = max(0, pread(fileno(file), &buffer, buffer.count, off_t(offset)))
+            offset += count
+            for byte in buffer.prefix(count) {
+                // A progress bar redraws its line after a carriage return.
+                if byte == UInt8(ascii: "\n") || byte == UInt8(ascii: "\r") {
+                    flush()
+                } else if line.count < 4_096 {
+                    line.append(byte)
+                }
+            }
+            return count == buffer.count
+        }
+        defer {
+            while read() {}
+            flush()
+        }
+        return try await wait(for: try start(output: fileno(file))) { _ = read() }
+    }
+
+    private func wait(for process: SpawnedProcess, poll: () -> Void = {}) async throws -> Int32 {
         let start = ContinuousClock.now
         while true {
+            poll()
             if let exitCode = process.exitCode() { return exitCode }
             guard (try? await Task.sleep(for: Self.pause)) != nil else {
                 await process.stopWithChildren(within: Self.gracePeriod)

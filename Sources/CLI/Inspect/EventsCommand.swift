@@ -15,8 +15,12 @@ struct EventsCommand: AsyncParsableCommand {
             events and the reasons for failures. Times are in UTC. JSON output uses Docker's \
             event format, with the text in an additional Message field.
 
+            With --since, skep first rebuilds the past from the engine's last 256 events, the \
+            tasks that Swarm still lists and the release history.
+
             Examples:
               skep events
+              skep events --since 30m --no-stream
               skep events --format json --timeout 10m
             """
     )
@@ -35,8 +39,24 @@ struct EventsCommand: AsyncParsableCommand {
     )
     var timeout: TimeLimit?
 
+    @Option(
+        help: ArgumentHelp(
+            "Start with the events since a duration ago, such as 10m, or an RFC 3339 time.",
+            valueName: "time"
+        )
+    )
+    var since: String?
+
+    @Flag(name: .customLong("no-stream"), help: "With --since, exit after the past events.")
+    var exitsAfterPast = false
+
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
+
+    func validate() throws {
+        try since.map(SinceOption.validate)
+        if exitsAfterPast, since == nil { throw ValidationError("--no-stream requires --since") }
+    }
 
     func run() async throws {
         let progress = output.progress
@@ -61,7 +81,16 @@ struct EventsCommand: AsyncParsableCommand {
         _ progress: ProgressLine
     ) async throws {
         var feed = ClusterEventFeed()
-        _ = feed.read(await session.snapshot(), at: .now)
+        let first = await session.snapshot()
+        _ = feed.read(first, at: .now)
+        if case .table = form { progress.note("skep: times are in UTC") }
+        if let start = since.flatMap({ SinceOption.moment($0, in: first) }) {
+            let known = await session.pastEvents(since: first.wallTime(of: start))
+            for event in feed.past(since: start, known) {
+                guard try print(event, form, progress) else { return }
+            }
+            if exitsAfterPast { return }
+        }
         for await snapshot in await session.snapshots() {
             for event in feed.read(snapshot, at: .now) {
                 guard try print(event, form, progress) else { return }

@@ -69,11 +69,7 @@ struct LogsCommand: AsyncParsableCommand {
 
     func validate() throws {
         if let tail, tail < 0 { throw ValidationError("--tail must be 0 or more, not \(tail)") }
-        if let since, TimeLimit(argument: since) == nil, WallTime(rfc3339: since) == nil {
-            throw ValidationError(
-                "invalid --since \(since): use a duration such as 10m, or a time such as 2026-01-31T09:30:00Z"
-            )
-        }
+        try since.map(SinceOption.validate)
     }
 
     func run() async throws {
@@ -84,18 +80,14 @@ struct LogsCommand: AsyncParsableCommand {
             let snapshot = await session.snapshot()
             let feed = try LogFeed(names, pattern: grep, in: snapshot, at: .now)
             let request =
-                { [start = start(in: snapshot)] (source: LogRequest.Target) in
+                {
+                    [start = since.flatMap { SinceOption.moment($0, in: snapshot) }]
+                    (source: LogRequest.Target) in
                     LogRequest(target: source, follow: follow, tail: tail, since: start)
                 } as @Sendable (LogRequest.Target) -> LogRequest
             let merger = LogMerger(session: session, follows: follow, request: request)
             return try await merger.run(feed, progress: progress) { try print($0, progress) }
         }
-    }
-
-    private func start(in snapshot: ClusterSnapshot) -> Moment? {
-        guard let since else { return nil }
-        if let time = WallTime(rfc3339: since) { return .zero + (time - snapshot.epoch) }
-        return TimeLimit(argument: since).map { snapshot.now - $0.duration }
     }
 
     /// Prints lines, and returns false if the reader has closed the pipe.

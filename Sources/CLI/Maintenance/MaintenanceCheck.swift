@@ -1,3 +1,5 @@
+import Console
+import ConsoleLoop
 import Basics
 import ClusterSession
 import Operations
@@ -23,7 +25,9 @@ struct MaintenanceCheck {
         let store = snapshot.store
         name = node.displayName
         do {
-            command = try NodeCommandLine(plan.command, for: node, in: store).text
+            if !plan.command.isEmpty {
+                command = try NodeCommandLine(plan.command, for: node, in: store).text
+            }
         } catch {
             errors.append(error.message)
         }
@@ -87,6 +91,8 @@ struct MaintenanceCheck {
         }
         for fix in rejected.compactMap(\.fix) { progress.warn("  \(fix)") }
         guard !rejected.isEmpty else { return }
+        let risks = rejected.map { RiskAcceptance($0.kind, name: $0.service ?? name) }
+        HostingConsole.current?.channel.report(.risks(risks))
         progress.warn(
             "  To continue anyway, add \(DrainRisk.acceptFlags(for: rejected, node: name))"
         )

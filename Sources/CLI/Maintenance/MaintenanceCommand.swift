@@ -1,3 +1,5 @@
+import Console
+import ConsoleLoop
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -15,7 +17,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
         abstract: "Run a command on drained nodes, one at a time.",
         usage: """
             skep maintenance <node> ... [options] -- <command> ...
-            skep maintenance --resume [--skip-command] [-- <command> ...]
+            skep maintenance --resume [--skip-command | --skip-node] [-- <command> ...]
             """,
         discussion: """
             Checks all nodes first. Then, for each node, it drains the node safely, runs the \
@@ -54,6 +56,12 @@ struct MaintenanceCommand: AsyncParsableCommand {
         help: "With --resume, skip the command for the current node because you ran it yourself."
     )
     var skipsCommand = false
+
+    @Flag(
+        name: .customLong("skip-node"),
+        help: "With --resume, return the current node to service and continue with the next one."
+    )
+    var skipsNode = false
 
     @Flag(help: "Discard an interrupted maintenance without changing the nodes.")
     var forget = false
@@ -135,7 +143,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
     ///
     /// The parser drops the `--` between them and returns a single list.
     private var parts: (names: [String], command: [String]) {
-        let typed = ProcessInfo.processInfo.arguments
+        let typed = HostingConsole.current?.arguments ?? ProcessInfo.processInfo.arguments
         let count = typed.firstIndex(of: "--").map { typed.count - $0 - 1 } ?? 0
         return (Array(arguments.dropLast(count)), Array(arguments.suffix(count)))
     }
@@ -154,10 +162,11 @@ struct MaintenanceCommand: AsyncParsableCommand {
             return
         }
         guard !skipsCommand else { throw ValidationError("--skip-command requires --resume") }
+        guard !skipsNode else { throw ValidationError("--skip-node requires --resume") }
         guard !names.isEmpty else {
             throw ValidationError("at least one node is required: NODE… -- COMMAND")
         }
-        guard !command.isEmpty else {
+        guard !command.isEmpty || HostingConsole.current != nil else {
             throw ValidationError("a command is required: NODE… -- COMMAND")
         }
     }
@@ -198,6 +207,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
             if let steadiness { plan.manner.steadiness = steadiness.duration }
             if skipsDiscovery { plan.manner.skipsDiscovery = true }
+            HostingConsole.current?.channel.report(.maintenance(plan))
             if !plan.hasStarted, try await check(plan, nodes) != .done {
                 // Save the plan, so that `--resume --accept RISK` can start it later.
                 try file.write(plan)
@@ -226,7 +236,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
     /// Checks every node before the first one is changed.
     private func check(_ plan: MaintenancePlan, _ nodes: NodeWork) async throws -> CommandEnd {
         var end = CommandEnd.done
-        for stop in plan.stops {
+        for stop in plan.stops where stop.isSkipped != true {
             let check = try await MaintenanceCheck(of: stop.id, plan, nodes)
             if isDryRun, check.passes {
                 nodes.progress.warn("\(check.name): \(check.command ?? "")")
@@ -258,7 +268,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             )
         }
         if !parts.command.isEmpty { plan.command = parts.command }
-        guard !plan.command.isEmpty else {
+        guard !plan.command.isEmpty || HostingConsole.current != nil else {
             let store = await nodes.session.snapshot().store
             let names = plan.stops.map { NodeID($0.id).flatMap(store.node)?.displayName ?? $0.name }
             throw Failure(
@@ -266,7 +276,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
                     + "Run skep maintenance --resume -- COMMAND."
             )
         }
-        plan.resume(isCommandDone: skipsCommand)
+        if skipsNode { plan.skipNode() } else { plan.resume(isCommandDone: skipsCommand) }
         // Merge in options such as `--accept`, which the error from the previous attempt may have
         // suggested.
         plan.manner.accepted += manner.accept.map(\.description)

@@ -1,3 +1,5 @@
+import Console
+import ConsoleLoop
 import Basics
 import ClusterSession
 import Operations
@@ -35,6 +37,7 @@ struct MaintenanceWork: Sendable {
             guard maintenance.plan != saved else { return }
             try file.write(maintenance.plan)
             reportSteps(from: saved, to: maintenance.plan)
+            HostingConsole.current?.channel.report(.maintenance(maintenance.plan))
             saved = maintenance.plan
         }
         loop.report = { runner, _ in
@@ -47,7 +50,9 @@ struct MaintenanceWork: Sendable {
         do {
             try await loop.run(&runner)
         } catch {
-            progress.warn("skep: \(runner.plan.remainder); use --resume to continue")
+            if HostingConsole.current == nil {
+                progress.warn("skep: \(runner.plan.remainder); use --resume to continue")
+            }
             throw error
         }
         guard let failure = runner.failure else {
@@ -62,6 +67,8 @@ struct MaintenanceWork: Sendable {
     private func reportSteps(from old: MaintenancePlan?, to plan: MaintenancePlan) {
         for (before, after) in zip(old?.stops ?? [], plan.stops) where before.step != after.step {
             switch (before.step, after.step) {
+            case (_, .done) where after.isSkipped == true: progress.note("\(after.name) is skipped")
+            case _ where after.isSkipped == true: break
             case (.draining, .running): progress.note("\(after.name) is drained")
             case (.returning, .settling) where after.availability ?? .active != .active:
                 progress.note(
@@ -81,6 +88,10 @@ struct MaintenanceWork: Sendable {
         do {
             switch effect {
             case .checkRisks(let id):
+                // Only this step is followed by new checks of the risks and the quorum.
+                if plan.current?.step == .waiting {
+                    try await HostingConsole.current?.channel.waitWhilePaused()
+                }
                 // Maintaining the earlier nodes has changed the cluster since the first check.
                 let check = try await MaintenanceCheck(of: id.description, plan, nodes)
                 check.report(to: progress)
@@ -93,7 +104,7 @@ struct MaintenanceWork: Sendable {
             }
         } catch {
             if case .verifyNode = effect { return .failed("\(error)") }
-            if !Task.isCancelled { progress.warn("skep: \(error)") }
+            if !Task.isCancelled, !(error is CancellationError) { progress.warn("skep: \(error)") }
             return .failed("\(error)")
         }
     }
@@ -101,6 +112,11 @@ struct MaintenanceWork: Sendable {
     private func runCommand(of plan: MaintenancePlan, on id: NodeID) async throws -> Int32 {
         let store = await nodes.session.snapshot().store
         guard let node = store.node(id) else { throw Failure("the node no longer exists") }
+        if let console = HostingConsole.current, plan.command.isEmpty {
+            try await NodeWorkWithoutCommand(node: node, nodes: nodes, channel: console.channel)
+                .run()
+            return 0
+        }
         let line: NodeCommandLine
         do {
             line = try NodeCommandLine(plan.command, for: node, in: store)
@@ -109,8 +125,16 @@ struct MaintenanceWork: Sendable {
         }
         progress.note("\(node.displayName): \(line.text)")
         progress.end()
-        let status = try await ChildCommand(arguments: line.arguments, variables: line.environment)
-            .run()
+        var command = ChildCommand(arguments: line.arguments, variables: line.environment)
+        let status: Int32
+        if let console = HostingConsole.current {
+            command.input = []
+            status = try await command.run {
+                console.print("  " + StyledText(sanitizing: $0).text.string)
+            }
+        } else {
+            status = try await command.run()
+        }
         if status == Maintenance.connectionClosedStatus {
             progress.note("the command exited with 255, as ssh does when the node reboots")
         } else if status != 0 {
@@ -123,6 +147,7 @@ struct MaintenanceWork: Sendable {
         let name = maintenance.plan.current?.name ?? ""
         switch failure {
         case .quorum:
+            HostingConsole.current?.channel.report(.risks([RiskAcceptance(.quorum, name: name)]))
             progress.warn("skep: the managers would lose their quorum without \(name)")
             progress.warn("Bring the other managers back, or use --accept quorum:\(name).")
         case .cannotPin(let service, let rejection):
@@ -147,6 +172,8 @@ struct MaintenanceWork: Sendable {
         case .risks, .commandFailed: break
         }
         progress.warn("skep: \(maintenance.plan.remainder)")
+        // The board has keys for these choices.
+        guard HostingConsole.current == nil else { return }
         let isBroken = maintenance.plan.current?.step == .broken
         progress.warn(
             "Run skep maintenance --resume to continue"

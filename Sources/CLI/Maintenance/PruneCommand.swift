@@ -73,7 +73,7 @@ struct PruneCommand: AsyncParsableCommand {
             }
             let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
             if isDryRun || plan.isEmpty { return end }
-            guard try force || agrees(to: plan) else {
+            if !force, try await !agrees(to: plan) {
                 progress.note("nothing was removed")
                 return .failed
             }
@@ -84,10 +84,10 @@ struct PruneCommand: AsyncParsableCommand {
     /// Prompts for confirmation.
     ///
     /// The user must type the volume names, because their data cannot be recovered.
-    private func agrees(to plan: PrunePlan) throws -> Bool {
+    private func agrees(to plan: PrunePlan) async throws -> Bool {
         let names = plan.volumeNames.joined(separator: " ")
-        guard !names.isEmpty else { return try Confirmation.ask("Remove these items?") }
-        return try Confirmation.response(
+        guard !names.isEmpty else { return try await Confirmation.ask("Remove these items?") }
+        return try await Confirmation.response(
             to: "Type \(names) to confirm the removal:",
             flag: "--force"
         ) == names

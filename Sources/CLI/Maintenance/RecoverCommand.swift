@@ -87,12 +87,23 @@ struct RecoverCommand: AsyncParsableCommand {
                     )
                     return plan.isHealthy ? .done : .failed
                 }
-                let manager = try agreedManager(survivor, plan, text, progress)
+                let manager = try await agreedManager(survivor, plan, text, progress)
                 let listen =
-                    try listenAddr ?? address("listen", "all interfaces", "--listen-addr", progress)
+                    try await address(
+                        listenAddr,
+                        "listen",
+                        "all interfaces",
+                        "--listen-addr",
+                        progress
+                    )
                 let dataPath =
-                    try dataPathAddr
-                    ?? address("data path", "its advertised address", "--data-path-addr", progress)
+                    try await address(
+                        dataPathAddr,
+                        "data path",
+                        "its advertised address",
+                        "--data-path-addr",
+                        progress
+                    )
                 progress.show("forcing a new cluster on \(manager.name)")
                 let engine = try await engines.forceNewCluster(
                     on: manager.id,
@@ -108,9 +119,16 @@ struct RecoverCommand: AsyncParsableCommand {
     /// Asks for an address that Docker resets and cannot report.
     ///
     /// An empty response is the default.
-    private func address(_ kind: String, _ usual: String, _ flag: String, _ progress: ProgressLine)
-        throws -> String
+    private func address(
+        _ given: String?,
+        _ kind: String,
+        _ usual: String,
+        _ flag: String,
+        _ progress: ProgressLine
+    )
+        async throws -> String
     {
+        if let given { return given }
         guard confirm == nil else {
             progress.warn(
                 "Docker resets the \(kind) address to \(usual). Use \(flag) to keep another one."
@@ -120,7 +138,7 @@ struct RecoverCommand: AsyncParsableCommand {
         let question =
             "Docker resets the \(kind) address. Enter the manager's, or nothing for \(usual):"
         return String(
-            try Confirmation.response(to: question, flag: flag).filter { !$0.isWhitespace }
+            try await Confirmation.response(to: question, flag: flag).filter { !$0.isWhitespace }
         )
     }
 
@@ -130,7 +148,7 @@ struct RecoverCommand: AsyncParsableCommand {
         _ text: RecoveryText,
         _ progress: ProgressLine
     )
-        throws -> RecoveryPlan.Member
+        async throws -> RecoveryPlan.Member
     {
         let matches = plan.managers.filter { $0.name == name || $0.id.description == name }
         guard let manager = matches.first, matches.count == 1 else {
@@ -153,8 +171,12 @@ struct RecoverCommand: AsyncParsableCommand {
             "If the swarm uses autolock, stop here: Docker fails, and \(name) then needs a restart and the unlock key."
         )
         let typed =
-            try confirm
-            ?? Confirmation.response(to: "Type \(name) to confirm:", flag: "--confirm \(name)")
+            if let confirm { confirm } else {
+                try await Confirmation.response(
+                    to: "Type \(name) to confirm:",
+                    flag: "--confirm \(name)"
+                )
+            }
         guard typed == name else {
             throw Failure("the confirmation does not match \(name), so nothing was changed")
         }

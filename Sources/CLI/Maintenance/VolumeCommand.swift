@@ -121,10 +121,9 @@ struct VolumeMoveCommand: AsyncParsableCommand {
                 if !plan.isSwitched, let refusal = admission.refusal(of: plan) { throw refusal }
                 let size = plan.isSwitched ? nil : try await work.describe(plan)
                 if isDryRun { return .done }
-                guard
-                    try force || plan.isSwitched
-                        || Confirmation.ask("Stop \(plan.service.name) and move it?")
-                else {
+                if !force, !plan.isSwitched,
+                    try await !Confirmation.ask("Stop \(plan.service.name) and move it?")
+                {
                     progress.note("nothing was changed")
                     return .failed
                 }

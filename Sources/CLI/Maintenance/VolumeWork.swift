@@ -192,7 +192,7 @@ struct VolumeWork: Sendable {
     private func copy(_ copy: VolumeCopy, size: Int64?, _ transfer: Transfer) async throws {
         var stage = VolumeCopy.Stage.copying
         var began = ContinuousClock.now
-        var shown = began
+        var shown = began - .seconds(1)
         var copyTime = Duration.zero
         var copied: Int64 = 0
         func rate(_ bytes: Int64, _ time: Duration) -> String {
@@ -209,7 +209,10 @@ struct VolumeWork: Sendable {
             guard .now - shown >= .seconds(1) else { return }
             shown = .now
             let total = size.map { " of \(Self.text(max($0, bytes)))" } ?? ""
-            progress.show("\(stage): \(Self.text(bytes))\(total), \(rate(bytes, .now - began))")
+            progress.show(
+                "\(stage): \(Self.text(bytes))\(total), \(rate(bytes, .now - began))",
+                fraction: size.map { Double(bytes) / Double(max(1, $0, bytes)) }
+            )
         }
         progress.note(
             "copied \(totals.entries) files and directories (\(Self.text(totals.bytes))) at \(rate(totals.bytes, copyTime)). The copy matches the archive that the source's engine sent."

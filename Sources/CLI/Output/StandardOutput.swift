@@ -36,7 +36,7 @@ enum StandardOutput {
 
     /// Writes an archive, which cannot be escaped and must therefore never reach a terminal.
     static func write(archive bytes: [UInt8]) throws(Failure) {
-        guard isatty(STDOUT_FILENO) == 0 else {
+        guard isatty(STDOUT_FILENO) == 0, HostingConsole.current == nil else {
             throw Failure("cannot write an archive to a terminal: redirect the output")
         }
         let error = send(bytes, to: STDOUT_FILENO)
@@ -49,7 +49,11 @@ enum StandardOutput {
     static func writeError(_ text: TerminalText) { _ = send(text, to: STDERR_FILENO) }
 
     private static func send(_ text: TerminalText, to stream: Int32) -> Int32 {
-        send(Array(text.string.utf8), to: stream)
+        guard let console = HostingConsole.current else {
+            return send(Array(text.string.utf8), to: stream)
+        }
+        console.print(text.string, isWarning: stream == STDERR_FILENO)
+        return 0
     }
 
     private static func send(_ bytes: [UInt8], to stream: Int32) -> Int32 {

@@ -7,8 +7,9 @@ struct RecordCommand: AsyncParsableCommand {
         commandName: "record",
         abstract: "Record a console session.",
         discussion: """
-            Runs skep with the arguments after -- and records the cluster's changes and your \
-            keystrokes. Secret values, join tokens and unlock keys are not recorded. Each \
+            Runs skep with the arguments after -- and records the cluster's changes, your \
+            keystrokes and the logs that you view. Logs and environment variables can be \
+            sensitive. Secret values, join tokens and unlock keys are not recorded. Each \
             additional tab gets its own file, such as night-2.skep. Use `skep replay` to play a \
             recording.
 

@@ -16,6 +16,8 @@ struct RecordingDrawing {
     /// The view to show, or `nil` to follow the recorded screens.
     let screen: String?
     let size: Size
+    /// Whether to show the typed keys even if the recording was not made in presenter mode.
+    var isPresenting = false
 
     /// Renders the recording.
     ///
@@ -39,13 +41,16 @@ struct RecordingDrawing {
             version: Skep.version
         )
         settings.followsRecording = screen == nil
+        settings.isPresenting = isPresenting
         var model = ConsoleModel(settings: settings)
         _ = model.update(.time(start))
         _ = model.update(.input(.resize(size)))
         var bytes: [UInt8] = []
         var last: Duration?
-        let times = (playback.index.times + playback.index.viewTimes + playback.index.lineTimes)
-            .sorted()
+        let records = playback.index
+        let times =
+            (records.times + records.viewTimes + records.lineTimes
+            + records.presentations.map(\.time)).sorted()
         var streams: [LogStreamID: (request: LogRequest, position: Duration)] = [:]
         for (index, time) in times.enumerated() {
             // Render only the last frame of a burst.
@@ -57,10 +62,12 @@ struct RecordingDrawing {
             last = time
             var snapshot = try playback.snapshot(at: time)
             snapshot.readOnlyReason = ReplaySession.rejection
-            _ = model.update(.time(start + time))
-            let effects =
-                model.update(.snapshot(snapshot))
-                + model.follow(recorded: playback.index.view(at: time))
+            var effects = model.update(.time(start + time)) + model.update(.snapshot(snapshot))
+            effects += model.follow(
+                recorded: records.presentation(at: time),
+                typed: records.typed(before: time, within: .seconds(4))
+            )
+            effects += model.follow(recorded: records.view(at: time))
             for case .openLogs(let request, let id) in effects { streams[id] = (request, .zero) }
             for case .closeLogs(let id) in effects { streams[id] = nil }
             for (id, stream) in streams.sorted(by: { $0.key < $1.key }) {

@@ -62,8 +62,13 @@ struct ReplayCommand: AsyncParsableCommand {
     )
     var screen: String?
 
-    @Option(help: ArgumentHelp("Terminal size of the export.", valueName: "COLSxROWS"))
-    var size = "120x40"
+    @Option(
+        help: ArgumentHelp(
+            "Terminal size of the export. (default: the recorded size, or 120x40)",
+            valueName: "COLSxROWS"
+        )
+    )
+    var size: String?
 
     @OptionGroup var options: AttachCommand.Options
 
@@ -83,7 +88,7 @@ struct ReplayCommand: AsyncParsableCommand {
             throw ValidationError("--cast and --plain support only one recording at a time")
         }
         try options.console.refuseClusterOptions()
-        guard Self.size(size) != nil else {
+        guard size.map(Self.size) != .some(nil) else {
             throw ValidationError("--size must be COLUMNSxROWS, such as 120x40")
         }
         if let idle, !(idle > 0) {
@@ -160,9 +165,16 @@ struct ReplayCommand: AsyncParsableCommand {
         throw ExitCode.failure
     }
 
+    /// A size at which every recorded screen fits.
+    private static func recordedSize(in index: RecordingIndex) -> Size {
+        let sizes = index.presentations.map(\.value)
+        return size("\(sizes.map(\.columns).max() ?? 0)x\(sizes.map(\.rows).max() ?? 0)")
+            ?? Size(columns: 120, rows: 40)
+    }
+
     /// Exports the recording to a file.
     private func writeCast() async throws {
-        guard let cast, let size = Self.size(size) else { return }
+        guard let cast else { return }
         // Never overwrite a file, since a typo could name the recording itself.
         guard !FileManager.default.fileExists(atPath: cast) else {
             throw Failure("\(cast): File exists")
@@ -173,7 +185,8 @@ struct ReplayCommand: AsyncParsableCommand {
             name: file,
             theme: try ThemeLibrary.ofThisProgram.theme(named: options.view.theme ?? "dark"),
             screen: screen,
-            size: size
+            size: size.flatMap(Self.size) ?? Self.recordedSize(in: index),
+            isPresenting: options.view.isPresenting
         )
         let text = try drawing.cast(
             ScreenEncoder.Format(path: cast),

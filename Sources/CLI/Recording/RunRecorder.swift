@@ -82,6 +82,7 @@ final class RunRecorder: ConsoleWatcher {
     func typed(_ event: InputEvent) { first?.typed(event) }
 
     func viewed(_ address: String) { first?.viewed(address) }
+    func presented(_ presentation: Presentation) { first?.presented(presentation) }
 
     func showed(_ grid: Grid, theme name: String) {
         guard let cast, let theme = theme(named: name) else { return }

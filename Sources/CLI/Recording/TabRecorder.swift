@@ -15,6 +15,7 @@ final class TabRecorder: ConsoleWatcher {
     private let writer: BackgroundWriter<RecordingEncoder>
     private let keys = Mutex(KeystrokeRecorder())
     private let view = Mutex("")
+    private let presentation = Mutex<Presentation?>(nil)
     private let hasSeen = Mutex(false)
 
     /// Creates the file.
@@ -44,6 +45,11 @@ final class TabRecorder: ConsoleWatcher {
     func viewed(_ address: String) {
         let isNew = view.withLock { exchange(&$0, with: address) != address }
         if isNew { writer.record(.view(address)) }
+    }
+
+    func presented(_ latest: Presentation) {
+        let isNew = presentation.withLock { exchange(&$0, with: latest) != latest }
+        if isNew { writer.record(.presentation(latest)) }
     }
 
     func showed(_ grid: Grid, theme: String) {}

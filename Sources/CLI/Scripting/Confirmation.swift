@@ -1,10 +1,18 @@
+import ConsoleLoop
+import Console
 import Basics
 import Cells
 
 /// Prompts on the terminal before a risky change.
 enum Confirmation {
-    static func ask(_ question: String) throws -> Bool {
-        ["y", "yes"].contains(try response(to: question + " [y/N]", flag: "--force").lowercased())
+    static func ask(_ question: String) async throws -> Bool {
+        if let console = HostingConsole.current {
+            try await console.confirm(question)
+            return true
+        }
+        return ["y", "yes"].contains(
+            try await response(to: question + " [y/N]", flag: "--force").lowercased()
+        )
     }
 
     /// - Parameters:
@@ -12,7 +20,10 @@ enum Confirmation {
     ///   - flag: The option that replaces the prompt in a script.
     /// - Returns: The line that the user typed.
     /// - Throws: An error if stdin is not a terminal.
-    static func response(to question: String, flag: String) throws -> String {
+    static func response(to question: String, flag: String) async throws -> String {
+        if let console = HostingConsole.current {
+            return try await console.channel.ask(SubcommandQuestion(.text, question))
+        }
         guard OutputTerminal.standardInput.isTerminal else {
             throw Failure(
                 "cannot prompt for confirmation because stdin is not a terminal: use \(flag)"

@@ -28,7 +28,9 @@ struct OutputTerminal {
 
     init(_ descriptor: Int32) {
         let environment = ProcessInfo.processInfo.environment
-        isTerminal = isatty(descriptor) == 1
+        // A console keeps its terminal for itself.
+        isTerminal =
+            isatty(descriptor) == 1 && (descriptor == STDIN_FILENO || HostingConsole.current == nil)
         isCapable = isTerminal && environment["TERM"].map { $0 != "dumb" && !$0.isEmpty } ?? false
         isColored = isCapable && environment["NO_COLOR"]?.isEmpty ?? true
         var size = winsize()

@@ -1,3 +1,5 @@
+import Console
+import ConsoleLoop
 import Basics
 import Cells
 import Synchronization
@@ -19,6 +21,7 @@ final class ProgressLine: Sendable {
     private let isQuiet: Bool
     private let terminal: OutputTerminal
     private let state = Mutex(State())
+    private let console = HostingConsole.current
 
     init(
         isQuiet: Bool = false,
@@ -42,14 +45,16 @@ final class ProgressLine: Sendable {
 
     var last: SafeText { state.withLock { $0.status } }
 
-    /// Updates the progress text.
-    func show(_ text: String) {
+    /// Updates the progress text, and the completed `fraction` that a console draws as a bar.
+    func show(_ text: String, fraction: Double? = nil) {
         state.withLock { state in
             let text = SafeText(sanitizing: text)
             guard text != state.status else { return }
             state.status = text
             if isQuiet { return }
-            if terminal.isCapable, state.collected == nil {
+            if let console {
+                console.channel.report(.status(text, fraction: fraction))
+            } else if terminal.isCapable, state.collected == nil {
                 draw(&state)
             } else {
                 write(text, &state)
@@ -60,6 +65,7 @@ final class ProgressLine: Sendable {
     /// Shows `text` on a terminal, and otherwise prints the `changes` since the last call.
     func show(_ text: String, changes: [String]) {
         if terminal.isCapable, state.withLock({ $0.collected == nil }) { return show(text) }
+        console?.channel.report(.status(SafeText(sanitizing: text), fraction: nil))
         state.withLock { state in
             state.status = SafeText(sanitizing: text)
             if isQuiet { return }
@@ -82,7 +88,7 @@ final class ProgressLine: Sendable {
     func warn(_ text: String) {
         state.withLock { state in
             clear(&state)
-            write(SafeText(sanitizing: text), &state)
+            write(SafeText(sanitizing: text), &state, isWarning: true)
         }
     }
 
@@ -102,8 +108,10 @@ final class ProgressLine: Sendable {
         state.isDrawn = false
     }
 
-    private func write(_ line: SafeText, _ state: inout State) {
-        if state.collected?.append(line) == nil {
+    private func write(_ line: SafeText, _ state: inout State, isWarning: Bool = false) {
+        if let console {
+            console.channel.report(.line(line, isWarning: isWarning))
+        } else if state.collected?.append(line) == nil {
             StandardOutput.writeError(TerminalText(line) + "\n")
         }
     }

@@ -42,9 +42,12 @@ struct ScriptRun {
         signal(SIGPIPE, SIG_IGN)
         let outcome = try await withThrowingTaskGroup(of: Outcome?.self) { group in
             group.addTask { .ended(try await open(work)) }
-            group.addTask {
-                await Termination.wait()
-                return Task.isCancelled ? nil : .interrupted
+            // A console handles signals itself, and cancels this task.
+            if HostingConsole.current == nil {
+                group.addTask {
+                    await Termination.wait()
+                    return Task.isCancelled ? nil : .interrupted
+                }
             }
             if let timeout {
                 group.addTask {
@@ -63,6 +66,10 @@ struct ScriptRun {
     private func open(
         _ work: @Sendable (any ClusterSession) async throws -> CommandEnd
     ) async throws -> CommandEnd {
+        if let console = HostingConsole.current {
+            try target.requireNone()
+            return try await work(console.session)
+        }
         let session: any ClusterSession
         do {
             session = try await target.open(progress, needsState: needsState)
@@ -108,6 +115,7 @@ struct ScriptRun {
         let last = progress.last.isEmpty ? "" : " (\(progress.last))"
         let rest = onlyReads ? "" : ". The cluster continues to apply any changes already sent."
         progress.warn("skep: \(message)\(last)\(rest)")
+        guard HostingConsole.current == nil else { return }
         let code = Self.end(of: outcome).rawValue
         // Force an exit, so that an unresponsive engine cannot block the shutdown.
         Task.detached { [shutdownTime] in

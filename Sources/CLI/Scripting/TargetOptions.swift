@@ -51,6 +51,14 @@ struct TargetOptions: ParsableArguments {
         }
     }
 
+    /// - Throws: an error if an option is set, which a console would have to ignore.
+    func requireNone() throws {
+        guard host ?? context ?? cluster.statePath != nil || readOnly.isSet else { return }
+        throw Failure(
+            "a command in the console applies to its tab's cluster. Remove --host, --context, --state and --read-only."
+        )
+    }
+
     /// Connects to an engine, or runs the cluster from `--state` in this process.
     ///
     /// - Throws: an error with a user-facing message if the cluster cannot be opened.

@@ -35,6 +35,12 @@ package protocol ConsoleEnvironment: Sendable {
         report: @escaping @Sendable ([SafeText]) -> Void
     ) async -> Int32
 
+    /// Runs a skep subcommand on this console's cluster, and returns its exit code.
+    func runSubcommand(_ arguments: [String], on channel: SubcommandChannel) async -> Int32
+
+    /// Returns the files that complete a word. A directory ends with a slash.
+    func paths(startingWith word: String) -> [String]
+
     /// Reads stack files and compares them with the cluster.
     func planStack(
         _ call: StackCall,
@@ -134,6 +140,9 @@ extension ConsoleEnvironment {
         EngineError(status: 501, message: "lessons are only available in skep learn")
     }
 
+    package func runSubcommand(_ arguments: [String], on channel: SubcommandChannel) async -> Int32
+    { 1 }
+    package func paths(startingWith word: String) -> [String] { [] }
     package func lessons() async -> [LessonEntry] { [] }
 
     package func browse(_ address: String) {}

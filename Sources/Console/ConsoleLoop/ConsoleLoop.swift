@@ -103,6 +103,9 @@ extension ConsoleLoop {
     ) {
         let tabs = sessions.tabs
         if let own = sessions.watcher, let address = tabs.address { own.viewed(address) }
+        if let own = sessions.watcher, let presentation = tabs.presentation {
+            own.presented(presentation)
+        }
         let grid = view(tabs, size: screen.size, keeping: &drawn)
         screen.show(grid)
         screen.show(title: tabs.windowTitle)

@@ -144,6 +144,13 @@ struct EffectRunner {
                     report: report
                 )
             }
+        case .runSubcommand(let call, let id): start(call, as: id)
+        case .inputToSubcommand(let id, let input): works[id]?.channel?.receive(input)
+        case .listPaths(let word):
+            beside(&group) { $0.inbox.post(.paths(word, $0.environment.paths(startingWith: word))) }
+        case .loadPastEvents(let end): beside(&group) { await $0.loadPastEvents(until: end) }
+        case .saveReport(let request, let destination):
+            beside(&group) { await $0.save(request, to: destination) }
         case .stopWork(let id, let awaitsStep): works[id]?.stop(awaitsStep: awaitsStep)
 
         case .perform(let command, let id):

@@ -10,11 +10,13 @@ import Synchronization
 struct RunningOperation {
     let task: Task<Void, Never>
     let request: StopRequest
+    /// Set for a subcommand, which cleans up when its task is canceled.
+    var channel: SubcommandChannel?
 
     /// Stops after the current step, optionally without waiting for that step's response.
     func stop(awaitsStep: Bool) {
         request.raise()
-        if !awaitsStep { task.cancel() }
+        if !awaitsStep || channel != nil { task.cancel() }
     }
 }
 

@@ -79,6 +79,9 @@ package protocol ClusterSession: Sendable {
     /// Returns the response to `GET /swarm` as indented JSON, or `nil` if it is unavailable.
     func swarmJSON() async -> String?
 
+    /// Returns the events that the engine still keeps, oldest first.
+    func pastEvents(since start: WallTime) async -> [PastEngineEvent]
+
     /// Returns the embedded DNS server's response to a query from a task's container.
     ///
     /// - Throws: an error if the container does not exist or this cluster does not support DNS
@@ -195,6 +198,8 @@ extension ClusterSession {
     }
 
     package func swarmJSON() async -> String? { nil }
+
+    package func pastEvents(since start: WallTime) async -> [PastEngineEvent] { [] }
 
     package func changeSpec(
         of reference: ObjectReference,

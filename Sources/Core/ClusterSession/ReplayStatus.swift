@@ -32,6 +32,8 @@ package struct ReplayStatus: Hashable, Sendable {
     package var typed: String
     /// The address of the screen that was open at this position, or empty if none was recorded.
     package var view: String
+    /// The presenter bar at this position, or `nil` in a recording of an earlier release.
+    package var presentation: Presentation?
 
     package init(
         name: String,

@@ -1,4 +1,6 @@
-import Basics
+import SwarmModel
+package import Basics
+package import ClusterSession
 
 // The events that trigger reads.
 extension EngineSession {
@@ -30,6 +32,32 @@ extension EngineSession {
             }
             guard !Task.isCancelled, (try? await Task.sleep(for: pause)) != nil else { return }
             pause = min(pause * 2, .seconds(5))
+        }
+    }
+
+    /// - Source: an engine keeps its last 256 events (moby: daemon/events/events.go).
+    package func pastEvents(since start: WallTime) async -> [PastEngineEvent] {
+        let query = [
+            EngineRequest.filters(["type": ["node", "service"]]),
+            (name: "since", value: EngineRequest.seconds(max(1, start.nanoseconds))),
+            (name: "until", value: EngineRequest.seconds(clock.time(at: .now).nanoseconds)),
+        ]
+        // A socket proxy can deny the events, and the other sources still show the past.
+        let bytes = try? await verifiedResponse(to: EngineRequest(.get, "/events", query: query))
+        return (bytes ?? []).split(separator: UInt8(ascii: "\n")).compactMap { line in
+            guard let event = try? JSONValue(bytes: Array(line)),
+                let time = event["timeNano"]?.integer, time > 0
+            else { return nil }
+            let attributes = (event["Actor"]?["Attributes"]?.members ?? []).map {
+                ($0.key, $0.value.text ?? "")
+            }
+            return PastEngineEvent(
+                type: event["Type"]?.text ?? "",
+                action: event["Action"]?.text ?? "",
+                id: event["Actor"]?["ID"]?.text ?? "",
+                attributes: Dictionary(attributes) { $1 },
+                time: WallTime(nanoseconds: time)
+            )
         }
     }
 

@@ -1,3 +1,4 @@
+import StackDeployment
 package import Basics
 import ClusterSession
 import EngineClient
@@ -46,6 +47,11 @@ extension NodeEngines {
                 report(.network(.success(try await check(call))))
             } catch {
                 report(.network(.failure(error)))
+            }
+        case .inventory(let nodes):
+            await nodes.forEachAtOnce(atMost: 8) { node in
+                let inventory = try? await self.answeringEngine(of: node).inventory(of: node)
+                if !Task.isCancelled { report(.inventory(node, inventory)) }
             }
         case .managers: report(.managers(await surveyManagers()))
         case .shell: break

@@ -1,3 +1,4 @@
+package import ClusterSession
 package import Basics
 package import Operations
 package import SwarmModel
@@ -30,6 +31,8 @@ package enum NodeCall: Hashable, Sendable {
     case network(NetworkCall)
     /// Asks each manager for its state, which works without a quorum.
     case managers
+    /// Lists the volumes and standalone containers of each node.
+    case inventory([NodeID])
 }
 
 /// A complete or partial response to a ``NodeCall``.
@@ -44,6 +47,8 @@ package enum NodeReply: Sendable {
     case probe(Result<ProbeLog, EngineError>)
     case network(Result<NetworkReport, EngineError>)
     case managers(RecoveryPlan)
+    /// The objects of a node, or `nil` if its engine is unreachable.
+    case inventory(NodeID, NodeInventory?)
 }
 
 /// Identifies a ``NodeCall`` so that its responses can be matched to it.

@@ -26,4 +26,12 @@ struct CompletionTests {
         let model = ConsoleDriver().model
         #expect(Completion(line: "create config s", model: model).candidates.isEmpty)
     }
+
+    @Test func `completes a file name from the directory's entries`() {
+        var driver = ConsoleDriver()
+        driver.type(":restore sw<tab>")
+        #expect(driver.takeEffects() == [.listPaths("sw")])
+        driver.send(.paths("sw", ["swarm.tar"]))
+        #expect(driver.text.contains(":restore swarm.tar"))
+    }
 }

@@ -35,9 +35,9 @@ struct ActionRegistryTests {
         }
     }
 
-    @Test func `every action that changes the cluster has a Docker equivalent`() {
+    @Test func `every action that changes the cluster has an equivalent shell command`() {
         for action in ActionRegistry.all where action.risk != .none {
-            #expect(action.docker.hasPrefix("docker "), "\(action.id)")
+            #expect(["docker ", "skep "].contains(where: action.docker.hasPrefix), "\(action.id)")
         }
         let changing = ActionRegistry.all.filter { $0.risk != .none }.map(\.id)
         #expect(changing.contains("node.drain") && changing.contains("stack.remove"))
@@ -120,5 +120,15 @@ struct ActionRegistryTests {
         }
         let text = try String(contentsOf: page, encoding: .utf8)
         #expect(text == KeyDocs.markdown, "write it anew with SKEP_GOLDEN=write")
+    }
+
+    @Test(arguments: ["dashboard", "services", "nodes", "stacks", "tasks", "events"])
+    func `the help fits one screen`(screen: String) {
+        var driver = ConsoleDriver(size: Size(columns: 80, rows: 24))
+        driver.command(screen)
+        driver.type("?")
+        let first = driver.text
+        driver.type("G")
+        #expect(first.contains("Keys on this screen") && driver.text == first)
     }
 }

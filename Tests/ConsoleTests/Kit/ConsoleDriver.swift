@@ -67,7 +67,9 @@ struct ConsoleDriver {
         defer { effects = [] }
         return effects.filter {
             switch $0 {
-            case .openLogs, .closeLogs, .askNodes(.storage(.list), _): false
+            case .openLogs, .closeLogs, .askNodes(.storage(.list), _), .askNodes(.inventory, _),
+                .loadPastEvents:
+                false
             default: true
             }
         }

@@ -100,4 +100,35 @@ struct RolloutChartTests {
         for slot in [1, 2, 2] { builder.task(web, slot: slot, on: node) }
         #expect(ConsoleDriver(builder).text.contains("2/2 +1"))
     }
+
+    @Test(arguments: 1...12)
+    func `the graph equals the running tasks at every moment of a generated update`(seed: Int)
+        throws
+    {
+        var random = SeededRandom(seed: UInt64(seed))
+        var live = try LiveCluster()
+        let replicas = UInt64.random(in: 2...8, using: &random)
+        let id = try live.create("web", replicas: replicas, image: "myapp:v1") {
+            $0.update = UpdateConfig(parallelism: .random(in: 1...3, using: &random))
+            $0.update?.order = Bool.random(using: &random) ? .startFirst : .stopFirst
+            $0.update?.failureAction = .rollback
+        }
+        live.run(.seconds(20))
+        try live.update("web") {
+            $0.task.container.image = seed % 3 == 0 ? "myapp:v2" : "myapp:crash"
+        }
+        var samples: [(moment: Moment, ready: Int)] = []
+        repeat {
+            live.run(.milliseconds(700))
+            samples.append(
+                (live.world.now, live.store.tasks(of: id).count { $0.state == .running })
+            )
+        } while try live.service("web").updateStatus?.state.isActive != false && samples.count < 500
+        let history = try #require(live.driver.model.rollouts.histories[id])
+        let drawn = samples.dropLast().map {
+            history.lowest(between: [$0.moment, $0.moment])[0].total
+        }
+        #expect(drawn == samples.dropLast().map(\.ready))
+        #expect(history.latest.total == samples.last?.ready)
+    }
 }

@@ -1,3 +1,4 @@
+package import Reports
 package import Basics
 package import ClusterSession
 package import NodeCalls
@@ -78,6 +79,17 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case stopDocker(OperationID)
     /// Stop a multi-step operation, with or without waiting for its current step.
     case stopWork(OperationID, awaitsStep: Bool)
+    /// Run a skep subcommand and report with ``ConsoleMessage/subcommand(_:_:)``.
+    ///
+    /// ``stopWork(_:awaitsStep:)`` interrupts it.
+    case runSubcommand(SubcommandCall, OperationID)
+    case inputToSubcommand(OperationID, SubcommandInput)
+    /// List the files that complete a word and reply with ``ConsoleMessage/paths(_:_:)``.
+    case listPaths(String)
+    /// Rebuild the events before a time and reply with ``ConsoleMessage/pastEvents(_:)``.
+    case loadPastEvents(until: Moment)
+    /// Write an incident report and reply with ``ConsoleMessage/saved(_:)``.
+    case saveReport(IncidentReport.Request, destination: SaveDestination)
     /// Perform a lesson request and reply with ``LessonMessage/carriedOut(_:rejection:)``.
     case lesson(LessonRequest)
     /// Load the list of lessons and reply with ``LessonMessage/listed(_:)``.

@@ -42,7 +42,8 @@ extension ConsoleModel {
         StorageFeature.self, UsageFeature.self, ForecastFeature.self, PostMortemFeature.self,
         ForwardFeature.self, NetworkFeature.self, PluginFeature.self, PromptFeature.self,
         PresenterFeature.self, ReplayFeature.self, TypingFeature.self, CanaryFeature.self,
-        ProbeFeature.self, DiagnosticsFeature.self,
+        ProbeFeature.self, DiagnosticsFeature.self, SubcommandFeature.self, ClaimFeature.self,
+        IncidentFeature.self, InventoryFeature.self,
     ]
 
     /// Sends an event to every feature, and returns their effects.

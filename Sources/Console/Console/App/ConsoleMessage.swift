@@ -4,7 +4,7 @@ package import ClusterSession
 package import DockerCommands
 package import Localization
 package import NodeCalls
-import Reports
+package import Reports
 package import SwarmModel
 
 /// An event that the console must process.
@@ -43,6 +43,11 @@ package indirect enum ConsoleMessage: Sendable {
     /// A full or partial result of a ``ConsoleEffect/askNodes(_:_:)``.
     case nodes(NodeCallID, NodeReply)
     case lesson(LessonMessage)
+    case subcommand(OperationID, SubcommandReport)
+    /// The files that complete a word at the prompt.
+    case paths(String, [String])
+    /// The events before the first snapshot, oldest first.
+    case pastEvents([ClusterEvent])
     /// New output from a plugin, and its exit code once it exits.
     case pluginOutput(OperationID, [SafeText], status: Int32?)
     /// New output from a docker command line, and its exit code once it exits.

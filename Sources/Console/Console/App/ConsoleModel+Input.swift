@@ -102,17 +102,6 @@ extension ConsoleModel {
         }
     }
 
-    mutating func quit(isMeant: Bool = false) -> [ConsoleEffect] {
-        let count = operations.inFlight + (background.isActive ? 1 : 0)
-        if count > 0, !isMeant, !asksToQuit {
-            asksToQuit = true
-            let message = Amount.count(count, "operation")
-            toast("\(message) in progress: press ^c again to quit anyway", .warning)
-            return []
-        }
-        return [.quit]
-    }
-
     // MARK: - Menu
 
     mutating func openMenu() { layer = .menu(Menu()) }

@@ -86,6 +86,7 @@ extension ConsoleModel {
             guard case .text(var page) = pages.top.body, page.cursor != nil else { break }
             page.moveCursor(to: index, height: layout.textHeight)
             pages.top.body = .text(page)
+            if page.rows != nil { refreshText() }
             return isDouble ? handle(.key(.enter)) : []
         case .heading(let column): sort(by: column)
         case .hint(let id):

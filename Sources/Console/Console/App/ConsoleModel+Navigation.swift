@@ -147,6 +147,12 @@ extension ConsoleModel {
         case .logs: moveInLogs(movement)
         case .text(var text):
             let height = layout.textHeight
+            if let rows = text.rows {
+                text.move(movement, among: rows, height: height)
+                pages.top.body = .text(text)
+                refreshText()
+                break
+            }
             let from = text.cursor ?? text.top
             let target = movement.target(from: from, count: text.lines.count, height: height)
             if text.cursor == nil {
@@ -212,12 +218,15 @@ extension TextPage.Content {
         case .access: .access
         case .forwards: .forwards
         case .storage: .disks
+        case .releases: .releases
+        case .maintenance: .maintenance
+        case .subcommand: .subcommand
         }
     }
 
     var reference: ObjectReference? {
         switch self {
-        case .describe(let reference), .json(let reference): reference
+        case .describe(let reference), .json(let reference), .releases(let reference): reference
         case .why(let question):
             switch question {
             case .task(let id): .task(id)
@@ -226,7 +235,8 @@ extension TextPage.Content {
         case .safeDrain(let id), .access(.node(let id)): .node(id)
         case .help, .operations, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey,
             .swarm, .events, .aliases, .messages, .docker, .plugin, .whatIf, .raw, .rebalance,
-            .checks, .diagnostics, .forwards, .lessons, .access, .storage(.pull), .storage(.prune):
+            .checks, .diagnostics, .forwards, .lessons, .access, .storage(.pull), .storage(.prune),
+            .maintenance, .subcommand:
             nil
         case .storage(.disks(let node)): node.map { .node($0) }
         }

@@ -93,6 +93,9 @@ extension ConsoleModel {
         guard !clock.isPaused, clock.speed > 0 else { return nil }
         var ticks: [Duration] = []
         if clock.speed != 1 { ticks.append(.seconds(1)) }
+        // An update counts as stalled from this time on, without any change to the cluster.
+        let stalls = rollouts.trackers.values.compactMap(\.retriesUntil).map { $0 - clusterNow }
+        ticks += stalls.filter { $0 > .zero }.map { $0 / clock.speed }
         switch pages.top.body {
         case .table(let table): ticks += ageTicks(table, in: cluster).map { $0 / clock.speed }
         case .rollout(let page):

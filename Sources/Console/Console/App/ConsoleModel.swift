@@ -51,6 +51,8 @@ package struct ConsoleModel: Sendable {
     var origin = SafeText()
     var hasStarted = false
     var asksToQuit = false
+    /// The operations that depend on the other tabs, which quitting would also end.
+    var workInOtherTabs: [LocalizedText] = []
     /// The time at which a dialog was last confirmed.
     var acceptedAt: WallTime?
     private var nextStream = 1
@@ -63,6 +65,7 @@ package struct ConsoleModel: Sendable {
     var background = BackgroundFeature()
     var canaries = CanaryFeature()
     var probe = ProbeFeature()
+    var claims = ClaimFeature()
     var diagnostics = DiagnosticsFeature()
     var docker = DockerFeature()
     var drains = DrainFeature()
@@ -70,6 +73,7 @@ package struct ConsoleModel: Sendable {
     var forecasts = ForecastFeature()
     var forwards = ForwardFeature()
     var history = HistoryFeature()
+    var inventory = InventoryFeature()
     var lessons = LessonFeature()
     var logs = LogFeature()
     var networks = NetworkFeature()
@@ -82,6 +86,7 @@ package struct ConsoleModel: Sendable {
     var shells = ShellFeature()
     var stacks = StackFeature()
     var storage = StorageFeature()
+    var subcommands = SubcommandFeature()
     var typing = TypingFeature()
     var usage = UsageFeature()
     var warnings = WarningFeature()
@@ -140,7 +145,7 @@ package struct ConsoleModel: Sendable {
             toast("\(problem); the previous configuration remains in effect", .failure)
         // Each of these messages is for one feature.
         case .dockerAsks, .dockerOutput, .forecast, .lesson, .logLines, .nameAnswer, .nodes,
-            .placement, .pluginOutput, .stackPlan:
+            .placement, .pluginOutput, .stackPlan, .subcommand, .paths, .pastEvents:
             break
         }
         return []
@@ -191,7 +196,10 @@ package struct ConsoleModel: Sendable {
             isRebalancing: rebalances.last?.phase.isOver == false,
             isStorageAtWork: storage.memory.isAtWork,
             event: chosenEvent,
-            whyNotStopped: whyNotStopped
+            whyNotStopped: whyNotStopped,
+            claim: selectedClaim,
+            subcommand: shownSubcommand?.run,
+            board: shownBoard
         )
     }
 

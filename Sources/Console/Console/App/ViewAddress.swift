@@ -10,7 +10,7 @@ struct ViewAddress: Hashable, Sendable {
     ///
     /// An address without a view selects the object's row in its list.
     enum Part: String, Hashable, Sendable, CaseIterable {
-        case tasks, services, volumes, logs, rollout, describe, json, why
+        case tasks, services, volumes, logs, rollout, describe, json, why, releases
     }
 
     /// The addressed object's name and view.
@@ -30,6 +30,7 @@ struct ViewAddress: Hashable, Sendable {
     /// The pages that have no object, named by the commands that open them.
     static let pages = [
         "dashboard", "swarm", "events", "messages", "aliases", "ops", "help", "checks",
+        "maintenance",
     ]
     /// Maps each plural to its object kind.
     static let kinds = Dictionary(uniqueKeysWithValues: ViewCommands.kinds.map { ($0 + "s", $0) })
@@ -116,6 +117,8 @@ extension ConsoleModel {
         case .json(let reference): address(of: reference, .json)
         case .why(.task(let id)): address(of: .task(id), .why)
         case .why(.next(let id)): address(of: .service(id), .why)
+        case .releases(let subject): address(of: subject, .releases)
+        case .maintenance: ViewAddress("maintenance")
         case .swarm: ViewAddress("swarm")
         case .events: ViewAddress("events")
         case .messages: ViewAddress("messages")
@@ -207,6 +210,7 @@ extension ConsoleModel {
         case (.logs, .stack): return openLogs(.merged([reference]))
         case (.rollout, .service(let id)): return openRollout(id)
         case (.rollout, .stack): return openRollout(of: reference)
+        case (.releases, .service), (.releases, .stack): return openText(.releases(reference))
         case (.describe, _): return openText(.describe(reference))
         case (.json, _): return openText(.json(reference))
         case (.why, .service(let id)): return openText(.why(.next(id)))

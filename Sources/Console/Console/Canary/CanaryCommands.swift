@@ -29,7 +29,7 @@ enum CanaryCommands {
         }
     ]
 
-    /// Runs `:rollout promote NAME` or `:rollout abort NAME`.
+    /// Runs `:rollout VERB NAME`.
     static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(CommandRejection)
         -> [ConsoleEffect]
     {
@@ -38,35 +38,65 @@ enum CanaryCommands {
             if let stack = resolver.stackIfAny(name) { stack } else {
                 ObjectReference.service(try resolver.service(name).id)
             }
-        switch call.word(0) {
+        switch call.arguments.count == 2 || call.word(0) == "undo" ? call.word(0) : "" {
+        case "history", "undo": return try ReleaseCommands.run(call, on: subject, in: &model)
         case "promote":
             return try model.ask(
                 .promote(subject, isFull: call.flags.contains("--full")),
                 call: call
             )
         case "abort": return try model.ask(.abort(subject), call: call)
-        default: throw CommandRejection("usage: rollout [promote|abort] SERVICE|STACK")
+        default: throw CommandRejection("usage: rollout [history|undo|promote|abort] SERVICE|STACK")
         }
     }
 
-    static let actions: [Action] = [
-        action(
-            "rollout.promote",
-            "Promote the canary to its next step",
-            hint: "promote",
-            key: "P",
-            docker: "docker service update --update-parallelism N SERVICE"
-        ) {
-            .promote($0, isFull: false)
-        },
-        action(
-            "rollout.abort",
-            "Abort the canary or the unfinished deployment",
-            hint: "abort",
-            key: "A",
-            docker: "docker service rollback SERVICE"
-        ) { .abort($0) },
-    ]
+    static let actions: [Action] =
+        steps(["rollout.promote", "rollout.abort"], keys: ["P", "A"], in: [.rollout])
+        // In a table, P and A sort the rows.
+        + steps(["table.promote", "table.abort"], keys: ["+", "X"], in: [.services, .stacks]) + [
+            Action(
+                "service.canary",
+                "Release an image as a canary",
+                hint: "canary",
+                keys: [.character("a")],
+                in: [.service],
+                risk: .change,
+                docker: "skep deploy --canary 1",
+                isForOne: true,
+                rejection: { $0.service?.canaryRejection },
+                perform: { model in
+                    model.situation.service.map { model.ask(.canary($0.id, RolloutOptions())) }
+                        ?? []
+                }
+            )
+        ]
+
+    private static func steps(_ ids: [String], keys: [Character], in contexts: [KeyGroup])
+        -> [Action]
+    {
+        [
+            action(
+                ids[0],
+                "Promote the canary to its next step",
+                hint: "promote",
+                key: keys[0],
+                in: contexts,
+                docker: "skep rollout promote NAME"
+            ) {
+                .promote($0, isFull: false)
+            },
+            action(
+                ids[1],
+                "Abort the canary or the unfinished deployment",
+                hint: "abort",
+                key: keys[1],
+                in: contexts,
+                docker: "skep rollout abort NAME"
+            ) {
+                .abort($0)
+            },
+        ]
+    }
 
     static func bake(_ text: String) throws(CommandRejection) -> Duration {
         guard let bake = GoDuration.parse(text), bake >= .zero else {
@@ -80,6 +110,7 @@ enum CanaryCommands {
         _ title: LocalizedText,
         hint: LocalizedText,
         key: Character,
+        in contexts: [KeyGroup],
         docker: String,
         _ change: @escaping @Sendable (ObjectReference) -> Change
     ) -> Action {
@@ -88,9 +119,10 @@ enum CanaryCommands {
             title,
             hint: hint,
             keys: [.character(key)],
-            in: [.rollout],
+            in: contexts,
             risk: .change,
             docker: docker,
+            isForOne: true,
             rejection: { $0.hasUnfinishedRelease ? nil : "no canary is in progress" },
             perform: { model in model.selection.map { model.ask(change($0)) } ?? [] }
         )

@@ -17,8 +17,7 @@ extension DialogBuilder {
     /// A canary of the same tag could turn out to be the same release, with nothing to abort.
     func offersCanary(of service: Service, image: String) -> Bool {
         let (old, new) = (ImageReference(service.spec.task.container.image), ImageReference(image))
-        return !service.spec.mode.isJob && service.spec.marker == nil
-            && !service.spec.isPausedByOperator
+        return service.canaryRejection == nil
             && (old?.tagged != new?.tagged || new?.digest != nil && old?.digest != new?.digest)
     }
 
@@ -40,18 +39,15 @@ extension DialogBuilder {
             contents.rejection = LocalizedText(named: error.description)
             return contents
         }
-        guard let plan, !service.spec.mode.isJob, service.spec.marker == nil,
-            !service.spec.isPausedByOperator
-        else {
-            contents.rejection =
-                "a canary needs a step below 100%, and a service that is not a job or in another operation"
+        guard let plan, service.canaryRejection == nil else {
+            contents.rejection = service.canaryRejection ?? "a canary needs a step below 100%"
             return contents
         }
         guard ImageReference(input) != nil, offersCanary(of: service, image: input) else {
             contents.fieldError = "enter an image other than the current one"
             return contents
         }
-        var spec = service.spec
+        var spec = service.userSpec
         spec.task.container.image = input
         let command = service.updating(
             to: spec.startingCanary(
@@ -154,5 +150,23 @@ extension DialogBuilder {
         if !progress.jobs.isEmpty { contents.warn(progress.jobsText) }
         contents.action = .undoDeployment(record.stack)
         return contents
+    }
+}
+
+extension Service {
+    /// Why a canary of the service cannot start now, or `nil` if it can.
+    var canaryRejection: LocalizedText? {
+        if spec.mode.isJob { return "a job cannot have a canary" }
+        switch spec.marker?.kind {
+        case .canary: return "the service already has a canary; promote or abort it first"
+        case .pause: return "the update is paused; resume it or roll it back first"
+        case .rollback: return "a rollback is in progress; wait until it is complete"
+        case .drain, .rebalance, .maintenance, .volume, .restore:
+            return "another operation holds the service; see :operations"
+        // A canary takes over the supervision of an unfinished update.
+        case .supervise, nil:
+            return spec.isPausedByOperator
+                ? "the update is paused; resume it or roll it back first" : nil
+        }
     }
 }

@@ -27,6 +27,9 @@ struct Command: Sendable {
         case cluster
         /// A column of the current table.
         case column
+        case file
+        /// The name of an unfinished operation.
+        case operation
         case arguments([String])
         case text
     }
@@ -64,6 +67,8 @@ struct Command: Sendable {
     let counts: ClosedRange<Int>
     /// Whether the name may be followed by `!`.
     let takesForce: Bool
+    /// Whether an abbreviation that was unique in an earlier release keeps its meaning.
+    let yieldsPrefixes: Bool
     let run: @Sendable (inout ConsoleModel, Call) throws(CommandRejection) -> [ConsoleEffect]
 
     init(
@@ -75,6 +80,7 @@ struct Command: Sendable {
         flags: [String] = [],
         counts: ClosedRange<Int> = 0...0,
         takesForce: Bool = false,
+        yieldsPrefixes: Bool = false,
         run:
             @escaping @Sendable (inout ConsoleModel, Call) throws(CommandRejection) ->
             [ConsoleEffect]
@@ -88,6 +94,7 @@ struct Command: Sendable {
         self.flags = flags
         self.counts = counts
         self.takesForce = takesForce
+        self.yieldsPrefixes = yieldsPrefixes
         self.run = run
     }
 }
@@ -111,6 +118,7 @@ enum CommandRegistry {
         + CreateCommands.all + EditCommands.all + TaskCommands.all + PictureCommands.all
         + TabCommands.all + TimeCommands.all + DeployCommands.all + DockerLineCommands.all
         + SettingsCommands.all + LessonCommands.all
+        + [MaintenanceCommands.command, IncidentFeature.command] + SubcommandCommands.all
         + ConsoleCommands.all
 
     /// Finds a command by name, alias or unique prefix.
@@ -127,7 +135,10 @@ enum CommandRegistry {
         if let exact = all.first(where: { $0.name == word || $0.aliases.contains(word) }) {
             return exact
         }
-        let found = all.filter { $0.name.hasPrefix(word) }
+        var found = all.filter { $0.name.hasPrefix(word) }
+        if found.count(where: { !$0.yieldsPrefixes }) == 1 {
+            found.removeAll(where: \.yieldsPrefixes)
+        }
         guard let first = found.first else {
             throw CommandRejection("unknown command \(word); press ^a to list all commands")
         }

@@ -11,6 +11,11 @@ enum CommandArguments {
 
     static func hasUnclosedQuote(_ line: String) -> Bool { read(line).isQuoteOpen }
 
+    /// The word that is being typed at the end of a line.
+    static func lastWord(of line: String) -> String {
+        line.hasSuffix(" ") && !hasUnclosedQuote(line) ? "" : split(line).last ?? ""
+    }
+
     /// Quotes a word so that ``split(_:)`` returns it unchanged.
     static func quoted(_ word: String) -> String {
         let scalars = word.unicodeScalars

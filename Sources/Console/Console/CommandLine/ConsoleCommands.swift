@@ -36,10 +36,17 @@ enum ConsoleCommands {
         Command(
             "save [FILE]",
             "save this view as text, or as a picture (.svg, .html); save! overwrites a file",
-            arguments: [.text],
+            arguments: [.file],
             counts: 0...1,
             takesForce: true
         ) { model, call in model.save(to: call.destination(0, or: model.savedName)) },
-        Command("q", "quit", aliases: ["quit", "exit"]) { model, _ in model.quit(isMeant: true) },
+        Command(
+            "q",
+            "quit; q! does not ask about operations in progress",
+            aliases: ["quit", "exit"],
+            takesForce: true
+        ) { model, call in
+            call.isForced ? [.quit] : model.quit(isMeant: true)
+        },
     ]
 }

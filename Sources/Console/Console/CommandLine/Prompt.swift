@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import DockerCommands
@@ -48,6 +49,9 @@ struct Prompt: Sendable {
 
     var isAtEnd: Bool { editor.cursor == editor.text.count }
 
+    /// Whether Tab steps through the candidates of an earlier Tab.
+    var isCycling: Bool { candidateIndex != nil && candidates.count > 1 }
+
     mutating func edited() {
         error = nil
         candidates = []
@@ -80,7 +84,11 @@ struct Prompt: Sendable {
     private mutating func replaceWord(with word: String) {
         let head = String(editor.text.prefix(editor.cursor))
         let tail = String(editor.text.dropFirst(editor.cursor))
-        let kept = head.lastIndex(of: " ").map { String(head[...$0]) } ?? ""
+        // A quoted file name can contain spaces.
+        let start = head.indices.last {
+            head[$0] == " " && !CommandArguments.hasUnclosedQuote(String(head[..<$0]))
+        }
+        let kept = start.map { String(head[...$0]) } ?? ""
         editor = LineEditor(kept + word + tail)
     }
 
@@ -100,11 +108,15 @@ struct Completion: Sendable {
     /// Whether a completion finishes the word, so a space can follow.
     var endsWord = true
 
+    /// Whether the word is a file name, whose candidates only the environment knows.
+    private(set) var isPath = false
+
     private static let limit = 200
 
     init(line: String, model: ConsoleModel) {
         if line.hasPrefix("docker ") {
             self = .ofDocker(line, model: model)
+            isPath = Self.isPath(CommandArguments.split(line) + (line.hasSuffix(" ") ? [""] : []))
             return
         }
         var choices = CommandArguments.split(line)
@@ -116,6 +128,31 @@ struct Completion: Sendable {
             ? (CommandRegistry.all.map(\.name) + model.settings.aliases.map(\.name)).sorted()
             : Self.candidates(after: choices, model: model)
         candidates = Array(all.filter { $0.hasPrefix(word) }.prefix(Self.limit))
+        isPath = choices.count > 1 && Self.isPath(choices)
+    }
+
+    init(paths: [String], word: String) {
+        let safe = paths.filter { $0 == $0.safe.string }
+        self.init(
+            word: word,
+            candidates: safe.map(CommandArguments.quoted),
+            endsWord: safe.first?.hasSuffix("/") != true
+        )
+    }
+
+    private static func isPath(_ typed: [String]) -> Bool {
+        guard let word = typed.last, !word.hasPrefix("-") else { return false }
+        if ["./", "../", "/", "~/"].contains(where: { word.hasPrefix($0) }) { return true }
+        if ["-c", "--compose-file", "-o", "--output", "--env-file"].contains(typed.dropLast().last)
+        {
+            return true
+        }
+        guard let kinds = try? CommandRegistry.command(typed[0]).arguments, !kinds.isEmpty else {
+            return false
+        }
+        return kinds[
+            min(typed.dropFirst().dropLast().count { !$0.hasPrefix("--") }, kinds.count - 1)
+        ] == .file
     }
 
     private init(word: String, candidates: [String], endsWord: Bool) {
@@ -192,6 +229,7 @@ struct Completion: Sendable {
         word: String
     ) -> [String] {
         if case .arguments(let choices) = argument { return choices }
+        if argument == .operation { return model.claims.all.map(\.name) }
         if argument == .theme { return model.settings.themeNames }
         if argument == .cluster {
             return ["local", "demo", "default"] + model.settings.contexts
@@ -226,9 +264,9 @@ struct Completion: Sendable {
         case .network: store.networks.map(\.name)
         case .config: store.configs.map(\.name)
         case .secret: store.secrets.map(\.name)
-        case .volume: store.volumes.map { "\($0.name)@\(cluster.nodeName($0.node))" }
+        case .volume: cluster.volumes.map { "\($0.name)@\(cluster.nodeName($0.node))" }
         case .image: cluster.usage.images
-        case .arguments, .theme, .column, .text, .cluster: []
+        case .arguments, .theme, .column, .text, .cluster, .file, .operation: []
         }
     }
 

@@ -5,6 +5,18 @@ import SwarmModel
 /// The commands that were entered at the prompt.
 struct PromptFeature: ConsoleFeature {
     fileprivate(set) var lines: [String] = []
+
+    static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
+        // The user may have continued to type.
+        guard case .received(.paths(let word, let paths)) = event,
+            case .prompt(var prompt) = model.layer,
+            CommandArguments.lastWord(of: String(prompt.editor.text.prefix(prompt.editor.cursor)))
+                == word
+        else { return [] }
+        prompt.complete(Completion(paths: paths, word: word), backwards: false)
+        model.layer = .prompt(prompt)
+        return []
+    }
 }
 
 extension ConsoleModel {
@@ -42,7 +54,11 @@ extension ConsoleModel {
         switch (key, prompt.kind) {
         case (.tab, .command), (.backTab, .command):
             let head = String(prompt.editor.text.prefix(prompt.editor.cursor))
-            prompt.complete(Completion(line: head, model: self), backwards: key == .backTab)
+            let completion = Completion(line: head, model: self)
+            if completion.isPath, !prompt.isCycling {
+                return [.listPaths(CommandArguments.lastWord(of: head))]
+            }
+            prompt.complete(completion, backwards: key == .backTab)
         case (.up, .command): recall(1, &prompt)
         case (.down, .command): recall(-1, &prompt)
         default:

@@ -19,13 +19,16 @@ enum ViewCommands {
         list("configs", .configs, "docker config ls", aliases: ["config"]),
         list("secrets", .secrets, "docker secret ls", aliases: ["secret"]),
         Command(
-            "volumes [NODE]",
-            "list all volumes, or a node's volumes",
+            "volumes [NODE], volume move VOLUME [NODE]",
+            "list all volumes or a node's volumes, or move a volume with its service",
             aliases: ["volume"],
             docker: "docker volume ls",
-            arguments: [.node],
-            counts: 0...1
+            arguments: [.node, .volume, .node],
+            counts: 0...20
         ) { model, call throws(CommandRejection) in
+            if call.arguments.count > 1 {
+                return try SubcommandCommands.moveVolume(call, in: &model)
+            }
             guard let name = call.arguments.first else {
                 return model.openTable(.volumes(.all), fromRoot: true)
             }
@@ -54,14 +57,14 @@ enum ViewCommands {
             throw CommandRejection("no such service or node: \(name)")
         },
         Command(
-            "rollout [promote|abort] SERVICE|STACK",
-            "show the update progress by slot, or promote or abort a canary; --full finishes it",
+            "rollout [history|undo|promote|abort] SERVICE|STACK",
+            "show the update progress or the releases, roll back, or promote (--full: to the end) or abort a canary",
             docker: "docker service inspect --pretty SERVICE",
             arguments: [.serviceOrStack],
             flags: ["--full"],
-            counts: 1...2
+            counts: 1...4
         ) { model, call throws(CommandRejection) in
-            if call.arguments.count == 2 { return try CanaryCommands.run(call, in: &model) }
+            if call.arguments.count > 1 { return try CanaryCommands.run(call, in: &model) }
             let resolver = try model.resolver()
             if let stack = resolver.stackIfAny(call.word(0)) { return model.openRollout(of: stack) }
             let service = try resolver.service(call.word(0))
@@ -88,16 +91,17 @@ enum ViewCommands {
             return model.openText(.describe(reference))
         },
         Command(
-            "ops",
-            "show requested operations and their results",
-            aliases: ["operations", "history"]
-        ) {
-            model,
-            _ throws(CommandRejection) in
-            model.openText(.operations)
+            "ops [resume|cancel NAME]",
+            "list the unfinished operations of every skep, and this console's requests",
+            aliases: ["operations", "history"],
+            arguments: [.arguments(["cancel", "resume"]), .operation],
+            counts: 0...100
+        ) { model, call throws(CommandRejection) in
+            call.arguments.isEmpty
+                ? model.openText(.operations) : try ClaimCommands.run(call, in: &model)
         },
         Command("help", "list all keys and commands") { model, _ throws(CommandRejection) in
-            model.openHelp()
+            model.openHelp(.keysFirst)
             return []
         },
     ]

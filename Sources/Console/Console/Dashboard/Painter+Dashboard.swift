@@ -66,7 +66,9 @@ extension Painter {
     private mutating func drawEvents(_ dashboard: DashboardPage, in rect: Rect) {
         let events = model.shownEvents
         let isFocused = dashboard.focus == .events
-        let title: Line = [Span("events", .title), Span(" [\(events.count)]".safe, .text)]
+        let title: Line = [
+            Span("events", .title), Span(" [\(events.count)]".safe, .text), Span(" UTC".safe, .dim),
+        ]
         let pane = drawFrame(rect, title: title, isFocused: isFocused)
         let area = pane.inner
         if events.isEmpty {

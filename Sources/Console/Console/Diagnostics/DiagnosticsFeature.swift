@@ -54,12 +54,17 @@ struct DiagnosticsFeature: ConsoleFeature {
             return try open(.network, .network(request), in: &model)
         },
         Command(
-            "recover",
-            "ask each manager for its state, and list the ways to restore the quorum"
-        ) {
-            model,
-            _ throws(CommandRejection) in
-            try open(.managers, .managers, in: &model)
+            "recover [--force-new-cluster NODE]",
+            "ask each manager for its state, and list the ways to restore the quorum",
+            arguments: [.arguments(["--force-new-cluster"]), .node],
+            counts: 0...8
+        ) { model, call throws(CommandRejection) in
+            if call.arguments.isEmpty { return try open(.managers, .managers, in: &model) }
+            return try model.run(
+                SubcommandCall(["recover"] + call.arguments, title: "Recover the quorum"),
+                repairsQuorum: true,
+                call
+            )
         },
     ]
 
@@ -84,7 +89,12 @@ struct DiagnosticsFeature: ConsoleFeature {
         case .network(.success(let report)):
             NetworkText(report, store: cluster.store).lines(width: width)
         case .network(.failure(let error)): Line(error.message.safe, .bad).wrapped(toWidth: width)
-        case .managers(let plan): RecoveryText(plan, store: cluster.store).lines(width: width)
+        case .managers(let plan):
+            RecoveryText(plan, store: cluster.store).lines(width: width)
+                + (plan.isHealthy
+                    ? []
+                    : Line("In this console, type :recover instead of skep recover.", .accent)
+                        .wrapped(toWidth: width))
         default: [Line("connecting to the nodes …", .dim)]
         }
     }

@@ -67,6 +67,15 @@ indirect enum Change: Hashable, Sendable {
     case docker(DockerChange)
     /// A change to the images or volumes on the nodes' disks.
     case storage(StorageChange)
+    /// Drains each node in turn, and runs the command in the dialog's field.
+    case maintenance([NodeID])
+    case moveVolume(String, from: NodeID?)
+    /// Runs a subcommand that does not ask by itself. `lines` describe its effect, or its risks.
+    case subcommand(SubcommandCall, lines: [LocalizedText] = [], isRisky: Bool = false)
+    /// Answers the question of a running subcommand.
+    case answer(OperationID, SubcommandQuestion, title: LocalizedText, output: [Line])
+    /// Quits although these operations depend on the console.
+    case quit([LocalizedText])
     /// Rewinds the cluster to an earlier moment, undoing everything between then and `asked`.
     ///
     /// If `isForgotten` is set, the saved copy of the discarded history is deleted when the console
@@ -96,7 +105,8 @@ indirect enum Change: Hashable, Sendable {
         case .docker(let change): change.subject
         case .addNode, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .fault,
             .rotateToken,
-            .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage, .cleanup:
+            .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage, .cleanup,
+            .maintenance, .moveVolume, .subcommand, .answer, .quit:
             nil
         }
     }
@@ -106,7 +116,7 @@ indirect enum Change: Hashable, Sendable {
     /// Labels are a list that users add to, and replacing it would remove them all.
     var replacesInput: Bool {
         switch self {
-        case .scale, .image, .canary: true
+        case .scale, .image, .canary, .moveVolume: true
         case .flagged(let change, _): change.replacesInput
         default: false
         }
@@ -130,8 +140,17 @@ indirect enum Change: Hashable, Sendable {
             .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels, .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .killContainer, .removeObject,
             .removeStack, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec,
-            .holdUpdate, .rotateData, .storage, .swarmRollback, .cleanup, .canary, .promote, .abort:
+            .holdUpdate, .rotateData, .storage, .swarmRollback, .cleanup, .canary, .promote, .abort,
+            .maintenance, .moveVolume, .subcommand, .answer, .quit:
             false
+        }
+    }
+
+    /// Whether the change also works while the cluster is unreachable or read-only.
+    var isLocal: Bool {
+        switch self {
+        case .answer, .quit: true
+        default: false
         }
     }
 
@@ -140,14 +159,17 @@ indirect enum Change: Hashable, Sendable {
     /// Changes made directly on a machine do not.
     var needsQuorum: Bool {
         switch self {
-        case .leave, .forceNewCluster, .unlock, .fault, .killContainer, .branch, .storage: false
+        case .leave, .forceNewCluster, .unlock, .fault, .killContainer, .branch, .storage, .answer,
+            .quit:
+            false
         case .docker(let change): change.needsQuorum
         case .availability, .safeDrain, .rebalance, .role, .nodeLabels, .removeNode, .addNode,
             .rotateToken, .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels,
             .forceUpdate,
             .resumeUpdate, .rollback, .removeService, .flagged, .removeObject, .removeStack,
             .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec, .holdUpdate,
-            .rotateData, .swarmRollback, .cleanup, .canary, .promote, .abort:
+            .rotateData, .swarmRollback, .cleanup, .canary, .promote, .abort, .maintenance,
+            .moveVolume, .subcommand:
             true
         }
     }
@@ -171,6 +193,15 @@ enum ConfirmedAction: Hashable, Sendable {
     case undoDeployment(String)
     case docker(DockerChange)
     case storage(StorageChange)
+    case subcommand(SubcommandCall)
+    case answer(OperationID, String)
+    case quit
+}
+
+/// A button that opens the dialog of another change instead.
+struct DialogOffer: Sendable {
+    let verb: LocalizedText
+    let change: Change
 }
 
 /// An alternative that a dialog offers next to its main action.
@@ -244,6 +275,8 @@ struct DialogContent: Sendable {
     var alternative: AlternativeAction?
     /// Whether a button leads to the dialog for ``Change/asCanary``.
     var offersCanary = false
+    /// The ways to keep the data that the change would leave behind.
+    var offers: [DialogOffer] = []
 
     init(title: LocalizedText, docker: QuotedCommand, verb: LocalizedText) {
         self.title = title

@@ -77,6 +77,9 @@ extension ConsoleModel {
         if dialog.focus == .canary, let canary = dialog.change?.asCanary {
             return ask(canary, input: dialog.field.text, origin: dialog.origin)
         }
+        if case .offer(let index) = dialog.focus {
+            return ask(dialog.contents.offers[index].change, origin: dialog.origin)
+        }
         if prefersSafeButton(in: dialog), !dialog.skipsForecast, !dialog.isUnread,
             shownForecast?.entry.isAsked == true
         {
@@ -94,7 +97,7 @@ extension ConsoleModel {
             return []
         }
         switch dialog.focus {
-        case .cancel, .canary:
+        case .cancel, .canary, .offer:
             layer = nil
             return []
         case .field, .accept: return accept(dialog)
@@ -156,7 +159,9 @@ extension ConsoleModel {
     /// Performs a dialog's action, unless changes are currently blocked or its input is incomplete.
     mutating func accept(_ dialog: Dialog) -> [ConsoleEffect] {
         let needsQuorum = dialog.parts.contains { $0.change.needsQuorum }
-        if let reason = situation.standstill(needsQuorum: needsQuorum) {
+        if dialog.change?.isLocal != true,
+            let reason = situation.standstill(needsQuorum: needsQuorum)
+        {
             return refuse(dialog, reason)
         }
         guard dialog.isReady else { return [] }
@@ -178,6 +183,9 @@ extension ConsoleModel {
             where spec.canary != nil && cluster?.store.service(id)?.spec.canary == nil:
                 start(part.contents.action, part, dialog) + showRollout(of: id)
             case .storage(let change)?: begin(change, origin: dialog.origin)
+            case .subcommand(let call)?: begin(call, origin: dialog.origin)
+            case .answer(let id, let text)?: send(.answer(text), to: id)
+            case .quit?: [.quit]
             case let action?: start(action, part, dialog)
             }
         }
@@ -335,7 +343,7 @@ extension ConfirmedAction {
         case .command(let command) where options != RequestOptions(): .send(command, options, id)
         case .command(let command): .perform(command, id)
         case .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage,
-            .undoDeployment:
+            .undoDeployment, .subcommand, .answer, .quit:
             nil
         case .removeStack(let name): .removeStack(name: name, id)
         case .takeBackStack(let operation): .takeBackStack(id, of: operation)

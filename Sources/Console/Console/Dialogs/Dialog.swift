@@ -48,6 +48,8 @@ struct Dialog: Sendable {
         /// The button for the alternative action.
         case alternative
         case canary
+        /// The button for one of ``DialogContent/offers``.
+        case offer(Int)
     }
 
     private(set) var parts: [DialogItem]
@@ -146,6 +148,7 @@ struct Dialog: Sendable {
         }
         let neededAcceptance = contents.needsAcceptance
         contents = DialogContent(merging: parts)
+        if case .offer(let index) = focus, index >= contents.offers.count { focus = .cancel }
         if isArmed, !isReady || contents.needsAcceptance && !neededAcceptance { focus = .cancel }
         if focus == .cancel, isReady, !hasField, !hasMoved, !contents.needsAcceptance {
             focus = .accept
@@ -218,6 +221,11 @@ struct Dialog: Sendable {
 
     /// The buttons that can be pressed, from left to right.
     private var buttons: [Focus] {
+        lessonButtons + (isReady ? contents.offers.indices.map(Focus.offer) : [])
+    }
+
+    /// The buttons that lesson files know, which count the presses of Tab.
+    private var lessonButtons: [Focus] {
         guard isReady else { return [.cancel] }
         return [.cancel, .accept] + (contents.alternative == nil ? [] : [.alternative])
             + (contents.offersCanary ? [.canary] : [])
@@ -240,7 +248,7 @@ struct Dialog: Sendable {
 
     /// Moves the focus in the order that lesson files rely on, which has the field before Cancel.
     mutating func moveLessonFocus(by step: Int) {
-        moveFocus(from: focus, by: step, in: (hasField ? [.field] : []) + buttons)
+        moveFocus(from: focus, by: step, in: (hasField ? [.field] : []) + lessonButtons)
     }
 
     private mutating func moveFocus(from start: Focus, by step: Int, in order: [Focus]) {

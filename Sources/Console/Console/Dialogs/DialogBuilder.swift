@@ -45,6 +45,7 @@ struct DialogBuilder {
         case .image(let id), .canary(let id, _):
             return store.service(id).map { RowReader.shortImage($0.spec.task.container.image) }
                 ?? ""
+        case .moveVolume(let volume, _): return suggestedTarget(of: volume)
         default: return ""
         }
     }
@@ -105,6 +106,13 @@ struct DialogBuilder {
         case .createNetwork(let name): createNetworkContents(name)
         case .docker(let change): dockerContents(change)
         case .storage(let change): storageContents(change)
+        case .maintenance(let nodes): maintenanceContents(nodes, input: input)
+        case .moveVolume(let volume, let source): moveContents(volume, from: source, input: input)
+        case .subcommand(let call, let lines, let isRisky):
+            subcommandContents(call, lines: lines, isRisky: isRisky)
+        case .answer(let id, let question, let title, let output):
+            answerContents(id, question, title: title, output: output, input: input)
+        case .quit(let work): quitContents(work)
         case .branch(let moment, let now, let isForgotten):
             branchContents(moment, now: now, isForgotten: isForgotten)
         }

@@ -68,8 +68,6 @@ extension Painter {
     }
 
     private mutating func drawButtons(_ dialog: Dialog, in rect: Rect) {
-        let ready: StyleRole =
-            dialog.contents.isDestructive || dialog.contents.needsAcceptance ? .bad : .ok
         var buttons: [(Dialog.Focus, LocalizedText)] = [
             (.cancel, "Cancel"), (.accept, dialog.contents.verb),
         ]
@@ -77,10 +75,12 @@ extension Painter {
             buttons.append((.alternative, alternative.verb))
         }
         if dialog.contents.offersCanary { buttons.append((.canary, "Canary")) }
+        buttons += dialog.contents.offers.enumerated().map { (.offer($0.offset), $0.element.verb) }
+        let gap = buttons.reduce(0) { $0 + $1.1.safe.width + 6 } - 2 > rect.columns ? 1 : 2
         let focus = dialog.highlighted
         var column = rect.column
         for (button, verb) in buttons {
-            let usual: StyleRole = button == .cancel ? .text : (dialog.isReady ? ready : .off)
+            let usual = style(of: button, in: dialog)
             let line = Line(
                 "[ \(verb.localized) ]".safe,
                 button == focus ? .cursor : usual,
@@ -88,11 +88,23 @@ extension Painter {
             )
             let area = Rect(row: rect.row, column: column, rows: 1, columns: line.width)
             hits.add(area.intersection(rect), .button(button))
-            column = grid.write(line, row: rect.row, column: column, in: rect) + 2
+            column = grid.write(line, row: rect.row, column: column, in: rect) + gap
         }
         let hint = advice(dialog).safe
         guard column + hint.width <= rect.endColumn else { return }
         grid.write(hint, row: rect.row, column: rect.endColumn - hint.width, slot: .dim, in: rect)
+    }
+
+    /// No button is green, because a forecast that shows its harm can arrive later.
+    private func style(of button: Dialog.Focus, in dialog: Dialog) -> StyleRole {
+        if button == .cancel { return .text }
+        guard dialog.isReady else { return .off }
+        guard button == .accept else { return .accent }
+        if dialog.contents.isDestructive || dialog.contents.needsAcceptance { return .bad }
+        let hasWarnings =
+            dialog.chosenAlternative == nil && model.shownForecast?.entry.warnings.isEmpty == false
+        return hasWarnings || dialog.avoided != nil || !dialog.contents.dangers.isEmpty
+            ? .warn : .accent
     }
 
     /// Draws the keys for the details and the docker command in the bottom border.
@@ -122,6 +134,7 @@ extension Painter {
         return switch dialog.focus {
         case .cancel: "Enter or Esc: cancel · Tab: next"
         case .canary: "Enter: plan a canary"
+        case .offer: "Enter: preview"
         case .field, .accept, .alternative: "Enter: \(verb) · Esc: cancel"
         }
     }

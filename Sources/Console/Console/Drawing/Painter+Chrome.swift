@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -12,6 +13,7 @@ struct HeaderContent: Equatable, Sendable {
     let look: ClusterLook
     let connection: ConnectionState
     let isReadOnly: Bool
+    let operations: Line
 }
 
 extension Painter {
@@ -28,7 +30,8 @@ extension Painter {
                     HeaderContent(
                         look: look,
                         connection: model.connection,
-                        isReadOnly: model.settings.isReadOnly
+                        isReadOnly: model.settings.isReadOnly,
+                        operations: operations
                     )
                 )
             } : nil
@@ -129,7 +132,7 @@ extension Painter {
         guard let cluster = known else { return [] }
         let total = cluster.nodeOrder.count
         let nodes: StyleRole = cluster.readyNodes == total ? .text : .bad
-        let (running, desired) = (cluster.runningTasks, cluster.store.taskTally.desired)
+        let (running, desired) = (cluster.runningReplicas, cluster.store.taskTally.desired)
         let cause = missing(in: cluster)
         let isExpected = cause.spans.allSatisfy { $0.slot == .progress }
         let tasks: StyleRole = running < desired ? (isExpected ? .progress : .warn) : .text
@@ -141,10 +144,23 @@ extension Painter {
         let parts: [Line] = [
             [Span("nodes ", .dim), Span("\(cluster.readyNodes)/\(total) ready", nodes)],
             [Span("tasks ", .dim), Span("\(running)/\(desired) running", tasks)],
-            cause,
+            operations, cause,
             [Span("services ", .dim), Span("\(cluster.serviceOrder.count)")],
         ]
         return caution + parts
+    }
+
+    /// The number of unfinished operations, after the command that lists them.
+    private var operations: Line {
+        let claims = model.claims.all
+        guard !claims.isEmpty else { return Line() }
+        return [
+            Span(":operations ".safe, .dim),
+            Span(
+                SafeText(claims.count),
+                claims.contains { $0.state == .interrupted } ? .warn : .progress
+            ),
+        ]
     }
 
     /// Names the cause of a shortfall in the counts: a node that is not ready, or else a service
@@ -160,7 +176,7 @@ extension Painter {
                 ? Line("\(name) is not ready", .bad)
                 : Line("\(name) and \(absent.count - 1) more are not ready", .bad)
         }
-        guard cluster.runningTasks < cluster.store.taskTally.desired else { return Line() }
+        guard cluster.runningReplicas < cluster.store.taskTally.desired else { return Line() }
         // Use only the precomputed task counts, because there may be thousands of services.
         var updating = Line()
         for id in cluster.serviceOrder {

@@ -102,7 +102,8 @@ extension Dialog {
 extension DialogItem {
     fileprivate func forecastPlan(in cluster: ClusterState) -> ForecastPlan? {
         switch contents.action?.byKey {
-        case nil: return nil
+        // A subcommand makes its own forecast.
+        case nil, .subcommand?, .answer?, .quit?: return nil
         case .command? where contents.dependsOnRegistry: return .without(.registry)
         case .command(let command)?: return Self.forecastPlan([command])
         case .commands(let commands)?: return Self.forecastPlan(commands)

@@ -113,5 +113,9 @@ enum ActionRegistry {
         + SwarmActions.all + ViewStateActions.all + ForecastActions.all + DrainActions.all
         + RebalanceActions.all + CheckActions.all + ForwardActions.all
         + NodeStorageActions.all + UsageActions.all
-        + PastActions.all + TabActions.all + LessonActions.all
+        + PastActions.all + TabActions.all + LessonActions.all + operations
+
+    private static let operations =
+        ReleaseCommands.actions + MaintenanceCommands.actions + SubcommandCommands.actions
+        + ClaimCommands.actions + [IncidentFeature.action]
 }

@@ -34,14 +34,19 @@ struct ActionContext: Sendable {
     /// The reason that no operation can be stopped from this page, or `nil` if one can.
     var whyNotStopped: LocalizedText?
 
+    /// The selected operation on the operations page.
+    var claim: Claim?
+    /// The subcommand whose output is on the current page.
+    var subcommand: SubcommandRun?
+    var board: MaintenanceBoard?
+
     /// The reason that all changes are currently blocked, or `nil` if changes are allowed.
     var standstill: LocalizedText? { standstill(needsQuorum: true) }
 
     /// Returns the reason that changes are blocked, ignoring a lost quorum unless `needsQuorum` is
     /// set.
     func standstill(needsQuorum: Bool) -> LocalizedText? {
-        if cluster?.snapshot.replay != nil, let reason = cluster?.readOnlyReason { return reason }
-        if isReadOnly { return "this console is read-only" }
+        if let whyReadOnly { return whyReadOnly }
         guard let cluster else { return "the cluster has not responded yet" }
         if case .lost(_, let reason) = connection {
             return "the cluster is unreachable: \(reason)"
@@ -54,6 +59,12 @@ struct ActionContext: Sendable {
             return "cannot make changes: the managers have no quorum"
         }
         return nil
+    }
+
+    /// The reason that this console can never change its cluster, or `nil` if it can.
+    var whyReadOnly: LocalizedText? {
+        if cluster?.snapshot.replay != nil, let reason = cluster?.readOnlyReason { return reason }
+        return isReadOnly ? "this console is read-only" : nil
     }
 
     /// The reason that faults cannot be injected from this console, or `nil` if they can.

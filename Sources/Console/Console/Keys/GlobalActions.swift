@@ -15,7 +15,7 @@ enum GlobalActions {
             keys: [.character("?"), .function(1)],
             in: [.global]
         ) {
-            $0.openHelp()
+            $0.openHelp(.summary)
             return []
         },
         Action(
@@ -65,8 +65,8 @@ enum GlobalActions {
             $0.showsCrumbs.toggle()
             return []
         },
-        Action("commands", "All commands", keys: [.control("a")], in: [.global]) {
-            $0.openHelp(commandsFirst: true)
+        Action("commands", "All commands and keys", keys: [.control("a")], in: [.global]) {
+            $0.openHelp(.commandsFirst)
             return []
         },
         Action("save", "Save this view to a file", keys: [.control("s")], in: [.global]) {

@@ -27,6 +27,48 @@ enum HelpText {
         return lines
     }
 
+    /// Returns one screen with the keys that are specific to a screen, and the ways to find the rest.
+    static func summary(for surface: ScreenKind, keymap: Keymap, size: Size) -> [Line] {
+        let general = ["command", "menu", "back", "commands"]
+        let own = keymap.actions(on: surface).filter {
+            !$0.keys.isEmpty && !$0.contexts.contains(.list) && !$0.contexts.contains(.global)
+        }
+        let columns = max(1, min(2, size.columns / 38))
+        let rows = max(1, size.rows - 2 - general.count / columns)
+        let shown = (own.filter { $0.hint != nil } + own.filter { $0.hint == nil }).prefix(
+            rows * columns
+        )
+        func grid(_ actions: [Action]) -> [Line] {
+            let (height, width) = ((actions.count + columns - 1) / columns, size.columns / columns)
+            return (0..<height).map { row in
+                stride(from: row, to: actions.count, by: height).reduce(Line()) {
+                    $0 + cell(actions[$1], width: width)
+                }
+            }
+        }
+        let always = general.compactMap { id in keymap.all.first { $0.id == id && !$0.keys.isEmpty }
+        }
+        return [Line("Keys on this screen: \(word: surface.title)", .title)] + grid(Array(shown))
+            + [Line()] + grid(always)
+    }
+
+    /// Uses the action's hint if its title does not fit.
+    private static func cell(_ action: Action, width: Int) -> Line {
+        let key = " " + column((action.keys.first?.description ?? "").safe, 7)
+        let room = max(1, width - key.width - 1)
+        let short = action.title.safe.string.prefix { $0 != ":" && $0 != "," }
+        let text =
+            [action.title.safe, String(short).safe].first { $0.width <= room }
+            ?? (action.hint ?? action.title).safe
+        return [
+            Span(key, .key),
+            Span(
+                text.truncated(toWidth: room).padded(toWidth: room + 1),
+                action.risk == .none ? .text : .warn
+            ),
+        ]
+    }
+
     private static func keyLines(for surface: ScreenKind, _ keymap: Keymap) -> [Line] {
         var lines: [Line] = []
         var listed: Set<String> = []
@@ -119,6 +161,11 @@ extension KeyGroup {
         case .swarm: "swarm"
         case .output: "output"
         case .records: "records"
+        case .why: "placement"
+        case .releases: "releases"
+        case .maintenance: "maintenance"
+        case .subcommand: "operation"
+        case .claims: "unfinished operations"
         case .atWork: "multi-step operations"
         }
     }

@@ -70,7 +70,7 @@ extension ActionContext {
         case .config(let id): store.config(id)?.stack
         case .secret(let id): store.secret(id)?.stack
         case .volume(let name, let node):
-            store.volume(named: name, on: node)?.labels[StackLabel.namespace]
+            cluster?.volume(named: name, on: node)?.labels[StackLabel.namespace]
         case .image(let name): cluster?.image(named: name)?.stacks.first
         default: nil
         }

@@ -26,7 +26,13 @@ package struct Keymap: Sendable {
         "service.pause": .character("p"), "copy": .control("y"), "copy.text": .character("C"),
         "sort.cpu": .character("C"), "sort.memory": .character("M"), "stack.logs": .character("l"),
         "stack.rollout": .character("z"), "replay.back": .character(","),
-        "replay.forward": .character("."),
+        "replay.forward": .character("."), "releases": .character("H"), "report": .character("R"),
+        "node.maintenance": .character("W"), "service.canary": .character("a"),
+        "table.promote": .character("+"),
+        "table.abort": .character("X"), "volume.move": .character("M"),
+        "stack.rollback": .control("l"),
+        "operation.open": .enter, "operation.resume": .character("r"),
+        "operation.cancel": .character("x"),
     ]
 
     /// The default key bindings.

@@ -9,7 +9,12 @@ extension ActionContext {
     ///
     /// The list is empty for a healthy object.
     var nextSteps: [String] {
-        if hasUnfinishedRelease { return ["service.rollout", "rollout.promote", "rollout.abort"] }
+        if hasUnfinishedRelease {
+            return [
+                "service.rollout", "stack.rollout", "rollout.promote", "rollout.abort",
+                "table.promote", "table.abort",
+            ]
+        }
         if let service { return steps(for: service) }
         if let node {
             if node.spec.availability != .active { return ["node.activate"] }
@@ -28,6 +33,9 @@ extension ActionContext {
         }
         if service.updateStatus?.state.isActive == true {
             return ["service.rollout", "service.rollback", "service.pause"]
+        }
+        if service.isRolledBackBySwarm, health.taskHealth < .degraded {
+            return ["why", "releases", "service.rollout"]
         }
         if health.passedOver > 0 || [.notRestarted, .exited].contains(health.tasks) {
             return ["why", "service.force"]

@@ -8,6 +8,7 @@ enum KeyGroup: String, Hashable, Sendable, CaseIterable {
     case dashboard, map, events, logPane
     case rollout, logs, text, json, describe, plan, requests, zones, swarm, whatIf, safeDrain
     case deployed, output, records, atWork, rebalance, forwards, disks
+    case why, releases, maintenance, subcommand, claims
 }
 
 /// The kind of a screen, which determines its key bindings.
@@ -17,6 +18,7 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
     case rollout, logs, help, operations, describe, json, plan, lookup, requests, zones, secretText
     case stackRollout, swarm, eventPage, aliases, messages, output, lessons
     case whatIf, why, safeDrain, deployed, docker, rebalance, checks, access, forwards, disks
+    case releases, maintenance, subcommand
 
     /// The key groups that are active on this screen.
     var contexts: [KeyGroup] {
@@ -39,12 +41,16 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .rollout: [.global, .list, .objects, .service, .rollout]
         case .stackRollout: [.global, .list, .objects, .stack, .rollout]
         case .logs: [.global, .list, .logs]
-        case .help, .lookup, .secretText, .messages, .why, .docker, .lessons, .checks, .access:
+        case .help, .lookup, .secretText, .messages, .docker, .lessons, .checks, .access:
             [.global, .list, .text]
+        case .why: [.global, .list, .text, .why]
+        case .releases: [.global, .list, .text, .releases]
+        case .maintenance: [.global, .list, .text, .maintenance]
+        case .subcommand: [.global, .list, .text, .subcommand]
         case .rebalance: [.global, .list, .text, .rebalance]
         case .forwards: [.global, .list, .text, .forwards]
         case .disks: [.global, .list, .text, .disks]
-        case .operations: [.global, .list, .text, .records, .atWork]
+        case .operations: [.global, .list, .text, .records, .atWork, .claims]
         case .aliases: [.global, .list, .text, .records]
         case .output: [.global, .list, .text, .output]
         case .eventPage: [.global, .list, .text, .events]
@@ -106,6 +112,9 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
         case .access: "node access"
         case .forwards: "forwarded ports"
         case .disks: "disks"
+        case .releases: "releases"
+        case .maintenance: "maintenance"
+        case .subcommand: "operation"
         }
     }
 }

@@ -32,6 +32,9 @@ extension ConsoleModel {
     /// The result of the latest goal check.
     package var lessonVerdict: LessonVerdict { lessons.run?.verdict ?? LessonVerdict() }
 
+    /// Whether a subcommand is running, which waits in real time.
+    package var isRunningSubcommand: Bool { subcommands.runs.contains(where: \.run.isRunning) }
+
     /// Whether the lesson is running an automatic action.
     package var isLessonAtWork: Bool {
         lessons.run.map { $0.pending != nil || $0.playsSolution || $0.script.isActive } ?? false

@@ -375,6 +375,7 @@ extension ConsoleModel {
     /// Handles a lesson key, or returns `nil` if the console should handle the key.
     mutating func handle(lessonKey key: Key) -> [ConsoleEffect]? {
         guard let run = lessons.run else { return nil }
+        lessons.run?.isUnread = false
         if run.asksToSkip {
             lessons.run?.asksToSkip = false
             return key == .character("y") ? skipStep() : []

@@ -62,6 +62,8 @@ struct LessonRun: Sendable {
     var isListening = false
     /// Whether the lesson text is collapsed.
     var isSmall = false
+    /// Whether the learner has not pressed a key since the step began.
+    var isUnread = true
     /// The first visible line of the text.
     var top = 0
     /// The lesson's request that is in progress, such as a rewind.

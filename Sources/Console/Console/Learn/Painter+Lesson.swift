@@ -101,7 +101,7 @@ extension ConsoleModel {
     func lessonRows(of size: Size) -> Int {
         guard lessons.run != nil, size.rows >= 12 else { return 0 }
         let (text, feedback) = lessonTextRows(of: size)
-        return LessonStripText.fixedRows + text + feedback
+        return LessonStripText.fixedRows + text + feedback + lessonStatusLines(in: size).count - 1
     }
 
     /// Returns the rows for the text and the feedback.
@@ -109,7 +109,9 @@ extension ConsoleModel {
     /// Feedback takes its rows from the console below, never from the text.
     func lessonTextRows(of size: Size) -> (text: Int, feedback: Int) {
         guard let lesson = lessons.run, !lesson.isSmall else { return (0, 0) }
-        let text = min(lesson.lines.count, max(1, (size.rows - 4) / 2 - LessonStripText.fixedRows))
+        // Until the first key press, the text may cover the console.
+        let room = lesson.isUnread && size.rows < 20 ? size.rows - 3 : (size.rows - 4) / 2
+        let text = min(lesson.lines.count, max(1, room - LessonStripText.fixedRows))
         return (
             text,
             min(lesson.feedback.count, max(2, size.rows - 10 - LessonStripText.fixedRows - text))
@@ -126,9 +128,16 @@ extension Painter {
         let (room, feedback) = model.lessonTextRows(of: grid.size)
         draw(run.lines.dropFirst(run.top).prefix(room), in: &area)
         draw(run.feedback.prefix(feedback), in: &area)
-        let goal = draw([state(of: run)], in: &area)
+        let status = model.lessonStatusLines(in: grid.size)
+        let goal = area.splitTop(status.count).0
+        draw(status, in: &area)
         if run.phase == .working, run.pending == nil, !run.script.isActive {
-            let bar = Rect(row: goal.row, column: rect.column, rows: 1, columns: rect.columns)
+            let bar = Rect(
+                row: goal.row,
+                column: rect.column,
+                rows: goal.rows,
+                columns: rect.columns
+            )
             grid.restyle(bar, slot: .match, attributes: .bold)
         }
         grid.write(
@@ -153,49 +162,6 @@ extension Painter {
             Span(" " + (run.lesson.number.map { "\($0) " } ?? "") + title + " ", .bannerTraining),
             Span("  "), Span(location, .dim), Span(clock, .accent),
         ]
-    }
-
-    /// Returns the status line, which shows the conditions of the goal that are met.
-    private func state(of run: LessonRun) -> Line {
-        switch run.pending {
-        case nil: break
-        case .happen?: return Line("running the scenario …", .progress)
-        default: return Line("preparing the cluster …", .progress)
-        }
-        if run.asksToSkip {
-            return Line(
-                "Skip this step? It will not count as done. y: skip · any other key: stay",
-                .key
-            )
-        }
-        if run.script.isActive {
-            return Line("playing the solution; press any key to stop", .progress)
-        }
-        switch run.phase {
-        case .reached: return Line("✔ goal reached", .ok, .bold)
-        case .question: return Line("press the number of an answer to see what happens", .key)
-        case .finished: return Line()
-        case .working, .answered:
-            let language = model.settings.language.rawValue
-            var line = run.phase == .working ? Line("GOAL  ", .key) : Line()
-            // List unmet conditions first because the line may be truncated.
-            for finding in run.verdict.findings.sorted(by: { !$0.holds && $1.holds }) {
-                let message = message(of: finding, in: language)
-                line += Span(finding.holds ? "✔ " : "◐ ", finding.holds ? .ok : .progress)
-                line += Span(message + "  ", finding.holds ? .dim : .text)
-            }
-            return line
-        }
-    }
-
-    private func message(of finding: LessonFinding, in language: String) -> SafeText {
-        if let text = finding.text { return text.text(in: language).safe }
-        var values = finding.values
-        if !finding.parts.isEmpty {
-            let parts = finding.parts.map { message(of: $0, in: language).string }
-            values[values.count - 1] = parts.joined(separator: ", ")
-        }
-        return LocalizedText(text: finding.message, word: nil, names: values).safe
     }
 
     private func keys(of run: LessonRun, room: Int, columns: Int) -> Line {

@@ -283,7 +283,7 @@ extension ConsoleModel {
 
 extension ClusterState {
     /// Returns the nodes to query for a screen, skipping nodes that are down.
-    fileprivate func nodes(asked request: StorageMemory.Request) -> [NodeID] {
+    func nodes(asked request: StorageMemory.Request) -> [NodeID] {
         let ids: [NodeID] =
             switch request {
             case .all: nodeOrder

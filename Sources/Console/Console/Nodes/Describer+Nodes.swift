@@ -30,7 +30,7 @@ extension Describer {
         text.field("Memory", Amount.bytes(node.description.resources.memoryBytes))
         text.labels("Engine labels", node.description.engineLabels)
         describeTasks(on: node, into: &text)
-        let volumes = store.volumes.filter { $0.node == node.id }.map(\.name)
+        let volumes = cluster.volumes.filter { $0.node == node.id }.map(\.name)
         if !volumes.isEmpty {
             text.section("Volumes")
             text.list("", volumes)

@@ -73,11 +73,8 @@ extension DialogBuilder {
         addVolumeMoves(from: node, to: &contents)
         var options = SafeDrain.Options(for: node, parallelism: parallelism)
         options.asksUser = true
-        for service in DrainRisk.replicatedServices(on: node, in: store) {
-            let hasVolumes = !DataUse(of: service, on: node.id, in: store).localVolumes.isEmpty
-            guard hasVolumes,
-                !options.accepted.accepts(.data, service: service.name, node: node.displayName)
-            else { continue }
+        for service in servicesWithData(on: node)
+        where !options.accepted.accepts(.data, service: service.name, node: node.displayName) {
             options.accepted.append(RiskAcceptance(.data, name: service.name))
             contents.needsAcceptance = true
         }
@@ -93,13 +90,29 @@ extension DialogBuilder {
         return contents
     }
 
+    /// Offers the ways to keep the data of the node's services.
     private func addVolumeMoves(from node: Node, to contents: inout DialogContent) {
-        let services = store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }.map(
-            \.serviceID
-        ).uniqued()
-        let moves = services.compactMap { store.service($0) }.sorted { $0.name < $1.name }
-            .compactMap { DrainRisk.volumeMove(of: $0, on: node.id, in: store) }
-        contents.suggestions = Array(moves.prefix(2))
+        let services = servicesWithData(on: node)
+        guard !services.isEmpty else { return }
+        contents.offers = [DialogOffer(verb: "Stop in place", change: .maintenance([node.id]))]
+        contents.suggestions = [
+            "To keep the data, stop \(Amount.list(services.map(\.name), limit: 3)) in place until the node is back."
+        ]
+        for service in services {
+            guard let volume = DataUse(of: service, on: node.id, in: store).localVolumes.first,
+                VolumeMovePlan.isPossible(for: volume, of: service, on: node.id, in: store)
+            else { continue }
+            contents.offers.append(
+                DialogOffer(verb: "Move volume", change: .moveVolume(volume, from: nil))
+            )
+            return contents.suggestions.append("Or move volume \(volume) to another node first.")
+        }
+    }
+
+    func servicesWithData(on node: Node) -> [Service] {
+        DrainRisk.replicatedServices(on: node, in: store).filter {
+            !DataUse(of: $0, on: node.id, in: store).localVolumes.isEmpty
+        }
     }
 
     private func safeDrainDocker(_ node: Node) -> QuotedCommand {
@@ -158,7 +171,7 @@ extension DialogBuilder {
                 "this force-removes a ready node; drain it and make it leave the swarm first"
             )
         }
-        let volumes = store.volumes.count { $0.node == node.id }
+        let volumes = cluster.volumes.count { $0.node == node.id }
         if volumes > 0 {
             contents.warn("you lose access to \(Amount.count(volumes, "volume")) on this node")
         }

@@ -11,7 +11,7 @@ enum CreateCommands {
             "create config|secret|network NAME [FILE]",
             "create a config or secret from a file, or an overlay network",
             docker: "docker config create NAME FILE",
-            arguments: [.arguments(["config", "secret", "network"]), .text, .text],
+            arguments: [.arguments(["config", "secret", "network"]), .text, .file],
             counts: 2...3
         ) { model, call throws(CommandRejection) in
             let name = call.word(1)

@@ -1,3 +1,4 @@
+import Cells
 import Basics
 import ClusterSession
 import Localization
@@ -19,9 +20,14 @@ struct PostMortemInquiry: Sendable {
     var response: PostMortem?
 }
 
-/// The request for the exit details of the task on the `why` page.
+/// The request for the exit details of the task on the `why` page or the rollout screen.
 struct PostMortemFeature: ConsoleFeature {
+    /// Finding the failed release reads all tasks of a service, which is too slow for the largest ones.
+    fileprivate static let maximumSlots = 1_000
+
     fileprivate(set) var inquiry: PostMortemInquiry?
+    /// The release that the open rollout screen has rolled back, and the revision at which it was found.
+    fileprivate var rollback: (subject: ObjectReference, version: UInt64, release: FailedRelease?)?
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -36,9 +42,7 @@ struct PostMortemFeature: ConsoleFeature {
 extension ConsoleModel {
     /// Loads the details from the task's node, and cancels the request when the page closes.
     fileprivate mutating func syncPostMortem() -> [ConsoleEffect] {
-        guard case .text(let page) = pages.top.body, case .why(let question) = page.content,
-            let cluster
-        else { return endInquiry() }
+        guard let question = questionOnScreen(), let cluster else { return endInquiry() }
         let version = cluster.revision
         let isSame = postMortem.inquiry?.question == question
         if isSame, postMortem.inquiry?.version == version { return [] }
@@ -63,6 +67,43 @@ extension ConsoleModel {
         postMortem.inquiry = next
         refreshText()
         return effects
+    }
+
+    private mutating func questionOnScreen() -> PlacementQuestion? {
+        if case .text(let page) = pages.top.body, case .why(let question) = page.content {
+            return question
+        }
+        guard case .rollout(let page) = pages.top.body, let cluster else { return nil }
+        if postMortem.rollback?.subject != page.subject
+            || postMortem.rollback?.version != cluster.revision
+        {
+            var slots = 0
+            let trackers = shownRollouts.trackers(of: page.subject).prefix {
+                slots += $0.count
+                return slots <= PostMortemFeature.maximumSlots
+            }
+            let release = trackers.compactMap { FailedRelease(of: $0.service, in: cluster) }.first(
+                where: \.isRolledBack
+            )
+            postMortem.rollback = (page.subject, cluster.revision, release)
+        }
+        return postMortem.rollback?.release?.task.map { .task($0.id) }
+    }
+
+    /// The lines with which a rollout screen explains a rollback, or none if there was no failure.
+    func failedReleaseLines(of subject: ObjectReference, in area: Rect) -> [Line] {
+        guard postMortem.rollback?.subject == subject, let release = postMortem.rollback?.release,
+            let cluster, area.rows >= 8
+        else { return [] }
+        let details = release.task.map { task in
+            let response = postMortem.inquiry?.task == task.id ? postMortem.inquiry?.response : nil
+            return PostMortemText(
+                report: DeathReport(task: task, cluster: cluster, postMortem: response),
+                width: area.columns
+            )
+            .summary(rows: area.rows / 4)
+        }
+        return [Line("✗ " + release.headline.safe, .bad, .bold)] + (details ?? [])
     }
 
     private mutating func endInquiry() -> [ConsoleEffect] {

@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import Cells
 import Localization
@@ -15,12 +16,28 @@ struct PresenterFeature: ConsoleFeature {
 
     private static let visibleTime = Duration.seconds(4)
 
-    fileprivate(set) var isOn: Bool
+    /// Whether the user has turned presenter mode on.
+    fileprivate(set) var isChosen: Bool
+    /// The bar of the recording that is being replayed.
+    fileprivate var recorded: Presentation?
     /// The recent keys, oldest first.
     fileprivate(set) var presses: [Press] = []
     fileprivate(set) var caption = SafeText()
 
-    init(isOn: Bool) { self.isOn = isOn }
+    init(isOn: Bool) { isChosen = isOn }
+
+    var isOn: Bool { isChosen || recorded?.isPresenting == true }
+
+    /// The recorded bar, with the user's own caption and keys where there are any.
+    func presentation(at size: Size) -> Presentation {
+        var shown = recorded ?? Presentation(columns: 0, rows: 0)
+        (shown.columns, shown.rows, shown.isPresenting) = (size.columns, size.rows, isOn)
+        if !caption.isEmpty { shown.caption = caption.string }
+        guard let last = presses.last else { return shown }
+        shown.keys = presses.map { "\($0.key)" + ($0.count > 1 ? " ×\($0.count)" : "") }
+        shown.action = last.title?.localized ?? ""
+        return shown
+    }
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         guard model.presenter.isOn, case .handled(.time) = event else { return [] }
@@ -43,7 +60,7 @@ struct PresenterFeature: ConsoleFeature {
 extension ConsoleModel {
     /// Shows a key to the audience, unless it is text that the screen already shows.
     mutating func present(_ key: Key) {
-        guard presenter.isOn else { return }
+        guard presenter.isChosen else { return }
         let isTyping: Bool =
             switch layer {
             case .prompt, .dialog: true
@@ -62,8 +79,17 @@ extension ConsoleModel {
     }
 
     fileprivate func captionLines(width: Int) -> ArraySlice<SafeText> {
-        presenter.caption.isEmpty
-            ? [] : presenter.caption.wrapped(toWidth: max(1, width - 2)).prefix(2)
+        let caption = presenter.presentation(at: size).caption.safe
+        return caption.isEmpty ? [] : caption.wrapped(toWidth: max(1, width - 2)).prefix(2)
+    }
+
+    /// Shows a recording's presenter bar, or else the keys that were `typed`.
+    mutating func show(recorded presentation: Presentation?, typed: String) -> [ConsoleEffect] {
+        var shown = presentation ?? Presentation(columns: 0, rows: 0)
+        if !shown.isPresenting, !typed.isEmpty { shown.keys = [String(typed.suffix(40))] }
+        let rows = presenterRows(of: size)
+        presenter.recorded = shown
+        return rows == presenterRows(of: size) ? [] : handle(.resize(size))
     }
 
     fileprivate mutating func setPresenting(_ isOn: Bool, caption: SafeText = "") -> [ConsoleEffect]
@@ -81,7 +107,7 @@ enum PresenterCommands {
             "presenter",
             "turn presenter mode on or off: pressed keys, captions and a compact layout"
         ) { model, _ in
-            model.setPresenting(!model.presenter.isOn)
+            model.setPresenting(!model.presenter.isChosen)
         },
         Command(
             "caption [TEXT]",
@@ -105,16 +131,9 @@ extension Painter {
             model.captionLines(width: rect.columns).map { Line(" " + $0, .bannerTraining) },
             in: &captions
         )
-        var spans = model.presenter.presses.flatMap { press in
-            [
-                Span(
-                    " \(press.key)\(press.count > 1 ? " ×\(press.count)" : "") ".safe,
-                    .match,
-                    .bold
-                ), Span(" ".safe),
-            ]
-        }
-        let title = model.presenter.presses.last?.title?.safe ?? ""
+        let shown = model.presenter.presentation(at: grid.size)
+        var spans = shown.keys.flatMap { [Span(" \($0) ".safe, .match, .bold), Span(" ".safe)] }
+        let title = shown.action.safe
         while spans.count > 2, Line(spans).width + title.width > keys.columns {
             spans.removeFirst(2)
         }

@@ -16,6 +16,16 @@ struct BackgroundFeature: ConsoleFeature {
 
     var isActive: Bool { !supervisor.runner.isOver || cleanup != nil || undo != nil }
 
+    var unfinished: [LocalizedText] {
+        var work: [LocalizedText] = []
+        if !supervisor.runner.isOver {
+            work.append("An update that skep completes or rolls back, because Swarm cannot")
+        }
+        if cleanup != nil { work.append("Remove temporary changes") }
+        if let undo { work.append("Undo the unfinished deployment of stack \(undo.runner.stack)") }
+        return work
+    }
+
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
         case .started(let cluster), .rewound(let cluster):

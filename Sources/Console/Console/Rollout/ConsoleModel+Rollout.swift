@@ -39,6 +39,10 @@ extension ConsoleModel {
                 cluster: cluster,
                 now: clusterNow,
                 probeRows: probe.run?.rows ?? 0,
+                lead: failedReleaseLines(
+                    of: page.subject,
+                    in: PaneLayout(content ?? layout.content).inner
+                ),
                 in: content ?? layout.content
             )
         }

@@ -146,11 +146,6 @@ extension DialogBuilder {
         to new: ServiceSpec,
         _ contents: inout DialogContent
     ) {
-        contents.lines += cluster.differences(from: old, to: new).map { change in
-            [
-                Span("  \(change.field) ", .dim), Span(change.oldText, .removed),
-                Span(" → ", .dim), Span(change.newText, .added),
-            ]
-        }
+        contents.lines += cluster.differences(from: old, to: new).map { $0.line() }
     }
 }

@@ -11,20 +11,14 @@ extension Painter {
     mutating func drawRollout(_ page: RolloutPage, in rect: Rect) {
         let title: Line = [Span("rollout ", .title), Span(name(of: page.subject), .accent)]
         var area = drawFrame(rect, title: title, isFocused: true).inner
-        guard let cluster = model.cluster,
-            let view = RolloutView(
-                page,
-                rollouts: model.rollouts,
-                cluster: cluster,
-                now: model.clusterNow,
-                probeRows: model.probe.run?.rows ?? 0,
-                in: rect
-            )
+        guard let view = model.rolloutView(of: page, in: rect)
         else {
             let kind = ClusterState.kindWord(of: page.subject)
             draw([Line("the \(word: kind) no longer exists", .dim)], in: &area)
             return
         }
+        area = view.layout.lead
+        draw(view.lead, in: &area)
         area = view.layout.summary
         draw(summary(of: view, in: area), in: &area)
         let names = view.rows.map {
@@ -173,7 +167,8 @@ extension Painter {
             switch task.state {
             case .running: "●"
             case .failed, .rejected, .orphaned: "✗"
-            case .complete, .shutdown, .remove: "✓"
+            case .complete: task.hasFailed ? "✗" : "✓"
+            case .shutdown, .remove: "-"
             default: "○"
             }
         return (id + " " + symbol, task.isDead ? .off : .text)

@@ -55,10 +55,20 @@ extension Painter {
 
     /// Draws the ready replicas as columns, with the new ones below the old ones.
     mutating func drawReadyGraph(of view: RolloutView, _ columns: RolloutColumns) {
-        let (area, axis) = view.layout.graph.splitBottom(1)
+        let (title, graph) = view.layout.graph.splitTop(view.layout.graph.rows >= 4 ? 1 : 0)
+        let (area, axis) = graph.splitBottom(1)
         let plot = area.columns(columns.timeline)
         guard let period = view.period, !plot.isEmpty, let now = view.services.first?.now else {
             return
+        }
+        if !title.isEmpty {
+            grid.rule(row: title.row, in: title)
+            grid.write(
+                Line(" ready replicas ", .heading),
+                row: title.row,
+                column: title.column + 1,
+                in: title
+            )
         }
         let length = period.upperBound - period.lowerBound
         let moments = (0...plot.columns).map { period.lowerBound + length * $0 / plot.columns }
@@ -82,6 +92,12 @@ extension Painter {
                 count.old > 0 && total > 1 ? min(total - 1, height(count.new)) : height(count.new)
             grid.fill(bar.splitBottom(new).bottom, slot: .ok, glyph: "█")
         }
+        grid.fill(
+            area.columns(max(0, columns.timeline.lowerBound - 1)..<columns.timeline.lowerBound),
+            slot: .dim,
+            glyph: "│"
+        )
+        grid.write("0 └", row: axis.row, column: plot.column - 3, slot: .dim, in: axis)
         let scale = SafeText(highest) + " ┤"
         grid.write(scale, row: area.row, column: plot.column - scale.width, slot: .dim, in: area)
         let lowest = counts.map(\.total).min() ?? 0

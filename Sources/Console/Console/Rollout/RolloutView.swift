@@ -9,6 +9,7 @@ import SwarmStore
 ///
 /// A region that does not fit is empty.
 struct RolloutLayout: Hashable, Sendable {
+    let lead: Rect
     let summary: Rect
     let comparison: Rect
     let heading: Rect
@@ -19,6 +20,7 @@ struct RolloutLayout: Hashable, Sendable {
 
     /// - Parameters:
     ///   - content: The area of the page.
+    ///   - leadRows: The number of lines about the release that was rolled back.
     ///   - summaryRows: The number of lines in the summary.
     ///   - tableRows: The number of slots and lines about a failure.
     ///   - comparisons: The number of canaries to compare.
@@ -26,6 +28,7 @@ struct RolloutLayout: Hashable, Sendable {
     ///   - hasGraph: Whether there is an update to plot.
     init(
         _ content: Rect,
+        leadRows: Int = 0,
         summaryRows: Int,
         tableRows: Int,
         comparisons: Int,
@@ -36,7 +39,10 @@ struct RolloutLayout: Hashable, Sendable {
         let most =
             inner.rows >= 22 ? inner.rows / 4 : (inner.rows >= 8 ? 3 : (inner.rows >= 3 ? 1 : 0))
         var rest = inner
-        (summary, rest) = rest.splitTop(min(summaryRows, most))
+        (lead, rest) = rest.splitTop(leadRows)
+        (summary, rest) = rest.splitTop(
+            min(summaryRows, leadRows > 0 && inner.rows < 22 ? 1 : most)
+        )
         (comparison, rest) = rest.splitTop(
             4 * min(comparisons, max(rest.rows >= 5 ? 1 : 0, rest.rows / 8))
         )
@@ -52,8 +58,8 @@ struct RolloutLayout: Hashable, Sendable {
             columns: inner.columns
         )
         (probe, rest) = below.splitTop(probeRows)
-        // The graph needs a row for its axis, and the log needs one for its title.
-        let graphRows = rest.rows < 6 ? rest.rows : min(7, rest.rows / 2)
+        // The graph needs rows for its title and its axis, and the log needs one for its title.
+        let graphRows = rest.rows < 7 ? rest.rows : min(8, rest.rows / 2 + 1)
         (graph, logs) = rest.splitTop(hasGraph ? graphRows : 0)
     }
 }
@@ -69,6 +75,11 @@ struct RolloutView {
     /// The longest gap between the updates of two services that belong to one deployment.
     private static let deploymentGap = Duration.seconds(60)
 
+    /// Up to this many slots are searched for the ones that must stay in view.
+    private static let searchedSlots = 500
+
+    /// The lines about the release that was rolled back.
+    let lead: [Line]
     let isStack: Bool
     let services: [RolloutProgress]
     /// The number of services in the stack that are not part of its latest update.
@@ -88,6 +99,7 @@ struct RolloutView {
         cluster: ClusterState,
         now: Moment,
         probeRows: Int = 0,
+        lead: [Line] = [],
         in content: Rect
     ) {
         let all = rollouts.trackers(of: page.subject)
@@ -98,6 +110,7 @@ struct RolloutView {
         (isStack, self.services, unchanged) = (
             page.subject.service == nil, services, all.count - services.count
         )
+        self.lead = lead
         let total = services.reduce(0) { $0 + $1.total }
         let canaries = Array(cluster.store.canaries(of: page.subject).prefix(Self.comparedServices))
         self.canaries = canaries
@@ -106,6 +119,7 @@ struct RolloutView {
         func arrange(extra: Int) -> (RolloutLayout, first: Int, height: Int) {
             let layout = RolloutLayout(
                 content,
+                leadRows: lead.count,
                 summaryRows: summaryRows,
                 tableRows: total + extra,
                 comparisons: canaries.count,
@@ -119,13 +133,25 @@ struct RolloutView {
                 height
             )
         }
+        func visibleRows(from first: Int, _ height: Int) -> [(
+            row: RolloutRow, progress: RolloutProgress
+        )] {
+            guard page.follows, total > height, total <= Self.searchedSlots else {
+                return Self.rows(first..<first + height, of: services)
+            }
+            return Self.mostRelevant(
+                Self.rows(0..<total, of: services),
+                around: first..<first + height,
+                cluster.store
+            )
+        }
         var (layout, first, height) = arrange(extra: 0)
-        var rows = Self.rows(first..<first + height, of: services)
-        if Self.failure(in: rows, cluster.store) != nil,
+        var rows = visibleRows(from: first, height)
+        if lead.isEmpty, Self.failure(in: rows, cluster.store) != nil,
             layout.rows.rows + layout.graph.rows + layout.logs.rows >= 6
         {
             (layout, first, height) = arrange(extra: Self.failureLines + 1)
-            rows = Self.rows(first..<first + height, of: services)
+            rows = visibleRows(from: first, height)
             failure = Self.failure(in: rows, cluster.store)
         } else {
             failure = nil
@@ -187,6 +213,33 @@ struct RolloutView {
         }
     }
 
+    /// Returns as many rows as the window has.
+    ///
+    /// Failed and new slots outside it replace the others.
+    private static func mostRelevant(
+        _ rows: [(row: RolloutRow, progress: RolloutProgress)],
+        around window: Range<Int>,
+        _ store: Store
+    ) -> [(row: RolloutRow, progress: RolloutProgress)] {
+        let ranks = rows.map { entry in
+            if failure(in: [entry], store) != nil { return 0 }
+            return switch entry.row.slot.stage {
+            case .failed: 0
+            case .working, .blocked: 1
+            // Most slots of a running update are done or queued, and its window shows both.
+            case .up
+            where entry.row.state != .kept && entry.progress.tracker.count(.up) < window.count: 2
+            case .up, .untouched: 3
+            }
+        }
+        let order = rows.indices.sorted {
+            (ranks[$0], window.contains($0) ? 0 : 1, $0) < (
+                ranks[$1], window.contains($1) ? 0 : 1, $1
+            )
+        }
+        return order.prefix(window.count).sorted().map { rows[$0] }
+    }
+
     /// Searches the store, because a slot's row moves on to the next attempt or to the rollback.
     private static func failure(
         in rows: [(row: RolloutRow, progress: RolloutProgress)],
@@ -196,7 +249,7 @@ struct RolloutView {
             let tracker = progress.tracker
             guard let start = tracker.beganAt else { continue }
             let failed = store.tasks(of: tracker.service.id, in: row.slot.slot).last { task in
-                guard [.failed, .rejected].contains(task.state) else { return false }
+                guard task.hasFailed || task.mayHaveFailedHealthCheck else { return false }
                 let isNew = RolloutTracker.isClean(task, for: tracker.service)
                 return isNew
                     ? task.meta.createdAt >= start

@@ -12,6 +12,11 @@ struct DrainFeature: ConsoleFeature {
 
     subscript(node: NodeID) -> OperationRunner<SafeDrain>? { tracked[node]?.runner }
 
+    /// The names of the nodes whose drains are in progress.
+    var unfinished: [String] {
+        tracked.values.map(\.runner).filter { !$0.isOver }.map(\.name).sorted()
+    }
+
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
         case .started(let cluster): model.reportInterruptedDrains(in: cluster)

@@ -61,14 +61,10 @@ struct DrainText {
     }
 
     private func counter(_ name: LocalizedText, _ count: Int) -> Line {
-        let total = max(1, drain.total)
-        let room = max(8, min(30, width - 40))
-        let filled = drain.total == 0 ? room : count * room / total
-        let bar = SafeText("█").repeated(filled) + SafeText("░").repeated(room - filled)
-        return [
-            Span("  " + name.safe.padded(toWidth: 18), .dim), Span(bar, .ok),
-            Span(" \(count) of \(drain.total)", .text),
-        ]
+        let fraction = drain.total == 0 ? 1 : Double(count) / Double(drain.total)
+        return Line("  " + name.safe.padded(toWidth: 18), .dim)
+            + Line(progress: fraction, width: max(8, min(30, width - 40)))
+            + Line(" \(count) of \(drain.total)", .text)
     }
 
     private func line(_ item: TaskMove) -> Line {

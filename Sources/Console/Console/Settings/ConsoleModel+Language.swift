@@ -23,13 +23,21 @@ extension ConsoleModel {
             guard case .text(var page) = pages.path[index].body, page.content == .help else {
                 continue
             }
-            page.lines = HelpText.lines(
-                for: surface(of: pages.path[index - 1]),
-                commandsFirst: page.commandsFirst,
-                version: settings.version,
-                keymap: settings.keymap,
-                width: layout.logArea.columns
-            )
+            let (surface, area) = (surface(of: pages.path[index - 1]), layout.logArea)
+            page.lines =
+                page.help == .summary
+                ? HelpText.summary(
+                    for: surface,
+                    keymap: settings.keymap,
+                    size: Size(columns: area.columns, rows: area.rows)
+                )
+                : HelpText.lines(
+                    for: surface,
+                    commandsFirst: page.help == .commandsFirst,
+                    version: settings.version,
+                    keymap: settings.keymap,
+                    width: area.columns
+                )
             pages.path[index].body = .text(page)
         }
     }

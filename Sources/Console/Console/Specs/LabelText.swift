@@ -1,11 +1,14 @@
+import Operations
 import Localization
 import Reports
 
 /// Labels as one line of text: `zone=a "note=two words"`.
 enum LabelText {
     static func write(_ labels: [String: String]) -> String {
-        labels.sorted { $0.key < $1.key }.map { CommandArguments.quoted(entry($0.key, $0.value)) }
-            .joined(separator: " ")
+        labels.withoutInternalLabels.sorted { $0.key < $1.key }.map {
+            CommandArguments.quoted(entry($0.key, $0.value))
+        }
+        .joined(separator: " ")
     }
 
     private static func entry(_ key: String, _ value: String) -> String {

@@ -11,27 +11,39 @@ enum DeployCommands {
             StackCall.usage,
             "plan a stack from Compose files, then confirm; accepts the flags of Docker and of skep deploy",
             docker: "docker stack deploy -c FILE NAME",
-            arguments: [.text, .stack],
+            arguments: [.file, .stack],
             counts: 1...40
         ) { model, call throws(CommandRejection) in
             if let reason = model.situation.standstill { throw CommandRejection(reason) }
             return model.planStack(try StackCall(call.arguments), line: (":" + call.line).safe)
         },
         Command(
-            "stack rm NAME",
-            "remove a stack",
+            "stack rm|export NAME [DIR]",
+            "remove a stack, or write it as a Compose file",
             docker: "docker stack rm NAME",
-            arguments: [.arguments(["rm"]), .stack],
-            counts: 2...2
+            arguments: [.arguments(["export", "rm"]), .stack, .file],
+            counts: 2...4
         ) { model, call throws(CommandRejection) in
-            guard call.word(0) == "rm" else { throw CommandRejection("usage: stack rm NAME") }
+            guard call.word(0) == "export" || call.word(0) == "rm" && call.arguments.count == 2
+            else {
+                throw CommandRejection("usage: stack rm|export NAME [DIR]")
+            }
             let name = try model.resolver().stack(call.word(1))
-            return try model.ask(.removeStack(name), call: call)
+            if call.word(0) == "rm" { return try model.ask(.removeStack(name), call: call) }
+            let options = call.arguments.dropFirst(2).suffix(1).map { "--output=\($0)" }
+            return try model.run(
+                SubcommandCall(
+                    ["stack", "export"] + options + ["--", name],
+                    title: "Export stack \(name)"
+                ),
+                isChange: false,
+                call
+            )
         },
         Command(
             "move STACK|SERVICE TAB [DIR]",
             "export a stack or service to files and plan it on another tab's cluster",
-            arguments: [.stack, .text, .text],
+            arguments: [.stack, .text, .file],
             counts: 2...3
         ) { model, call throws(CommandRejection) in
             let stack = try specs(of: call.word(0), try model.resolver())

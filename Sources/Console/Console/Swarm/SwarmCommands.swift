@@ -29,7 +29,7 @@ enum SwarmCommands {
             "rotate a join token or the unlock key, or replace a config or secret in all services",
             docker: "docker swarm join-token --rotate worker",
             arguments: [
-                .arguments(["config", "manager", "secret", "unlock-key", "worker"]), .config, .text,
+                .arguments(["config", "manager", "secret", "unlock-key", "worker"]), .config, .file,
                 .text,
             ],
             counts: 1...4

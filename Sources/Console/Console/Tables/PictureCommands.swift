@@ -19,7 +19,7 @@ enum PictureCommands {
         Command(
             "export csv|json [FILE]",
             "write the filtered and sorted rows to a file; export! overwrites an existing file",
-            arguments: [.arguments(TableExport.Form.allCases.map(\.rawValue)), .text],
+            arguments: [.arguments(TableExport.Form.allCases.map(\.rawValue)), .file],
             counts: 1...2,
             takesForce: true
         ) { model, call throws(CommandRejection) in

@@ -128,7 +128,7 @@ struct RowListBuilder {
     }
 
     private func volumes(_ scope: VolumeScope) -> [ObjectReference] {
-        cluster.store.volumes.filter { scope == .all || scope == .node($0.node) }
+        cluster.volumes.filter { scope == .all || scope == .node($0.node) }
             .map { .volume(name: $0.name, node: $0.node) }
     }
 

@@ -104,7 +104,7 @@ struct RowReader {
     func age(since moment: Moment) -> CellText { CellText(Age.text(now - moment), .dim) }
 
     static func labels(_ labels: [String: String]) -> CellText {
-        let shown = labels.filter { !$0.key.hasPrefix("com.docker.stack.") }
+        let shown = labels.withoutInternalLabels.filter { !$0.key.hasPrefix("com.docker.stack.") }
         let texts = shown.keys.sorted().map { key in
             shown[key].map { $0.isEmpty ? key : "\(key)=\($0)" } ?? key
         }

@@ -29,7 +29,7 @@ extension ClusterState {
         case .network(let id): store.network(id).map(RowSubject.network)
         case .config(let id): store.config(id).map(RowSubject.config)
         case .secret(let id): store.secret(id).map(RowSubject.secret)
-        case .volume(let name, let node): store.volume(named: name, on: node).map(RowSubject.volume)
+        case .volume(let name, let node): volume(named: name, on: node).map(RowSubject.volume)
         case .stack(let name): stack(named: name).map(RowSubject.stack)
         case .image(let name): image(named: name).map(RowSubject.image)
         case .container(let id, _): singleContainer(id).map(RowSubject.container)
@@ -45,7 +45,7 @@ extension ClusterState {
         case .network(let id): store.network(id)?.meta.version
         case .config(let id): store.config(id)?.meta.version
         case .secret(let id): store.secret(id)?.meta.version
-        case .volume(let name, let node): store.volume(named: name, on: node).map { _ in 0 }
+        case .volume(let name, let node): volume(named: name, on: node).map { _ in 0 }
         case .stack(let name): stacks.members[name].map { _ in 0 }
         case .image(let name): usage.users(of: .image(name)).isEmpty ? nil : 0
         case .container(let id, _): singleContainer(id).map { _ in 0 }

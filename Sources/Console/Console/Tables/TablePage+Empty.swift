@@ -43,7 +43,7 @@ extension TablePage {
         case .configs: "no configs; create one with :create config NAME FILE"
         case .secrets: "no secrets; create one with :create secret NAME FILE"
         case .volumes where snapshot?.source.isEmbedded == false:
-            "no volumes on this engine's node; an engine does not list other nodes' volumes"
+            "no volumes on the nodes that skep can reach; :access tests the connections"
         case .volumes: "no volumes; a volume is created when a service mounts it"
         case .images: "no service uses an image; deploy a stack with :deploy FILE NAME"
         }

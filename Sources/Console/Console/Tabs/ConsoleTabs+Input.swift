@@ -19,6 +19,9 @@ extension ConsoleTabs {
 
     private mutating func reportFocused(_ message: ConsoleMessage) -> [TabEffect] {
         guard let id = focusedID else { return [.quit] }
+        tabs[shown].model.workInOtherTabs = tabs.indices.filter { $0 != shown }.flatMap { index in
+            tabs[index].model.dependentWork.map { "\(tabs[index].name): \($0)" }
+        }
         return send(id, message)
     }
 
@@ -117,7 +120,10 @@ extension ConsoleTabs {
 
     private mutating func close(_ id: TabID) -> [TabEffect] {
         guard let index = tabs.firstIndex(where: { $0.id == id }) else { return [] }
-        let count = tabs[index].model.operations.inFlight
+        let count = max(
+            tabs[index].model.operations.inFlight,
+            tabs[index].model.dependentWork.count
+        )
         if count > 0, asksToClose != id {
             asksToClose = id
             let message = LocalizedText(counting: count, "operation", "operations")

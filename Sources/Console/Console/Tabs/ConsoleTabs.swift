@@ -186,7 +186,9 @@ package struct ConsoleTabs: Sendable {
     /// Ctrl-C asks for confirmation if other tabs have operations in progress.
     private mutating func quit(after message: ConsoleMessage, client: TabID) -> [TabEffect] {
         let others = tabs.filter { $0.id != client }.map(\.model.operations.inFlight).reduce(0, +)
-        guard case .input(.key(.control("c"))) = message, others > 0, !asksToQuit else {
+        guard case .input(.key(.control("c"))) = message, others > 0, !asksToQuit,
+            tabs[shown].model.workInOtherTabs.isEmpty
+        else {
             return [.quit]
         }
         asksToQuit = true

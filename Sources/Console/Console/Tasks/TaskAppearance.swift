@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import Reports
@@ -35,7 +36,8 @@ struct TaskAppearance: Sendable {
         case .assigned, .accepted, .preparing, .ready: ("○", .progress)
         case .starting: ("◐", .progress)
         case .running: ("●", .ok)
-        case .complete: ("✓", .off)
+        // A server that stops cleanly after a failed health check is also complete.
+        case .complete: task.hasFailed ? ("✗", .warn) : ("✓", .off)
         case .shutdown, .remove: ("-", .off)
         case .failed, .rejected: ("✗", .bad)
         case .orphaned: ("?", .unknown)

@@ -162,7 +162,7 @@ struct TaskListing {
 
     /// Appends the node's standalone containers after its tasks.
     private func addSingleContainers(of node: NodeID, to list: inout RowList) {
-        for container in cluster.snapshot.singleContainers where container.node == node {
+        for container in cluster.singleContainers(on: node) {
             let look = SingleAppearance(container)
             guard look.isAlive || showsFinished else {
                 list.hidden += 1

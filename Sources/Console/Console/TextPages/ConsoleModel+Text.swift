@@ -10,7 +10,11 @@ extension ConsoleModel {
         pages.pushText(TextPage(content))
         arrive()
         // Start at the end, where the newest entries are.
-        if content == .operations || content == .raw(.events) { moveTextToEnd() }
+        if content == .operations || content == .raw(.events),
+            case .text(let page) = pages.top.body, page.rows == nil
+        {
+            moveTextToEnd()
+        }
         return loadJSONIfNeeded()
     }
 
@@ -38,7 +42,7 @@ extension ConsoleModel {
         case .raw(.event), .raw(.events): return goBack()
         case .help, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey, .events, .messages,
             .lessons, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .forwards,
-            .docker, .access, .storage, .diagnostics:
+            .docker, .access, .storage, .diagnostics, .releases, .maintenance, .subcommand:
             break
         }
         return loadJSONIfNeeded()
@@ -93,24 +97,16 @@ extension ConsoleModel {
         }
     }
 
-    mutating func openHelp(commandsFirst: Bool = false) {
+    mutating func openHelp(_ form: TextPage.HelpForm) {
         if case .text(let open) = pages.top.body, open.content == .help {
             _ = pages.pop()
             // Pressing the same key again closes the help.
-            if open.commandsFirst == commandsFirst { return arrive() }
+            if open.help == form { return arrive() }
         }
-        let surface = surface
-        pages.push(.text(TextPage(.help)))
-        guard case .text(var page) = pages.top.body else { return }
-        page.commandsFirst = commandsFirst
-        page.lines = HelpText.lines(
-            for: surface,
-            commandsFirst: commandsFirst,
-            version: settings.version,
-            keymap: settings.keymap,
-            width: layout.logArea.columns
-        )
-        pages.top.body = .text(page)
+        var page = TextPage(.help)
+        page.help = form
+        pages.push(.text(page))
+        refreshHelp()
     }
 
     mutating func shiftText(by columns: Int) -> [ConsoleEffect] {
@@ -138,11 +134,23 @@ extension ConsoleModel {
                 width: layout.logArea.columns
             )
         case .operations:
-            page.lines = OperationText.lines(
+            let log = OperationText.lines(
                 operations.operations,
                 ofRecording: replay != nil,
                 width: layout.logArea.columns
             )
+            showOperations(above: log, on: &page)
+        case .releases(let subject):
+            guard let cluster else { return }
+            ReleasesText(of: subject, in: cluster).show(on: &page, width: layout.logArea.columns)
+        case .maintenance:
+            guard let cluster, let board = shownBoard else { return }
+            let size = Size(columns: layout.logArea.columns, rows: layout.textHeight)
+            page.lines = MaintenanceText(board: board, cluster: cluster, size: size).lines()
+        case .subcommand(let id):
+            let follows = page.top >= page.lines.count - layout.textHeight
+            page.lines = subcommands[id]?.page(width: layout.logArea.columns) ?? []
+            if follows, subcommands[id]?.isChange == true { page.top = page.lines.count }
         case .plan(let id):
             // Keep the newest step visible unless the user has scrolled away.
             let end = max(0, page.lines.count - layout.textHeight)

@@ -22,7 +22,7 @@ struct Describer {
         case .config(let id): store.config(id).map(lines) ?? Self.gone
         case .secret(let id): store.secret(id).map(lines) ?? Self.gone
         case .volume(let name, let node):
-            store.volume(named: name, on: node).map(lines) ?? Self.gone
+            cluster.volume(named: name, on: node).map(lines) ?? Self.gone
         case .stack(let name): cluster.stack(named: name).map(lines) ?? Self.gone
         case .image(let name): cluster.image(named: name).map(lines) ?? Self.gone
         case .container(let id, _): cluster.singleContainer(id).map(lines) ?? Self.gone

@@ -60,6 +60,7 @@ extension Painter {
 
     private func frameTitle(of page: TextPage) -> Line {
         var line = Line(title(of: page), .title)
+        if page.content == .events { line += Span(" UTC".safe, .dim) }
         let rows = PaneLayout(layout.content).inner.rows
         if page.lines.count > rows {
             let last = min(page.lines.count, page.top + rows)
@@ -90,6 +91,9 @@ extension Painter {
         case .unlockKey: localized("unlock key").safe
         case .swarm: localized("swarm").safe
         case .events: localized("events").safe
+        case .releases(let subject): localized("releases of \(name(of: subject))").safe
+        case .maintenance: localized("maintenance").safe
+        case .subcommand(let id): model.subcommands[id]?.call.title.safe ?? ""
         case .aliases: localized("aliases").safe
         case .lessons: localized("lessons").safe
         case .messages: localized("messages").safe

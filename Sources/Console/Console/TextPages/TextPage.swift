@@ -26,6 +26,10 @@ struct TextPage: Sendable {
         case access(AccessTopic)
         /// The container ports that are forwarded to this machine.
         case forwards
+        /// The releases of a service or the deployments of a stack.
+        case releases(ObjectReference)
+        case maintenance
+        case subcommand(OperationID)
         /// The nodes' images, volumes and disk usage.
         case storage(StorageView)
         case joinToken(NodeRole)
@@ -49,6 +53,14 @@ struct TextPage: Sendable {
         }
     }
 
+    enum HelpForm: Sendable { case summary, keysFirst, commandsFirst }
+
+    /// Consecutive lines, each with a key that keeps it selected when the lines change.
+    struct SelectableRows: Sendable {
+        let first: Int
+        let keys: [String]
+    }
+
     var content: Content
     var lines: [Line] = []
     var top = 0
@@ -62,12 +74,38 @@ struct TextPage: Sendable {
     /// The total number of events at the last refresh, including discarded events.
     var eventsSeen = 0
     var isLoading = false
-    /// Whether a help page lists the commands first.
-    var commandsFirst = false
+    var help = HelpForm.summary
+    /// The lines that the cursor can select, or `nil` if it can select any line or there is none.
+    private(set) var rows: SelectableRows?
 
     init(_ content: Content) {
         self.content = content
         if content == .events || content == .forwards { cursor = 0 }
+    }
+
+    var selectedKey: String? {
+        guard let rows, let cursor else { return nil }
+        return rows.keys.dropFirst(max(0, cursor - rows.first)).first
+    }
+
+    /// Replaces the lines of a page that has rows to select, or has had some.
+    mutating func show(_ new: [Line], rows newRows: SelectableRows?) {
+        let key = selectedKey
+        (lines, rows) = (new, newRows)
+        cursor = newRows.map { $0.first + (key.flatMap($0.keys.firstIndex) ?? 0) }
+    }
+
+    /// Moves the cursor among the rows, or else scrolls to the text below them.
+    mutating func move(_ movement: Movement, among rows: SelectableRows, height: Int) {
+        let row = cursor ?? rows.first
+        let target = movement.target(from: row, count: lines.count, height: height)
+        if case .rows = movement, row >= top,
+            (rows.first..<rows.first + rows.keys.count).contains(target)
+        {
+            return moveCursor(to: target, height: height)
+        }
+        top = movement.target(from: top, count: lines.count, height: height)
+        scroll(by: 0, height: height)
     }
 
     /// Keeps the cursor on its event when newer events are added above it.
@@ -84,7 +122,8 @@ struct TextPage: Sendable {
 
     mutating func moveCursor(to row: Int, height: Int) {
         guard cursor != nil else { return }
-        let row = min(max(0, row), max(0, lines.count - 1))
+        let last = rows.map { $0.first + $0.keys.count } ?? lines.count
+        let row = min(max(rows?.first ?? 0, row), max(0, last - 1))
         cursor = row
         top = min(max(top, row - max(0, height - 1)), row)
         scroll(by: 0, height: height)

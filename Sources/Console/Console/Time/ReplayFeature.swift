@@ -1,4 +1,4 @@
-import ClusterSession
+package import ClusterSession
 import Localization
 import Reports
 
@@ -11,13 +11,14 @@ struct ReplayFeature: ConsoleFeature {
     fileprivate var page: Int?
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
-        guard case .handled = event, let view = model.replay?.view else { return [] }
+        guard case .handled = event, let replay = model.replay else { return [] }
+        let effects = model.show(recorded: replay.presentation, typed: replay.typed)
         if model.replaying.follows, let page = model.replaying.page, page != model.pages.top.number
         {
             model.replaying.follows = false
             model.toast("not following the recorded screens; type :follow to resume", .information)
         }
-        return model.open(recorded: view)
+        return effects + model.open(recorded: replay.view)
     }
 
     init(follows: Bool) { self.follows = follows }
@@ -62,9 +63,23 @@ extension ConsoleModel {
     package mutating func follow(recorded view: String) -> [ConsoleEffect] {
         open(recorded: view) + followUp()
     }
+
+    package mutating func follow(recorded presentation: Presentation?, typed: String)
+        -> [ConsoleEffect]
+    {
+        show(recorded: presentation, typed: typed) + followUp()
+    }
 }
 
 extension ConsoleTabs {
+    /// The size of the terminal, and the focused tab's presenter bar.
+    package var presentation: Presentation? {
+        guard tabs.indices.contains(shown) else { return nil }
+        return Wording.$language.withValue(language) {
+            tabs[shown].model.presenter.presentation(at: size)
+        }
+    }
+
     /// The address of the focused tab's screen, or `nil` if the screen has none.
     package var address: String? {
         tabs.indices.contains(shown) ? tabs[shown].model.address?.text : nil

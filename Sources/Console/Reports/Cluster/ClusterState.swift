@@ -28,6 +28,8 @@ package struct ClusterState: Sendable {
     private var uncounted: UInt64 = 0
     /// The images and disk usage that each node's engine reported.
     package var held = HeldImages()
+    /// The volumes and standalone containers of the nodes whose own engines have responded.
+    package var inventories: [NodeID: NodeInventory] = [:]
     /// The user of the console, who owns the pauses and canaries that its dialogs start.
     package var author: String?
 
@@ -103,9 +105,44 @@ package struct ClusterState: Sendable {
         }
     }
 
+    /// The number of running tasks without those that an update or a scale is about to stop.
+    package var runningReplicas: Int {
+        let surplus = serviceOrder.reduce(0) { sum, id in
+            let tally = store.tally(of: id)
+            return sum + max(0, tally.running - tally.desired)
+        }
+        return min(runningTasks, store.taskTally.running - surplus, store.taskTally.desired)
+    }
+
     /// Returns a standalone container, or `nil` if it no longer exists.
     package func singleContainer(_ id: ContainerID) -> SingleContainerInfo? {
-        snapshot.singleContainers.first { $0.id == id }
+        singleContainers.first { $0.id == id }
+    }
+
+    /// The standalone containers of all reachable nodes.
+    package var singleContainers: [SingleContainerInfo] {
+        let listed = Set(snapshot.singleContainers.map(\.node))
+        return snapshot.singleContainers + inventories(besides: listed).flatMap(\.containers)
+    }
+
+    package func singleContainers(on node: NodeID) -> [SingleContainerInfo] {
+        let listed = snapshot.singleContainers.filter { $0.node == node }
+        return listed.isEmpty ? inventories[node]?.containers ?? [] : listed
+    }
+
+    /// The volumes of all reachable nodes.
+    package var volumes: [Volume] {
+        store.volumes + inventories(besides: Set(store.volumes.map(\.node))).flatMap(\.volumes)
+    }
+
+    package func volume(named name: String, on node: NodeID) -> Volume? {
+        store.volume(named: name, on: node) ?? inventories[node]?.volumes.first { $0.name == name }
+    }
+
+    /// The snapshot is newer for the node whose engine the console is attached to.
+    private func inventories(besides listed: Set<NodeID>) -> [NodeInventory] {
+        inventories.isEmpty
+            ? [] : nodeOrder.filter { !listed.contains($0) }.compactMap { inventories[$0] }
     }
 
     /// Returns a node's display name, or its short ID if the node no longer exists.

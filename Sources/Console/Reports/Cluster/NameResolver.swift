@@ -113,7 +113,7 @@ package struct NameResolver {
 
     /// Finds a volume by name, or by `NAME@NODE` if several nodes have a volume with that name.
     package func volume(_ text: String) throws(CommandRejection) -> Volume {
-        let found = store.volumes.filter {
+        let found = cluster.volumes.filter {
             [$0.name, "\($0.name)@\(cluster.nodeName($0.node))", "\($0.name)@\($0.node)"]
                 .contains(text)
         }

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Localization
 package import SwarmModel
@@ -9,6 +10,23 @@ extension SpecDifference {
     package var newText: String { new.isEmpty ? localized("none") : new }
 
     package var summary: String { "\(field) \(oldText) → \(newText)" }
+
+    /// The summary without the values of an environment variable.
+    var maskedSummary: String {
+        guard field.hasPrefix("environment") else { return summary }
+        return SpecDifference(
+            field,
+            old.isEmpty ? "" : IncidentReport.mask,
+            new.isEmpty ? "" : IncidentReport.mask
+        ).summary
+    }
+
+    /// Whether the field is a label with skep's own state.
+    package var isInternal: Bool {
+        ["deploy.labels ", "label "].contains {
+            field.hasPrefix($0) && InternalLabel.contains(field.dropFirst($0.count))
+        }
+    }
 }
 
 extension ClusterState {
@@ -19,7 +37,6 @@ extension ClusterState {
         SpecDifference.between(old, new) { store.network($0)?.name ?? $0.short }
             // The literal value "none" looks the same as an empty value, so hide that difference.
             .filter { $0.oldText != $0.newText }
-            // The update config already shows each change of the canary's state.
-            .filter { $0.field != "deploy.labels skep.canary" }
+            .filter { !$0.isInternal }
     }
 }

@@ -150,7 +150,7 @@ extension ClusterEventBuilder {
                 Self.change("reachability", old, reachability, of: name)
             )
         }
-        if before.spec.labels != after.spec.labels {
+        if before.spec.labels.withoutInternalLabels != after.spec.labels.withoutInternalLabels {
             add("node \(name) labels changed", about: subject, .text, ["name": name])
         }
     }
@@ -190,14 +190,18 @@ extension ClusterEventBuilder {
             // Ignore the bookkeeping labels that `docker stack deploy` sets.
             let fields = cluster.differences(from: before.spec, to: after.spec)
                 .filter { !$0.field.hasPrefix("deploy.labels com.docker.") }
-                .filter {
-                    !$0.field.hasPrefix("deploy.labels skep.") || $0.field.hasSuffix("overlap")
-                }
             let first = fields.prefix(3).map(\.summary).joined(separator: ", ")
             let rest: LocalizedText = fields.count > 3 ? " and \(fields.count - 3) more" : ""
             if !fields.isEmpty {
                 let attributes = Self.attributes(before, after)
-                add("\(name): \(first)\(rest)", about: subject, .accent, attributes)
+                let author =
+                    before.taskSpec == after.taskSpec ? nil : after.latestAuthor(in: cluster.store)
+                let by: LocalizedText = author.map { " (by \($0))" } ?? ""
+                add("\(name): \(first)\(rest)\(by)", about: subject, .accent, attributes)
+                let masked = fields.prefix(3).map(\.maskedSummary).joined(separator: ", ")
+                if masked != first {
+                    events[events.count - 1].masked = "\(name): \(masked)\(rest)\(by)"
+                }
             }
         }
         if after.spec.canary != nil, before.spec.canary == nil {
@@ -245,7 +249,7 @@ extension ClusterEventBuilder {
 // MARK: - Tasks
 
 /// A task state change that is reported as an event.
-private enum TaskEvent: Int {
+enum TaskEvent: Int {
     case running, failed, rejected, complete, orphaned, stuck
     /// The task is pending while the task that it replaces stops.
     case queued
@@ -259,13 +263,17 @@ private enum TaskEvent: Int {
             self = .stuck
             return
         }
-        switch after.state {
+        self.init(enteredBy: after)
+    }
+
+    init?(enteredBy task: SwarmTask) {
+        switch task.state {
         case .running: self = .running
         case .failed: self = .failed
         case .rejected: self = .rejected
         case .complete: self = .complete
         case .orphaned: self = .orphaned
-        case .pending where !after.status.error.isEmpty: self = .stuck
+        case .pending where !task.status.error.isEmpty: self = .stuck
         default: return nil
         }
     }
@@ -348,7 +356,7 @@ extension ClusterEventBuilder {
         }
     }
 
-    private func attributes(of task: SwarmTask) -> [String: String] {
+    func attributes(of task: SwarmTask) -> [String: String] {
         var attributes = [
             "name": cluster.slotName(of: task).string, "service": task.serviceName,
             "image": task.image,
@@ -358,7 +366,7 @@ extension ClusterEventBuilder {
         return attributes
     }
 
-    private func message(for event: TaskEvent, _ task: SwarmTask) -> LocalizedText {
+    func message(for event: TaskEvent, _ task: SwarmTask) -> LocalizedText {
         let name = cluster.slotName(of: task).string
         let location: LocalizedText = task.nodeID.map { " on \(cluster.nodeName($0))" } ?? ""
         let error = task.status.error.isEmpty ? "" : ": \(task.status.error)"

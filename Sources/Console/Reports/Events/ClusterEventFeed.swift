@@ -32,14 +32,8 @@ package struct ClusterEventFeed: Sendable {
         let before = next
         let differences = next.advance(to: snapshot, receivedAt: now)
         cluster = next
-        let events = ClusterEventBuilder.events(of: differences, in: next).map { event in
-            var json = event.json(in: next)
-            json["Message"] = .string(event.message.string)
-            return Event(
-                message: EventLines.time(event.moment, in: next) + " " + event.message,
-                isBad: event.slot == .bad,
-                json: json
-            )
+        let events = ClusterEventBuilder.events(of: differences, in: next).map {
+            Self.event($0, in: next)
         }
         let isHelpless = !snapshot.managers.hasQuorum
         let isLost = snapshot.lostContact != nil
@@ -50,6 +44,26 @@ package struct ClusterEventFeed: Sendable {
             Self.event($0, isLost, "contact", snapshot)
         }
         return events + managers + contact
+    }
+
+    /// Returns the events before the latest snapshot.
+    package func past(since start: Moment, _ known: [PastEngineEvent]) -> [Event] {
+        guard let cluster else { return [] }
+        return PastEvents(cluster, since: start, known).events.map { Self.event($0, in: cluster) }
+    }
+
+    private static func event(_ event: ClusterEvent, in cluster: ClusterState) -> Event {
+        var json = event.json(in: cluster)
+        json["Message"] = .string(event.message.string)
+        let time = Age.time(
+            cluster.snapshot.wallTime(of: event.moment),
+            seenAt: cluster.snapshot.wallTime(of: cluster.snapshot.now)
+        )
+        return Event(
+            message: time.safe + " " + event.message,
+            isBad: event.slot == .bad,
+            json: json
+        )
     }
 
     /// Creates an event about the whole cluster, which has no equivalent in `docker events`.

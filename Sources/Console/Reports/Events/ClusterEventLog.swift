@@ -18,6 +18,9 @@ package struct ClusterEvent: Hashable, Sendable {
     /// The object's name and changed fields, as in `docker events`.
     package var attributes: [String: String] = [:]
 
+    /// The description without environment values, if it has any.
+    var masked: LocalizedText?
+
     /// The description in the user's language.
     package var message: SafeText { phrase.safe }
 }
@@ -34,6 +37,11 @@ package struct ClusterEventLog: Sendable {
 
     /// Removes the events after `moment`, because the cluster was rewound to that time.
     package mutating func forget(after moment: Moment) { events.removeAll { $0.moment > moment } }
+
+    /// Adds the events from before the first snapshot.
+    package mutating func add(past: [ClusterEvent]) {
+        events.insert(contentsOf: past.suffix(max(0, Self.limit - events.count)), at: 0)
+    }
 
     package mutating func add(_ new: [ClusterEvent]) {
         events.append(contentsOf: new)

@@ -145,7 +145,8 @@ package struct EventLines: Sendable {
         let nodes = "\(cluster.readyNodes) of \(cluster.nodeOrder.count) nodes ready"
         let time = Self.time(cluster.snapshot.now, in: cluster)
         var lines = [
-            time + " \(name): \(nodes), \(cluster.runningTasks) of \(desired) tasks running".safe,
+            time
+                + " \(name): \(nodes), \(cluster.runningReplicas) of \(desired) tasks running".safe,
             time + " \(cluster.snapshot.managers.sentence)".safe,
         ]
         for id in cluster.serviceOrder {

@@ -133,7 +133,7 @@ package struct CanaryChange: Sendable {
 }
 
 extension Store {
-    fileprivate func services(of subject: ObjectReference) -> [Service] {
+    package func services(of subject: ObjectReference) -> [Service] {
         if case .stack(let name) = subject { return services.filter { $0.stack == name } }
         return [subject.service.flatMap { service($0) }].compactMap(\.self)
     }

@@ -28,7 +28,7 @@ package struct CanaryComparison: Sendable {
             in store: Store,
             now: Moment
         ) {
-            let failed = tasks.filter(\.hasFailed)
+            let failed = tasks.filter(\.hasDied)
             image = (tasks.last(where: \.isDesired) ?? tasks.last)?.image ?? ""
             ready = tasks.count(where: \.isServing)
             desired = tasks.count { $0.isDesired && $0.isLive }

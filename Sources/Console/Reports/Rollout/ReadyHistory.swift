@@ -1,7 +1,7 @@
 package import Basics
 package import Operations
-package import SwarmModel
-package import SwarmStore
+import SwarmModel
+import SwarmStore
 
 /// The number of old and new replicas that were ready during a rollout.
 ///
@@ -27,57 +27,84 @@ package struct ReadyHistory: Sendable {
 
     /// The counts after each change, in time order.
     private var points: [(moment: Moment, counts: Counts)] = []
+    package private(set) var latest = Counts()
+
     private static let limit = 512
 
-    /// Reconstructs the time before `now` from the timestamps of each slot's latest tasks.
-    init(of tracker: RolloutTracker, at now: Moment) {
-        let start = min(tracker.startedAt ?? now, now)
-        var changes: [Change] = []
-        for slot in start < now ? tracker.slotKeys.compactMap(tracker.slot) : [] {
-            if let ended = slot.old?.milestones.ended, slot.old?.hadStarted == true {
-                changes.append((ended, Counts(old: -1)))
-            }
-            guard let new = slot.new?.milestones, let running = new.running else { continue }
-            changes.append((running, Counts(new: 1)))
-            if let ended = new.ended { changes.append((ended, Counts(new: -1))) }
-        }
-        append(changes.filter { $0.moment > start }, from: start, upTo: now, tracker)
-    }
-
-    /// Records the changes of the service's tasks, after the tracker has seen them.
+    /// Reconstructs the time before `now` from the timestamps of all the service's tasks.
     ///
-    /// The tasks' timestamps reveal a dip that began and ended between two snapshots.
-    package mutating func record(
-        _ tasks: [Difference<SwarmTask>],
-        _ tracker: RolloutTracker,
+    /// `earlier` is the history of the update that this rollout rolls back, whose tasks Swarm may
+    /// have removed.
+    init(
+        of tracker: RolloutTracker,
+        continuing earlier: ReadyHistory? = nil,
+        in store: Store,
         at now: Moment
     ) {
-        guard let last = points.last, !tracker.isOver || last.counts != Counts(of: tracker) else {
-            return
+        // The tasks that were old in the update are the ones that the rollback keeps.
+        points =
+            earlier?.points.map { ($0.moment, Counts(old: $0.counts.new, new: $0.counts.old)) }
+            ?? []
+        let start =
+            points.last?.moment ?? min(tracker.beganAt ?? tracker.service.meta.updatedAt, now)
+        let tasks = store.tasks(of: tracker.service.id)
+        latest = Self.ready(among: tasks, tracker, store)
+        let startup = tracker.spans.sorted().dropFirst(tracker.spans.count / 2).first ?? .zero
+        let changes = tasks.flatMap { task -> [Change] in
+            guard let running = task.readySince(before: tracker.beganAt ?? now, startup: startup),
+                task.isDead || store.isReady(task)
+            else { return [] }
+            return [(running, Counts(1, of: task, tracker))]
+                + (task.milestones.ended.map { [($0, Counts(-1, of: task, tracker))] } ?? [])
         }
-        var changes: [Change] = []
-        for change in tasks {
-            guard let task = change.after else { continue }
-            let isNew = RolloutTracker.isClean(task, for: tracker.service)
-            let step = { (count: Int) in isNew ? Counts(new: count) : Counts(old: count) }
-            let (wasReady, running) = (change.before?.state == .running, task.milestones.running)
-            let hasStarted = !wasReady && change.before?.isDead != true && running != nil
-            if hasStarted, let running { changes.append((running, step(1))) }
-            if wasReady || hasStarted, let ended = task.milestones.ended {
-                changes.append((ended, step(-1)))
-            }
-        }
-        append(changes, from: changes.isEmpty ? now : last.moment, upTo: now, tracker)
+        append(changes.filter { $0.moment > start }, from: start, upTo: now)
     }
 
-    /// Walks back from the tracker's counts, so that a missed change cannot falsify later points.
-    private mutating func append(
-        _ changes: [Change],
-        from start: Moment,
-        upTo now: Moment,
-        _ tracker: RolloutTracker
+    private static func ready(among tasks: [SwarmTask], _ tracker: RolloutTracker, _ store: Store)
+        -> Counts
+    {
+        tasks.filter(store.isReady).reduce(Counts()) { $0 + Counts(1, of: $1, tracker) }
+    }
+
+    /// Records the changes of the service's tasks, before the tracker sees them.
+    ///
+    /// The tasks' timestamps reveal a dip that began and ended between two snapshots.
+    mutating func record(
+        _ tasks: [Difference<SwarmTask>],
+        haveNodesChanged: Bool,
+        _ tracker: RolloutTracker,
+        in store: Store,
+        at now: Moment
     ) {
-        var counts = Counts(of: tracker)
+        var changes: [Change] = []
+        for change in tasks {
+            guard let task = change.after ?? change.before, !store.isOnDownNode(task) else {
+                continue
+            }
+            let wasReady = change.before?.state == .running
+            var isCounted = wasReady
+            if !wasReady, change.before?.isDead != true,
+                let running = change.after?.milestones.running
+            {
+                changes.append((running, Counts(1, of: task, tracker)))
+                isCounted = true
+            }
+            if isCounted, change.after?.state != .running {
+                changes.append((task.milestones.ended ?? now, Counts(-1, of: task, tracker)))
+            }
+        }
+        latest =
+            haveNodesChanged
+            ? Self.ready(among: store.tasks(of: tracker.service.id), tracker, store)
+            : changes.reduce(latest) { $0 + $1.by }
+        // Later changes would merge the points of the rollout.
+        guard !tracker.isOver, let last = points.last else { return }
+        append(changes, from: changes.isEmpty ? now : last.moment, upTo: now)
+    }
+
+    /// Walks back from the current counts, so that a missed change cannot falsify later points.
+    private mutating func append(_ changes: [Change], from start: Moment, upTo now: Moment) {
+        var counts = latest
         var new: [(moment: Moment, counts: Counts)] = []
         for change in changes.sorted(by: { $0.moment > $1.moment }) {
             // The clocks of the nodes can differ from the manager's.
@@ -88,7 +115,7 @@ package struct ReadyHistory: Sendable {
                 new: max(0, counts.new - change.by.new)
             )
         }
-        if points.isEmpty || new.isEmpty && counts != latest {
+        if points.isEmpty || new.isEmpty && counts != points.last?.counts {
             new.append((max(start, points.last?.moment ?? start), counts))
         }
         points += new.reversed()
@@ -109,8 +136,6 @@ package struct ReadyHistory: Sendable {
         }
     }
 
-    package var latest: Counts { points.last?.counts ?? Counts() }
-
     /// Returns the lowest counts in each of the intervals between consecutive moments.
     package func lowest(between moments: [Moment]) -> [Counts] {
         var index = 0
@@ -123,8 +148,31 @@ package struct ReadyHistory: Sendable {
 }
 
 extension ReadyHistory.Counts {
-    fileprivate init(of tracker: RolloutTracker) {
-        self.init(old: tracker.runningOld, new: tracker.count(.up))
+    fileprivate init(_ count: Int, of task: SwarmTask, _ tracker: RolloutTracker) {
+        if tracker.isUpToDate(task) { self.init(new: count) } else { self.init(old: count) }
+    }
+}
+
+extension Store {
+    fileprivate func isOnDownNode(_ task: SwarmTask) -> Bool {
+        task.nodeID.flatMap { node($0) }?.status.state == .down
+    }
+    fileprivate func isReady(_ task: SwarmTask) -> Bool {
+        task.state == .running && !isOnDownNode(task)
+    }
+}
+
+extension SwarmTask {
+    /// When the task became ready, or `nil` if it probably never did.
+    ///
+    /// An engine reports only the latest state, so the time is estimated for a task that skep has
+    /// not seen running.
+    fileprivate func readySince(before rollout: Moment, startup: Duration) -> Moment? {
+        if let running = milestones.running { return running }
+        guard isDead, status.container != nil, milestones.starting == nil else { return nil }
+        if meta.createdAt < rollout { return meta.createdAt }
+        let estimate = meta.createdAt + startup
+        return state == .shutdown && estimate < status.timestamp ? estimate : nil
     }
 }
 

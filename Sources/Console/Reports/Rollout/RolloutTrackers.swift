@@ -58,9 +58,25 @@ package struct RolloutTrackers: Sendable {
     /// Task changes are applied before update status changes, because a completed
     /// ``RolloutTracker`` ignores later task changes.
     package mutating func record(_ differences: StoreDifferences, in cluster: ClusterState) {
+        let haveNodesChanged = differences.nodes.contains {
+            $0.before?.status.state != $0.after?.status.state
+        }
+        // A history that starts below reads these changes from the store.
+        let tracked = differences.tasks.filter {
+            ($0.after ?? $0.before).map { histories[$0.serviceID] != nil } ?? false
+        }
+        let tasks = Dictionary(grouping: tracked) { ($0.after ?? $0.before)?.serviceID }
+        for (id, tracker) in trackers {
+            histories[id]?.record(
+                tasks[id] ?? [],
+                haveNodesChanged: haveNodesChanged,
+                tracker,
+                in: cluster.store,
+                at: cluster.snapshot.now
+            )
+        }
         for change in differences.services { noteTarget(change, in: cluster) }
-        if differences.nodes.contains(where: { $0.before?.status.state != $0.after?.status.state })
-        {
+        if haveNodesChanged {
             let down = cluster.store.downNodes
             for id in trackers.keys { trackers[id]?.record(downNodes: down) }
         }
@@ -77,13 +93,6 @@ package struct RolloutTrackers: Sendable {
             }
         }
         for change in differences.services { noteStatus(change, in: cluster) }
-        let tracked = differences.tasks.filter {
-            $0.after.map { histories[$0.serviceID] != nil } ?? false
-        }
-        let tasks = Dictionary(grouping: tracked, by: \.after?.serviceID)
-        for (id, tracker) in trackers {
-            histories[id]?.record(tasks[id] ?? [], tracker, at: cluster.snapshot.now)
-        }
     }
 
     /// Rechecks the slot of a stopping task.
@@ -131,7 +140,12 @@ package struct RolloutTrackers: Sendable {
             after: failed
         )
         trackers[service.id] = tracker
-        histories[service.id] = ReadyHistory(of: tracker, at: cluster.snapshot.now)
+        histories[service.id] = ReadyHistory(
+            of: tracker,
+            continuing: failed == nil ? nil : histories[service.id],
+            in: cluster.store,
+            at: cluster.snapshot.now
+        )
     }
 
     /// Returns the failed update if the new spec comes from an automatic rollback.

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 
 /// Formats durations compactly, with a single unit.
 package enum Age {
@@ -56,6 +56,12 @@ package enum Age {
         let second: Int64 = 1_000_000_000
         let inDay = ((nanoseconds / second) % day + day) % day
         return "\(pair(inDay / hour)):\(pair(inDay / 60 % 60)):\(pair(inDay % 60))"
+    }
+
+    /// The time of day in UTC, with the date if it is more than 12 hours before `now`.
+    package static func time(_ time: WallTime, seenAt now: WallTime) -> String {
+        now - time > .seconds(12 * hour)
+            ? date(nanoseconds: time.nanoseconds) : timeOfDay(nanoseconds: time.nanoseconds)
     }
 
     /// ``timeOfDay(nanoseconds:)`` with milliseconds.

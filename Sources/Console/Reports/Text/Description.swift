@@ -1,3 +1,4 @@
+import Operations
 import Basics
 package import Cells
 import ClusterSession
@@ -74,7 +75,7 @@ package struct Description {
     }
 
     package mutating func labels(_ name: LocalizedText, _ labels: [String: String]) {
-        list(name, labels.keys.sorted().map { "\($0)=\(labels[$0] ?? "")" })
+        list(name, labels.withoutInternalLabels.keys.sorted().map { "\($0)=\(labels[$0] ?? "")" })
     }
 
     package mutating func line(_ line: Line) { lines.append(line) }

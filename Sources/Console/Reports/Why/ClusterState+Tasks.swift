@@ -33,6 +33,7 @@ extension ClusterState {
             }
             let isRestarting = restarts.count(of: id, at: snapshot.now) > 0
             return unreplaced ?? (isRestarting ? ended.last : nil)
+                ?? store.service(id).flatMap { FailedRelease(of: $0, in: self)?.task }
                 ?? tasks.first { $0.state == .starting && $0.isDesired }
         }
     }
@@ -53,7 +54,7 @@ extension SwarmTask {
     /// Whether the task failed, or completed in a way that only its container can distinguish from
     /// a failed health check (AGT-26).
     fileprivate var mayHaveFailed: Bool {
-        hasFailed
+        hasDied
             || state == .complete && (jobIteration == nil || spec.value.container.hasHealthCheck)
     }
 }

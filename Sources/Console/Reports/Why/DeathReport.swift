@@ -25,6 +25,10 @@ package struct DeathReport {
     /// The details from the node, or `nil` while they are loading.
     package let postMortem: PostMortem?
 
+    package init(task: SwarmTask, cluster: ClusterState, postMortem: PostMortem?) {
+        (self.task, self.cluster, self.postMortem) = (task, cluster, postMortem)
+    }
+
     package var remains: ContainerRemains? { try? postMortem?.container.get() }
 
     /// The exit code, or `nil` if no process has exited.
@@ -75,7 +79,7 @@ package struct DeathReport {
     /// The earlier failures in the slot's task history, grouped by reason, newest first.
     package var earlier: [EarlierEnds] {
         var ends: [EarlierEnds] = []
-        for task in slotTasks.prefix(while: { $0.id != task.id }).reversed() where task.hasFailed {
+        for task in slotTasks.prefix(while: { $0.id != task.id }).reversed() where task.hasDied {
             let reason = task.status.error.isEmpty ? task.state.word : task.status.error
             if let index = ends.firstIndex(where: { $0.reason == reason }) {
                 ends[index].count += 1
@@ -128,7 +132,7 @@ package struct DeathReport {
 
 extension SwarmTask {
     /// Whether the task stopped unexpectedly or failed to start.
-    package var hasFailed: Bool { [.failed, .rejected, .orphaned].contains(state) }
+    package var hasDied: Bool { [.failed, .rejected, .orphaned].contains(state) }
 }
 
 // MARK: - Messages

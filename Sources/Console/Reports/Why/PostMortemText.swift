@@ -6,9 +6,11 @@ import NodeCalls
 package import SwarmModel
 
 /// Renders the part of the `why` page that explains why a task ended.
-struct PostMortemText {
+package struct PostMortemText {
     let report: DeathReport
     let width: Int
+
+    package init(report: DeathReport, width: Int) { (self.report, self.width) = (report, width) }
 
     private static let shownProbes = 3
     private static let shownOutput = 5
@@ -16,18 +18,43 @@ struct PostMortemText {
     private var task: SwarmTask { report.task }
     private var cluster: ClusterState { report.cluster }
 
-    func lines() -> [Line] {
+    /// With `evidenceFirst`, the health check and the log precede the details of the task.
+    func lines(evidenceFirst: Bool = false) -> [Line] {
         var text = Description()
         text.respond(report.headline, report.severity, help: report.help)
-        if task.hasFailed, let end = report.restartEnd { text.line(Line(end, .warn)) }
+        if task.hasDied, let end = report.restartEnd { text.line(Line(end, .warn)) }
+        if evidenceFirst { reportEvidence(into: &text) }
         text.section(task.isDead ? "Termination" : "Startup")
         text.field("Task", "\(cluster.slotName(of: task)) · \(task.id.short)")
         if let node = task.nodeID { text.field("Node", cluster.nodeName(node).string, .accent) }
         reportEnd(into: &text)
         reportSlot(into: &text)
+        if !evidenceFirst { reportEvidence(into: &text) }
+        return text.lines(width: width)
+    }
+
+    /// Returns the cause, the health check's last output and as many log lines as fit in `rows`.
+    package func summary(rows: Int) -> [Line] {
+        var lines = [Line("  " + report.headline.safe, .bad)]
+        if let probe = report.remains?.probes.last(where: \.hasFailed) {
+            let output = probe.output.split(whereSeparator: \.isNewline).last.map(String.init) ?? ""
+            lines.append(
+                Line(
+                    "  health check (exit code \(probe.exitCode)): \(StyledText(sanitizing: output).text)",
+                    .warn
+                )
+            )
+        }
+        let log = (try? report.postMortem?.log.get()) ?? []
+        lines += log.suffix(max(0, rows - lines.count)).map {
+            [Span("  │ ".safe, .bad), Span(StyledText(sanitizing: $0).text)]
+        }
+        return Array(lines.prefix(rows))
+    }
+
+    private func reportEvidence(into text: inout Description) {
         reportHealth(into: &text)
         reportLog(into: &text)
-        return text.lines(width: width)
     }
 
     private func reportEnd(into text: inout Description) {

@@ -47,16 +47,22 @@ package struct WhyText {
 
     package func lines() -> [Line] { status + explanation }
 
-    /// The diagnosis of a service that has a problem, so that the page agrees with the tables.
+    private var failedRelease: FailedRelease? {
+        guard case .next(let id) = question else { return nil }
+        return cluster.store.service(id).flatMap { FailedRelease(of: $0, in: cluster) }
+    }
+
+    /// The problems of a service, so that the page agrees with the tables.
     private var status: [Line] {
-        guard !isStatusKnown, case .next(let id) = question,
-            let service = cluster.store.service(id),
-            case let diagnosis = cluster.diagnosis(of: service), diagnosis.taskHealth >= .degraded
+        guard !isStatusKnown, case .next(let id) = question, let service = cluster.store.service(id)
         else { return [] }
         var text = Description()
-        let status =
-            "\(service.name): \(diagnosis.counts.presentText), \(diagnosis.statusWord)"
-        text.respond(LocalizedText(named: status), diagnosis.role)
+        if let failedRelease { text.respond(failedRelease.headline, .bad) }
+        let diagnosis = cluster.diagnosis(of: service)
+        if diagnosis.taskHealth >= .degraded {
+            let status = "\(service.name): \(diagnosis.counts.presentText), \(diagnosis.statusWord)"
+            text.respond(LocalizedText(named: status), diagnosis.role)
+        }
         return text.lines(width: width)
     }
 
@@ -72,7 +78,9 @@ package struct WhyText {
         guard let report else { return text.lines() }
         text.wasUnhealthy = report.cause == .unhealthy
         text.isSubjectKnown = question == .task(report.task.id)
-        let death = PostMortemText(report: report, width: width).lines()
+        let death = PostMortemText(report: report, width: width).lines(
+            evidenceFirst: failedRelease?.task?.id == report.task.id
+        )
         if isWaiting { return text.lines() + [Line(), Line("Previous task", .heading)] + death }
         return death + [Line(), Line("Placement", .heading)] + text.lines()
     }

@@ -39,6 +39,7 @@ package struct Maintenance: ClusterOperation {
 
     private let owner: String
     private var effect: OperationEffect?
+    private var cleanup: NodeCleanup?
     private var hasReleasedRecord = false
     private var isOwner = false
     private var isApproved = false
@@ -162,6 +163,9 @@ package struct Maintenance: ClusterOperation {
             if !isCommandRunning { advance(to: .done) }
             return []
         }
+        if stop.isSkipped == true, stop.step != .settling || node.status.state != .ready {
+            return skip(node, at: stop.step, snapshot)
+        }
         switch stop.step {
         case .waiting, .draining: return empty(node, snapshot)
         case .running, .broken:
@@ -184,6 +188,24 @@ package struct Maintenance: ClusterOperation {
         case .settling: return restore(node, as: stop.availability ?? .active, snapshot)
         case .done: break
         }
+        return []
+    }
+
+    /// Reverts the drain of a skipped node.
+    ///
+    /// A node that is down stays drained, and its services pinned.
+    private mutating func skip(
+        _ node: Node,
+        at step: MaintenancePlan.Step,
+        _ snapshot: ClusterSnapshot
+    ) -> [ClusterCommand] {
+        if step == .draining {
+            var cleanup = cleanup ?? NodeCleanup(node.id)
+            let commands = cleanup.next(snapshot.store, now: snapshot.now)
+            self.cleanup = commands == nil ? nil : cleanup
+            if let commands { return commands }
+        }
+        advance(to: step == .waiting || node.status.state != .ready ? .done : .settling)
         return []
     }
 
@@ -305,7 +327,11 @@ package struct Maintenance: ClusterOperation {
         if node.status.state != .ready { unhealthy.append(node.displayName) }
         settledSince = unhealthy.isEmpty && !hasPinned ? settledSince ?? snapshot.now : nil
         if let settledSince, snapshot.now - settledSince >= Self.settleTime {
-            if isApproved { advance(to: .done) } else { effect = .verifyNode(node.id) }
+            if isApproved || plan.current?.isSkipped == true {
+                advance(to: .done)
+            } else {
+                effect = .verifyNode(node.id)
+            }
         }
         return unpinServices(from: node, in: store)
     }

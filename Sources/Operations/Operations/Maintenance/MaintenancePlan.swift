@@ -33,6 +33,8 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         /// A node that was already drained stays drained.
         package let availability: NodeAvailability?
         package fileprivate(set) var step = Step.waiting
+        /// Set if the user has skipped the node.
+        package fileprivate(set) var isSkipped: Bool?
     }
 
     /// The options for draining each node.
@@ -140,6 +142,12 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         case .running, .broken: record(isCommandDone ? .returning : .draining)
         case .waiting, .draining, .returning, .settling, .done: break
         }
+    }
+
+    /// Prepares an interrupted plan to return its current node to service and continue with the next.
+    package mutating func skipNode() {
+        guard let index = stops.firstIndex(where: { $0.step != .done }) else { return }
+        stops[index].isSkipped = true
     }
 
     var withoutCommand: MaintenancePlan {

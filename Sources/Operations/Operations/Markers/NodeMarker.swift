@@ -24,7 +24,7 @@ package struct NodeMarker: Hashable, Sendable {
     }
 
     private static let kinds = [ServiceMarker.Kind.drain, .rebalance]
-    fileprivate static let runLabel = "skep.operation"
+    static let runLabel = "skep.operation"
 
     package let kind: ServiceMarker.Kind
     package let availability: NodeAvailability

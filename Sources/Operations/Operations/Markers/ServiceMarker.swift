@@ -49,7 +49,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// The marker labels in order of precedence.
     ///
     /// skep's first release wrote both the rebalance label and the drain label during a rebalance.
-    fileprivate static let labels = [
+    static let labels = [
         Kind.rebalance, .drain, .maintenance, .pause, .canary, .volume, .restore,
     ]
     .map(\.label)

@@ -164,3 +164,11 @@ package struct ReleaseRecord: Codable, Sendable {
         }
     }
 }
+
+extension Service {
+    /// The user who has just deployed the current release with skep, without reading any task.
+    package func latestAuthor(in store: Store) -> String? {
+        guard let next = ReleaseRecord(of: id, in: store)?.next else { return nil }
+        return next.spec.isSameRelease(as: userSpec) ? next.author : nil
+    }
+}

@@ -30,12 +30,19 @@ extension RolloutTracker {
         return lastRunning.map { $0 + watch }
     }
 
+    /// The time by which the scheduler has retried the refused tasks whose old tasks have made room.
+    package var retriesUntil: Moment? {
+        guard isBlocked else { return nil }
+        let slots = slotKeys.lazy.compactMap { slot(at: $0) }.filter { $0.stage == .blocked }
+        return slots.compactMap { $0.old?.milestones.ended }.max().map { $0 + .seconds(2) }
+    }
+
     /// Returns why the rollout is stalled, or `nil` if it is progressing or finished.
     ///
     /// `known` is the time up to which the cluster state is known.
     package func standstill(at known: Moment) -> Standstill? {
         guard state?.isActive == true else { return nil }
-        if isBlocked { return .blocked }
+        if isBlocked { return (retriesUntil ?? known) > known ? nil : .blocked }
         if let completesAt, known - completesAt > Self.lateness { return .lostTask }
         let isAbandoned =
             service.isGlobal && count(.failed) == count

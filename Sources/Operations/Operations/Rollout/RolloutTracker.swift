@@ -280,6 +280,11 @@ package struct RolloutTracker: Sendable {
         return task.spec == service.taskSpec && !service.wantsOtherEndpoint(than: task)
     }
 
+    /// Whether the rollout keeps a task, or has created it.
+    package func isUpToDate(_ task: SwarmTask) -> Bool {
+        spared.contains(task.id) || Self.isClean(task, for: service)
+    }
+
     private mutating func assignSlot(_ task: SwarmTask) {
         let slotKey = task.slotKey
         var slot = slots[slotKey] ?? SlotProgress(slot: slotKey)
@@ -311,7 +316,7 @@ package struct RolloutTracker: Sendable {
     /// After a rollback, the tasks that the failed update stopped match the spec again, but they
     /// must not count as new.
     private func isNew(_ task: SwarmTask, in slot: SlotProgress) -> Bool {
-        guard spared.contains(task.id) || Self.isClean(task, for: service) else { return false }
+        guard isUpToDate(task) else { return false }
         if slot.new?.id == task.id || task.isLive && task.desiredState <= .running { return true }
         return beganAt.map { task.milestones.created >= $0 } ?? false
     }

@@ -15,8 +15,11 @@ package struct TaskSummary: Hashable, Sendable {
     package var milestones: TaskMilestones
     /// Whether the task's node is down, so that no status updates will arrive.
     package var isCutOff = false
+    /// Whether the task has ended in a way that counts as a failure of a server.
+    package let hasFailed: Bool
 
     package init(_ task: SwarmTask) {
+        hasFailed = task.hasFailed || task.hasError || task.mayHaveFailedHealthCheck
         id = task.id
         createdAt = task.meta.createdAt
         image = task.image

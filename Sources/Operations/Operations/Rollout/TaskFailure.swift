@@ -38,7 +38,7 @@ extension SwarmTask {
     var hasError: Bool { state == .failed || state == .rejected || state == .orphaned }
 
     /// Swarm reports an unhealthy container that stops cleanly as complete, without an error.
-    var mayHaveFailedHealthCheck: Bool {
+    package var mayHaveFailedHealthCheck: Bool {
         state == .complete && jobIteration == nil && spec.value.container.hasHealthCheck
     }
 

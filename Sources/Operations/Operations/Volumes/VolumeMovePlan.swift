@@ -53,12 +53,23 @@ package struct VolumeMovePlan: Sendable {
         on source: NodeID,
         in store: Store
     ) -> Bool {
+        suggestedTarget(for: volume, of: service, on: source, in: store) != nil
+    }
+
+    /// Returns the node with the fewest tasks that can take the service and its volumes.
+    package static func suggestedTarget(
+        for volume: String,
+        of service: Service,
+        on source: NodeID,
+        in store: Store
+    ) -> Node? {
         var candidate = service
         candidate.spec = unpinned(service.userSpec)
         let fit = TaskFit(candidate, in: store)
         // The remaining checks do not depend on the target, so one candidate is enough.
-        let target = fit.eligibleNodes.first { $0.id != source && fit.rejection(on: $0) == nil }
-        return target.flatMap { try? Self(volume: volume, to: $0, in: store) } != nil
+        let target = fit.eligibleNodes.filter { $0.id != source && fit.rejection(on: $0) == nil }
+            .min { store.tally(on: $0.id).live < store.tally(on: $1.id).live }
+        return target.flatMap { try? Self(volume: volume, to: $0, in: store) }?.target
     }
 
     /// - Parameters:

@@ -12,8 +12,6 @@ extension KoreanTexts {
             카나리 시작
         Start a canary of service %@
             서비스 %@의 카나리 시작
-        a canary needs a step below 100%, and a service that is not a job or in another operation
-            카나리에는 100% 미만의 단계가 필요하고, 잡이나 다른 작업이 진행 중인 서비스에는 쓸 수 없습니다
         %@. Abort the canary, and then deploy again.
             %@. 카나리를 중단한 다음 다시 배포하세요.
         enter an image other than the current one
@@ -96,10 +94,6 @@ extension KoreanTexts {
             이전 릴리스
         release an image in steps, such as 1,25%,100%, each with a bake time such as 2m
             이미지를 1,25%,100% 같은 단계로 배포, 단계마다 2m 같은 관찰 시간 지정
-        usage: rollout [promote|abort] SERVICE|STACK
-            사용법: rollout [promote|abort] SERVICE|STACK
-        show the update progress by slot, or promote or abort a canary; --full finishes it
-            업데이트를 슬롯별로 보기, 또는 카나리 승격이나 중단. --full은 끝까지 승격
         Promote the canary to its next step
             카나리를 다음 단계로 승격
         Abort the canary or the unfinished deployment
@@ -168,5 +162,23 @@ extension KoreanTexts {
             %@: Swarm은 글로벌 서비스의 업데이트를 멈춰 둘 수 없으므로 마지막 단계에서만 업데이트됩니다
         %@: changed only at the last step of the canary
             %@: 카나리의 마지막 단계에서만 변경됩니다
+        usage: rollout [history|undo|promote|abort] SERVICE|STACK
+            사용법: rollout [history|undo|promote|abort] SERVICE|STACK
+        Release an image as a canary
+            이미지를 카나리로 릴리스
+        a canary needs a step below 100%
+            카나리에는 100% 미만인 단계가 필요합니다
+        a job cannot have a canary
+            잡에는 카나리를 쓸 수 없습니다
+        the service already has a canary; promote or abort it first
+            이미 카나리가 진행 중입니다. 먼저 승격하거나 중단하세요
+        the update is paused; resume it or roll it back first
+            업데이트가 일시 정지되어 있습니다. 먼저 재개하거나 롤백하세요
+        a rollback is in progress; wait until it is complete
+            롤백이 진행 중입니다. 끝날 때까지 기다리세요
+        another operation holds the service; see :operations
+            다른 작업이 이 서비스를 사용 중입니다. :operations를 확인하세요
+        show the update progress or the releases, roll back, or promote (--full: to the end) or abort a canary
+            업데이트 진행 상황이나 릴리스 보기, 롤백, 카나리 승격(--full: 끝까지) 또는 중단
         """#
 }

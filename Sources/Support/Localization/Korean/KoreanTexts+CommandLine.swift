@@ -32,10 +32,6 @@ extension KoreanTexts {
             %@ %@{을} 찾을 수 없습니다
         %@ %@ is ambiguous (%@ matches found)
             %@ %@에 %@개가 일치합니다
-        remove a stack
-            스택 제거
-        usage: stack rm NAME
-            사용법: stack rm NAME
         remove an object
             객체 제거
         to remove an image, run docker image rm on its node
@@ -60,16 +56,12 @@ extension KoreanTexts {
             %@에는 !를 붙일 수 없습니다
         show the cluster overview
             전체 현황
-        list all volumes, or a node's volumes
-            전체 또는 한 노드의 볼륨 목록
         list all tasks, or the tasks of a service or node
             전체 또는 한 서비스나 노드의 태스크
         no such service or node: %@
             %@{이라}는 서비스나 노드가 없습니다
         show an object's details
             객체 상세 정보
-        show requested operations and their results
-            요청한 작업과 그 결과
         list all keys and commands
             모든 키와 명령
         list %@

@@ -32,8 +32,6 @@ extension KoreanTexts {
             경로 켜기/끄기
         commands
             명령
-        All commands
-            모든 명령
         save
             저장
         Save this view to a file
@@ -162,5 +160,9 @@ extension KoreanTexts {
             다음
         hide
             숨김
+        All commands and keys
+            모든 명령과 키
+        quit; q! does not ask about operations in progress
+            종료. q!는 진행 중인 작업이 있어도 묻지 않습니다
         """#
 }

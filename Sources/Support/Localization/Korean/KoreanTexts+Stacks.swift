@@ -128,5 +128,11 @@ extension KoreanTexts {
             스택 %@ 배포를 마쳤습니다. 이제 Swarm이 태스크를 업데이트합니다
         %@ %@ is unchanged; its rollback status is cleared
             %@ %@: 변경 없음, 롤백 상태를 지웁니다
+        remove a stack, or write it as a Compose file
+            스택을 삭제하거나 Compose 파일로 내보내기
+        usage: stack rm|export NAME [DIR]
+            사용법: stack rm|export NAME [DIR]
+        Export stack %@
+            스택 %@ 내보내기
         """#
 }

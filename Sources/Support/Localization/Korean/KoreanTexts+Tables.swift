@@ -254,8 +254,6 @@ extension KoreanTexts {
             적용되지 않음: %@
         a label name is required before =
             레이블은 = 앞에 이름이 있어야 합니다
-        no volumes on this engine's node; an engine does not list other nodes' volumes
-            엔진의 노드에 볼륨이 없습니다. 다른 노드의 볼륨은 알 수 없습니다
         no matches (ages are not searched); press esc to clear the filter
             일치하는 항목이 없습니다(시간 열 제외). esc로 필터를 지웁니다
         no matches; press esc to clear the filter

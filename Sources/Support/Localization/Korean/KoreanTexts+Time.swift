@@ -70,5 +70,7 @@ extension KoreanTexts {
             이동
         not following the recorded screens; type :follow to resume
             녹화된 화면을 따라가지 않습니다. 다시 따라가려면 :follow를 입력하세요
+        the recording includes the logs that you view
+            화면에 표시한 로그도 녹화에 포함됩니다
         """#
 }

@@ -23,7 +23,7 @@ enum KoreanTexts {
         nodes,
         postMortem,
         access,
-        rebalance, canary, probe,
+        rebalance, canary, probe, maintenance, incident,
         rollout,
         safeDrain,
         services,

@@ -15,6 +15,7 @@ package struct RecordingEncoder: RecordEncoder {
         case snapshot(ClusterSnapshot)
         case typed(String)
         case view(String)
+        case presentation(Presentation)
         case lines([LogLine])
     }
 
@@ -54,6 +55,7 @@ package struct RecordingEncoder: RecordEncoder {
             return try start + bytes + writer.write(describer.events(of: snapshot), at: time)
         case .typed(let message): return try start + writer.write(typed: message, at: time)
         case .view(let address): return try start + writer.write(view: address, at: time)
+        case .presentation(let value): return try start + writer.write(value, at: time)
         case .lines(let lines): return try start + writer.write(lines, at: time)
         }
     }

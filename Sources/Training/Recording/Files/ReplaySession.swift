@@ -122,7 +122,7 @@ package actor ReplaySession: ClusterSession {
     private var wall: WallTime { WallTime.now }
 
     private func status(at position: Duration) -> ReplayStatus {
-        ReplayStatus(
+        var status = ReplayStatus(
             name: name,
             startedAt: playback.index.header.startedAt,
             position: position,
@@ -133,6 +133,8 @@ package actor ReplaySession: ClusterSession {
             typed: playback.index.typed(before: position, within: Self.typedSpan),
             view: playback.index.view(at: position)
         )
+        status.presentation = playback.index.presentation(at: position)
+        return status
     }
 
     private func publish() {

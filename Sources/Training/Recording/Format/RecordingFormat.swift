@@ -5,16 +5,16 @@ import SwarmStore
 
 /// The file format of a recording.
 ///
-///     "skep recording 2\n"  record*
+///     "skep recording 3\n"  record*
 ///     record = kind (1)  time (8)  length (4)  checksum (4)  payload
 ///
 /// Numbers are little-endian, and the time is in nanoseconds since the start. The CRC-32 checksum
 /// covers the kind, time, length and payload, so a truncated or damaged file is usable up to the
 /// damage. Payloads are encoded with ``BinaryCoder``.
 enum RecordingFormat {
-    static let magic = Array("skep recording 2\n".utf8)
-    /// Version 1 differs only in having no ``RecordKind/view`` records.
-    static let readable = [magic, Array("skep recording 1\n".utf8)]
+    static let magic = Array("skep recording 3\n".utf8)
+    /// Version 2 has no ``RecordKind/presentation`` records, and version 1 no ``RecordKind/view`` either.
+    static let readable = (1...3).map { Array("skep recording \($0)\n".utf8) }
     /// The prefix that all format versions share.
     static let family = Array("skep recording ".utf8)
     static let headSize = 17
@@ -56,6 +56,8 @@ enum RecordKind: UInt8 {
     case end = 7
     /// The address of the screen that the user opened.
     case view = 8
+    /// The size of the screen, the caption and the keys in the presenter bar.
+    case presentation = 9
 }
 
 /// The program that made a recording, and when it started.

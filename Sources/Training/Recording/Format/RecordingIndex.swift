@@ -1,3 +1,4 @@
+package import ClusterSession
 import Basics
 
 /// A random-access byte source.
@@ -28,7 +29,7 @@ package enum RecordingFailure: Error, Hashable, Sendable, CustomStringConvertibl
         case .otherVersion(let version):
             """
             this recording has format \"\(version)\", but this version of skep supports only \
-            formats 1 and 2
+            formats 1 to 3
             """
         case .empty: "this recording is truncated and contains nothing to replay"
         case .unreadable(let why): why
@@ -73,6 +74,9 @@ package struct RecordingIndex: Sendable {
     /// The times at which the user opened another screen, in order.
     package var viewTimes: [Duration] { views.map(\.time) }
 
+    /// Each change of the screen's size or of the presenter bar, in order.
+    package private(set) var presentations: [(time: Duration, value: Presentation)] = []
+
     /// Builds the index by reading the entire recording.
     ///
     /// - Throws: ``RecordingFailure`` if there is nothing to replay.
@@ -100,7 +104,7 @@ package struct RecordingIndex: Sendable {
             case .key, .change: locations.append(location)
             case .lines: lines.append(location)
             case .end: hasEnded = true
-            case .header, .events, .typed, .view:
+            case .header, .events, .typed, .view, .presentation:
                 do {
                     try record(kind, at: time, try source.bytes(in: payload))
                 } catch is DecodingError {
@@ -162,6 +166,8 @@ package struct RecordingIndex: Sendable {
             views.append(
                 Typed(time: time, text: try BinaryCoder.decode(String.self, from: payload))
             )
+        case .presentation:
+            presentations.append((time, try BinaryCoder.decode(Presentation.self, from: payload)))
         case .key, .change, .lines, .end: break
         }
     }
@@ -182,6 +188,10 @@ package struct RecordingIndex: Sendable {
     package func view(at time: Duration) -> String {
         // The first screen is drawn a moment after the first snapshot.
         views.prefix(max(1, Self.count(in: views, upTo: time, \.time))).last?.text ?? ""
+    }
+
+    package func presentation(at time: Duration) -> Presentation? {
+        presentations.prefix(max(1, Self.count(in: presentations, upTo: time, \.time))).last?.value
     }
 
     /// Returns the time of the next or previous event.

@@ -81,6 +81,10 @@ package struct RecordingWriter: Sendable {
         RecordingFormat.record(.view, at: time, try BinaryCoder.encode(address))
     }
 
+    package func write(_ presentation: Presentation, at time: Duration) throws -> [UInt8] {
+        RecordingFormat.record(.presentation, at: time, try BinaryCoder.encode(presentation))
+    }
+
     /// Encodes log lines.
     ///
     /// Lines that were already written, for example when a log is reopened, are skipped.

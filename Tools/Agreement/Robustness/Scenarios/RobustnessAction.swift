@@ -221,6 +221,11 @@ package struct RobustnessAction: Sendable {
                 // A dry run cannot predict that the user's command fails.
                 .with { $0.dryRun = nil }
         },
+        Self("maintenance", "skipping") {
+            $0.maintenance($0.stopsInPlace, command: "false").adding(.pinsData)
+                .with { $0.resume = $0.resume?.replacing(" -- ", with: " --skip-node -- ") }
+                .with { $0.dryRun = nil }
+        },
         Self("maintenance", "plain-drain") {
             $0.maintenance(["--plain-drain", "--accept constraint"])
         },

@@ -1,0 +1,18 @@
+import ArgumentParser
+import Basics
+import ClusterSession
+
+/// The value of `--since`: a duration ago, or an RFC 3339 time.
+enum SinceOption {
+    static func validate(_ text: String) throws {
+        guard TimeLimit(argument: text) == nil, WallTime(rfc3339: text) == nil else { return }
+        throw ValidationError(
+            "invalid --since \(text): use a duration such as 10m, or a time such as 2026-01-31T09:30:00Z"
+        )
+    }
+
+    static func moment(_ text: String, in snapshot: ClusterSnapshot) -> Moment? {
+        if let time = WallTime(rfc3339: text) { return .zero + (time - snapshot.epoch) }
+        return TimeLimit(argument: text).map { snapshot.now - $0.duration }
+    }
+}

@@ -1,0 +1,254 @@
+import SwarmStore
+import Cells
+import ClusterSession
+import Basics
+import Localization
+import Operations
+import Reports
+import SwarmModel
+
+/// The command and the keys that start and steer a maintenance.
+enum MaintenanceCommands {
+    static let command = Command(
+        "maintenance [NODE … [-- COMMAND]]",
+        "drain nodes in turn for a command or your own work; without nodes, show the board",
+        arguments: [.node],
+        counts: 0...2_000,
+        yieldsPrefixes: true
+    ) { model, call throws(CommandRejection) in
+        if call.arguments.isEmpty { return model.openText(.maintenance) }
+        let names = call.arguments.prefix { $0 != "--" }
+        guard !names.contains(where: { $0.hasPrefix("-") }) else {
+            return try model.ask(
+                .subcommand(SubcommandCall(["maintenance"] + call.arguments, title: "Maintenance")),
+                call: call
+            )
+        }
+        let nodes = try names.map(try model.resolver().node).map(\.id).uniqued()
+        let command = call.arguments.dropFirst(names.count + 1).map(CommandArguments.quoted)
+        return try model.ask(.maintenance(nodes), input: command.joined(separator: " "), call: call)
+    }
+
+    static let actions: [Action] = [
+        Action(
+            "node.maintenance",
+            "Maintenance: drain the marked nodes in turn, and return each to service",
+            hint: "maintenance",
+            keys: [.character("W")],
+            in: [.nodes],
+            risk: .change,
+            docker: "skep maintenance NODE … -- COMMAND"
+        ) { model in
+            let marked = model.table?.markedInOrder ?? []
+            let nodes = (marked.isEmpty ? [model.selection].compactMap(\.self) : marked).compactMap(
+                \.node
+            )
+            // With the leader last, there is only one election.
+            let leader = model.cluster?.snapshot.managers.leader
+            return model.ask(
+                .maintenance(nodes.filter { $0 != leader } + nodes.filter { $0 == leader })
+            )
+        },
+        Action(
+            "maintenance.done",
+            "Confirm that the work on the node is done",
+            hint: "work done",
+            keys: [.enter],
+            in: [.maintenance],
+            rejection: { situation in
+                guard let board = situation.board, board.active?.run.question == nil else {
+                    return nil
+                }
+                let hasFailed =
+                    board.isInterrupted && [.running, .broken].contains(board.current?.step)
+                return hasFailed ? situation.standstill : "no node is waiting for you"
+            },
+            perform: { $0.askWhetherNodeIsDone() }
+        ),
+        Action(
+            "maintenance.pause",
+            "Pause before the next node, or continue",
+            hint: "pause",
+            keys: [.character("p")],
+            in: [.maintenance],
+            rejection: {
+                $0.board?.active == nil ? "this console is not running a maintenance" : nil
+            },
+            perform: { model in
+                model.shownBoard?.active.map { model.send(.pause(!$0.run.isPaused), to: $0.id) }
+                    ?? []
+            }
+        ),
+        change(
+            "maintenance.skip",
+            "Skip the current node",
+            "skip",
+            "s",
+            "--resume --skip-node",
+            rejection: { $0.whyNotSkipped }
+        ) { board in
+            var call = SubcommandCall(
+                ["maintenance", "--resume", "--skip-node"],
+                title: "Skip node \(board.current?.name ?? "")"
+            )
+            call.replaces = board.active?.id
+            return .subcommand(
+                call,
+                lines: [
+                    "The node returns to service if it is ready, and the maintenance continues with the next node."
+                ]
+            )
+        },
+        change(
+            "maintenance.retry",
+            "Retry the current node",
+            "retry",
+            "r",
+            "--resume",
+            rejection: { $0.whyNotRetried }
+        ) { board in
+            .subcommand(
+                SubcommandCall(
+                    ["maintenance", "--resume"],
+                    title: "Retry node \(board.current?.name ?? "")"
+                ),
+                lines: ["skep checks the node again, and continues where the maintenance stopped."]
+            )
+        },
+        change(
+            "maintenance.accept",
+            "Accept the risks that stopped the maintenance",
+            "accept risk",
+            "D",
+            "--resume --accept RISK",
+            rejection: { $0.risks.isEmpty ? "no risk has stopped the maintenance" : nil }
+        ) { board in
+            let warnings = board.runs.last?.run.lines.map(\.text.string).filter { line in
+                RiskKind.allCases.contains { line.hasSuffix("(\($0.rawValue))") }
+                    || line.contains("quorum")
+            }
+            let call = SubcommandCall(
+                ["maintenance", "--resume"] + board.risks.map { "--accept=\($0)" },
+                title: "Accept the risks"
+            )
+            return .subcommand(
+                call,
+                lines: (warnings ?? []).map { LocalizedText(named: $0.drop { $0 == " " }) },
+                isRisky: true
+            )
+        },
+        change(
+            "maintenance.cancel",
+            "Cancel the maintenance",
+            "cancel",
+            "x",
+            "--forget",
+            rejection: { $0.claim == nil && !$0.isRefused ? "no maintenance is in progress" : nil }
+        ) { board in
+            board.claim.map(\.cancellation)
+                ?? .subcommand(
+                    SubcommandCall(["maintenance", "--forget"], title: "Cancel the maintenance")
+                )
+        },
+        Action(
+            "maintenance.output",
+            "Show all the output",
+            hint: "output",
+            keys: [.character("o")],
+            in: [.maintenance],
+            rejection: {
+                $0.board?.runs.isEmpty == false ? nil : "this console is not running a maintenance"
+            },
+            perform: { model in
+                guard let board = model.shownBoard, let id = board.active?.id ?? board.runs.last?.id
+                else { return [] }
+                return model.openText(.subcommand(id))
+            }
+        ),
+    ]
+
+    private static func change(
+        _ id: String,
+        _ title: LocalizedText,
+        _ hint: LocalizedText,
+        _ key: Character,
+        _ options: String,
+        rejection: @escaping @Sendable (MaintenanceBoard) -> LocalizedText?,
+        _ change: @escaping @Sendable (MaintenanceBoard) -> Change
+    ) -> Action {
+        Action(
+            id,
+            title,
+            hint: hint,
+            keys: [.character(key)],
+            in: [.maintenance],
+            risk: .change,
+            docker: "skep maintenance \(options)",
+            rejection: { $0.board.flatMap(rejection) },
+            perform: { model in model.shownBoard.map { model.ask(change($0)) } ?? [] }
+        )
+    }
+}
+
+extension ConsoleModel {
+    fileprivate mutating func askWhetherNodeIsDone() -> [ConsoleEffect] {
+        guard let board = shownBoard, let name = board.current?.name else { return [] }
+        let title: LocalizedText = "The work on \(name) is done"
+        if let (id, run) = board.active, let question = run.question {
+            return ask(.answer(id, question, title: title, output: []))
+        }
+        let call = SubcommandCall(["maintenance", "--resume", "--skip-command"], title: title)
+        return ask(.subcommand(call, lines: ["The command does not run again for this node."]))
+    }
+}
+
+extension DialogBuilder {
+    func maintenanceContents(_ ids: [NodeID], input: String) -> DialogContent {
+        let nodes = ids.compactMap { store.node($0) }
+        guard !nodes.isEmpty else { return Self.gone("node") }
+        let subject =
+            nodes.count == 1
+            ? LocalizedText(named: nodes[0].displayName) : "\(Amount.count(nodes.count, "node"))"
+        var contents = DialogContent(title: "Maintenance of \(subject)", docker: "", verb: "Start")
+        contents.fieldLabel = "command (optional)"
+        let command = CommandArguments.split(input)
+        if CommandArguments.hasUnclosedQuote(input) {
+            contents.fieldError = "a quote is not closed"
+        }
+        if MaintenanceRecord(in: store) != nil {
+            contents.rejection = "another maintenance is unfinished; see :maintenance"
+        }
+        contents.addLine("One node at a time: \(Amount.list(nodes.map(\.displayName)))")
+        if !command.isEmpty {
+            contents.addLine(
+                "skep drains the node, runs the command on this machine, and returns the node to service."
+            )
+        } else if cluster.snapshot.source.isEmbedded {
+            contents.addLine(
+                "skep drains the node, reboots the simulated machine, and returns the node to service."
+            )
+        } else {
+            contents.addLine(
+                "skep drains the node, and waits until you confirm that your work on it is done."
+            )
+        }
+        contents.addLine("In a command, {} is the hostname: ssh {} sudo reboot")
+        let stopped = nodes.flatMap(servicesWithData).map(\.name).uniqued()
+        for name in stopped {
+            contents.warn("\(name) stays with its data, and is down until its node is back")
+        }
+        for risk in nodes.flatMap({ DrainRisk.quorum(without: $0, cluster.snapshot.managers) }) {
+            contents.warn(LocalizedText(named: risk.text))
+        }
+        let options =
+            stopped.map { "--stop-in-place=\($0)" } + nodes.map { store.argument(for: $0.id) }
+        let call = SubcommandCall(
+            ["maintenance"] + options + (command.isEmpty ? [] : ["--"] + command),
+            title: contents.title
+        )
+        (contents.action, contents.docker) = (
+            .subcommand(call), command.isEmpty ? "" : call.commandLine
+        )
+        return contents
+    }
+}

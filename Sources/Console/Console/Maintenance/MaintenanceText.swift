@@ -1,0 +1,160 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+import Operations
+import Reports
+import SwarmModel
+import SwarmStore
+
+/// Renders the maintenance board: the nodes, the quorum, the moving tasks and the output.
+struct MaintenanceText {
+    let board: MaintenanceBoard
+    let cluster: ClusterState
+    let size: Size
+
+    private var store: Store { cluster.store }
+
+    func lines() -> [Line] {
+        var lines = wrapped([headline])
+        if let plan = board.plan { lines += nodes(of: plan) + wrapped([quorum]) }
+        let moving = movingTasks
+        if !moving.isEmpty {
+            let room = max(1, (size.rows - lines.count) / 2 - 1)
+            lines += [Line("Moving tasks (\(moving.count))", .heading)] + moving.prefix(room)
+        }
+        // The newest lines fill the rest of the screen, so that the nodes stay visible.
+        let room = max(3, size.rows - lines.count - 1)
+        let output = wrapped(Array(board.runs.flatMap { $0.run.lines.suffix(room) }.suffix(room)))
+        return output.isEmpty ? lines : lines + [Line("Output", .heading)] + output.suffix(room)
+    }
+
+    private func wrapped(_ lines: [Line]) -> [Line] {
+        lines.flatMap { $0.wrapped(toWidth: size.columns, indent: 2) }
+    }
+
+    private var headline: Line {
+        if let run = board.active?.run, let stop = board.current {
+            if run.question != nil {
+                return Line(
+                    "\(stop.name) is drained. Do the work on it, then press Enter.",
+                    .accent,
+                    .bold
+                )
+            }
+            if run.isPaused, stop.step == .waiting {
+                return Line("▲ Paused before \(stop.name). Press p to continue.", .warn)
+            }
+            let isCommand = stop.step == .running && run.plan?.command.isEmpty == false
+            let status =
+                isCommand ? localized("\(stop.name): running the command").safe : run.status
+            let line =
+                status.isEmpty ? Line("checking the nodes …", .progress) : Line(status, .progress)
+            return run.isPaused ? line + Line(" · pauses before the next node", .warn) : line
+        }
+        if board.isBusy { return Line("running …", .progress) }
+        if !board.risks.isEmpty {
+            return Line(
+                "✗ Stopped by a risk. r: check again · D: accept it · s: skip the node",
+                .bad
+            )
+        }
+        if board.isInterrupted {
+            return Line(
+                "✗ Stopped at \(board.current?.name ?? ""). r: retry · s: skip the node · x: cancel",
+                .bad
+            )
+        }
+        if let owner = board.claim?.owner {
+            return Line("\(owner.author) is running this maintenance", .progress)
+        }
+        guard let plan = board.plan else {
+            return Line(
+                "No maintenance is in progress. To start one, mark nodes in :nodes with Space and press W.",
+                .dim
+            )
+        }
+        let done = plan.stops.count { $0.step == .done && $0.isSkipped != true }
+        return plan.current == nil
+            ? Line("✓ The maintenance is complete: \(done) of \(plan.stops.count) nodes done.", .ok)
+            : Line("▲ The maintenance has ended: \(done) of \(plan.stops.count) nodes done.", .warn)
+    }
+
+    /// The rows around the current node.
+    private func nodes(of plan: MaintenancePlan) -> [Line] {
+        let room = max(3, size.rows / 3)
+        let first = max(0, min(plan.doneCount - 1, plan.stops.count - room))
+        var table = TextColumns(["", "NODE", "ROLE", "STATUS", "TASKS", "STEP"], trailing: [4])
+        for stop in plan.stops.dropFirst(first).prefix(room) {
+            let node = NodeID(stop.id).flatMap { store.node($0) }
+            let role = node?.manager.map { $0.isLeader ? "leader" : "manager" } ?? "worker"
+            let state =
+                node.map { "\($0.status.state.rawValue), \($0.spec.availability.rawValue)" } ?? "-"
+            let (symbol, step, slot) = look(of: stop, isCurrent: stop == plan.current)
+            table.add([
+                Span(symbol, slot), Span(stop.name.safe), Span(role.safe, .dim),
+                Span(state.safe, node?.status.state == .ready ? .text : .bad),
+                Span(SafeText(node.map { store.tally(on: $0.id).running } ?? 0)), Span(step, slot),
+            ])
+        }
+        let hidden =
+            plan.stops.count > room
+            ? [Line("  \(plan.doneCount) of \(plan.stops.count) nodes are done", .dim)] : []
+        return table.lines + hidden
+    }
+
+    private func look(of stop: MaintenancePlan.Stop, isCurrent: Bool) -> (
+        SafeText, LocalizedText, StyleRole
+    ) {
+        if stop.isSkipped == true { return ("-", "skipped", .warn) }
+        let step: LocalizedText =
+            switch stop.step {
+            case .waiting: "waiting"
+            case .draining: "draining"
+            case .running:
+                board.active?.run.question == nil
+                    ? "drained, work in progress" : "drained, waiting for you"
+            case .broken: "the command failed"
+            case .returning: "waiting for the node"
+            case .settling: "waiting for the services"
+            case .done: "done"
+            }
+        if stop.step == .done { return ("✓", step, .ok) }
+        if !isCurrent { return ("·", step, .dim) }
+        return board.isInterrupted ? ("✗", step, .bad) : ("◐", step, .progress)
+    }
+
+    private var quorum: Line {
+        let managers = cluster.snapshot.managers
+        let slot: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .ok) : .bad
+        return Line(
+            "  Quorum: \(managers.reachable) of \(managers.total) managers are reachable, and \(managers.quorum) are required",
+            slot
+        )
+    }
+
+    /// The tasks that have yet to leave the current node, and their replacements.
+    private var movingTasks: [Line] {
+        guard board.claim != nil, let stop = board.current,
+            [.draining, .running, .settling].contains(stop.step), let node = NodeID(stop.id)
+        else {
+            return []
+        }
+        let present = store.tasks(on: node)
+        let leaving = stop.step == .draining ? present.filter(\.isLive) : []
+        let starting = present.map(\.serviceID).uniqued().filter {
+            store.tally(of: $0).running < store.tally(of: $0).desired
+        }
+        .flatMap { store.tasks(of: $0) }.filter { $0.isLive && $0.isDesired && $0.state < .running }
+        return (starting + leaving.filter { task in !starting.contains { $0.id == task.id } }).map {
+            task in
+            let look = TaskAppearance(task, in: cluster)
+            return [
+                Span("  " + look.symbol + " ", look.slot),
+                Span(cluster.slotName(of: task).spaced(toWidth: 32)),
+                Span((task.nodeID.map(cluster.nodeName) ?? "-").spaced(toWidth: 12)),
+                Span(look.word.safe, look.slot),
+            ]
+        }
+    }
+}

@@ -1,0 +1,64 @@
+import Basics
+import ClusterSession
+import NodeCalls
+import Reports
+import SwarmModel
+
+/// The volumes and standalone containers of the nodes, which a manager lists only for itself.
+struct InventoryFeature: ConsoleFeature {
+    private static let interval = Duration.seconds(10)
+
+    private var known: [NodeID: NodeInventory] = [:]
+    private var request: (nodes: [NodeID], call: NodeCallID, at: WallTime)?
+
+    static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
+        switch event {
+        case .received(.nodes(_, .inventory(let node, let inventory)))
+        where model.inventory.known[node] != inventory:
+            model.inventory.known[node] = inventory
+            model.cluster?.inventories = model.inventory.known
+            model.forEachTable { table in
+                if case .volumes = table.kind { table.isStale = true }
+                table.recordSingleContainers()
+            }
+            model.refreshText()
+        case .sync:
+            let (nodes, last) = (model.nodesWithShownInventory, model.inventory.request)
+            guard nodes != last?.nodes ?? [] || nextWake(in: model).map({ $0 <= model.now }) == true
+            else { break }
+            let call = model.takeNodeCallID()
+            model.inventory.request = nodes.isEmpty ? nil : (nodes, call, model.now)
+            return (last.map { [.stopAsking($0.call)] } ?? [])
+                + (nodes.isEmpty ? [] : [.askNodes(.inventory(nodes), call)])
+        default: break
+        }
+        return []
+    }
+
+    static func nextWake(in model: ConsoleModel) -> WallTime? {
+        model.inventory.request.map { $0.at + interval }
+    }
+}
+
+extension ConsoleModel {
+    /// The nodes whose volumes or containers the screen lists.
+    ///
+    /// An embedded cluster reports them all.
+    fileprivate var nodesWithShownInventory: [NodeID] {
+        guard let cluster, !cluster.snapshot.source.isEmbedded, history.past == nil, replay == nil,
+            !isTrial
+        else { return [] }
+        switch pages.top.body {
+        case .table(let table):
+            switch table.kind {
+            case .volumes(.node(let node)), .tasks(.node(let node)): return [node]
+            case .volumes: return cluster.nodes(asked: .all)
+            default: return []
+            }
+        case .text(let page):
+            guard case .describe(.node(let node)) = page.content else { return [] }
+            return [node]
+        case .dashboard, .rollout, .logs: return []
+        }
+    }
+}

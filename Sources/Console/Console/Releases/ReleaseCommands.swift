@@ -1,0 +1,112 @@
+import SwarmStore
+import Cells
+import Basics
+import Localization
+import Operations
+import Reports
+import StackDeployment
+import SwarmModel
+
+/// The keys and commands that list releases and roll back to one.
+enum ReleaseCommands {
+    static let actions: [Action] = [
+        Action(
+            "releases",
+            "List the releases, and roll back to one",
+            hint: "releases",
+            keys: [.character("H")],
+            in: [.service, .stack, .why],
+            docker: "skep rollout history NAME",
+            rejection: { $0.releaseSubject == nil ? "nothing is selected" : nil },
+            perform: { model in
+                model.situation.releaseSubject.map { model.openText(.releases($0)) } ?? []
+            }
+        ),
+        Action(
+            "releases.rollback",
+            "Preview a rollback to the selected release",
+            hint: "roll back",
+            keys: [.enter],
+            in: [.releases],
+            risk: .change,
+            docker: "skep rollout undo NAME --to N"
+        ) { model in
+            guard case .text(let page) = model.pages.top.body,
+                let number = page.selectedKey.flatMap({ Int($0) }), let subject = model.selection
+            else { return [] }
+            return model.rollBack(subject, to: number, origin: model.origin)
+        },
+        Action(
+            "releases.stack",
+            "List the deployments of the service's stack",
+            hint: "stack",
+            keys: [.character("J")],
+            in: [.releases],
+            rejection: { $0.stack == nil ? "not part of a stack" : nil },
+            perform: { model in
+                model.situation.stack.map { model.openText(.releases(.stack($0))) } ?? []
+            }
+        ),
+        Action(
+            "stack.rollback",
+            "Roll back to the previous good deployment",
+            hint: "rollback",
+            keys: [.control("l")],
+            in: [.stack],
+            risk: .change,
+            docker: "skep rollout undo STACK",
+            isForOne: true
+        ) { model in model.selection.map { model.rollBack($0, to: nil, origin: model.origin) } ?? []
+        },
+    ]
+
+    /// Runs `:rollout history NAME` or `:rollout undo NAME [N]`.
+    static func run(_ call: Command.Call, on subject: ObjectReference, in model: inout ConsoleModel)
+        throws(CommandRejection) -> [ConsoleEffect]
+    {
+        if call.word(0) == "history" { return model.openText(.releases(subject)) }
+        if let reason = model.situation.standstill { throw CommandRejection(reason) }
+        let text = call.arguments.dropFirst(2).last.map { $0.trimmingPrefix("--to=") }
+        guard text.map({ Int($0) != nil }) ?? true else {
+            throw CommandRejection("usage: rollout undo SERVICE|STACK [NUMBER]")
+        }
+        return model.rollBack(subject, to: text.flatMap { Int($0) }, origin: (":" + call.line).safe)
+    }
+}
+
+extension ActionContext {
+    /// The selected service or stack, or the service of the selected task.
+    var releaseSubject: ObjectReference? {
+        if case .stack? = selection { return selection }
+        return (service?.id ?? task?.serviceID).map(ObjectReference.service)
+    }
+}
+
+extension ConsoleModel {
+    /// Previews a rollback to a numbered release, or to the previous good one.
+    fileprivate mutating func rollBack(
+        _ subject: ObjectReference,
+        to number: Int?,
+        origin: SafeText
+    ) -> [ConsoleEffect] {
+        guard case .stack(let name) = subject, let cluster else {
+            return subject.service.map { ask(.rollback($0, to: number), origin: origin) } ?? []
+        }
+        // Without a number, each service gets its last good release, which may be another client's.
+        let usual = StackHistory(of: name, in: cluster.store).previousGood(
+            in: cluster.store,
+            now: clusterNow
+        )?.number
+        let isAmbiguous = cluster.store.service(named: name) != nil
+        let isUsual = number == usual && DeploymentRecord(of: name, in: cluster.store) == nil
+        let chosen = isAmbiguous ? number ?? usual ?? 0 : isUsual ? nil : number
+        let options = chosen.map { ["--to=\($0)"] } ?? []
+        return begin(
+            SubcommandCall(
+                ["rollout", "undo", "--wait"] + options + ["--", name],
+                title: "Roll back stack \(name)"
+            ),
+            origin: origin
+        )
+    }
+}

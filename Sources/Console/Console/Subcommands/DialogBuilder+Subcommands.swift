@@ -1,0 +1,93 @@
+import Basics
+import Cells
+import Localization
+import Operations
+import Reports
+import SwarmModel
+import SwarmStore
+
+extension DialogBuilder {
+    func subcommandContents(_ call: SubcommandCall, lines: [LocalizedText], isRisky: Bool)
+        -> DialogContent
+    {
+        var contents = DialogContent(title: call.title, docker: call.commandLine, verb: "Continue")
+        for line in lines { if isRisky { contents.warn(line) } else { contents.addLine(line) } }
+        if lines.isEmpty { contents.addLine("Runs \(call.commandLine.text)") }
+        contents.needsAcceptance = isRisky
+        contents.action = .subcommand(call)
+        return contents
+    }
+
+    /// Shows a subcommand's question below the preview that it has printed.
+    func answerContents(
+        _ id: OperationID,
+        _ question: SubcommandQuestion,
+        title: LocalizedText,
+        output: [Line],
+        input: String
+    ) -> DialogContent {
+        var contents = DialogContent(title: title, docker: "", verb: "Continue")
+        contents.dangers = output.filter { $0.spans.first?.slot == .warn }
+        contents.lines = output.filter { $0.spans.first?.slot != .warn && !$0.isEmpty }
+        contents.suggestions = [LocalizedText(named: question.text)]
+        contents.action = .answer(id, input)
+        switch question.kind {
+        case .confirmation: break
+        case .text: contents.fieldLabel = "answer"
+        case .nodeWork(let node):
+            contents.suggestions = []
+            contents.addLine(
+                "skep waits until \(cluster.nodeName(node)) is ready, returns it to service, and continues with the next node."
+            )
+        }
+        return contents
+    }
+
+    /// The node that the dialog of a volume move proposes.
+    func suggestedTarget(of volume: String) -> String {
+        guard let service = try? VolumeMovePlan.service(of: volume, in: store),
+            let source = store.tasks(of: service.id).last(where: \.isServing)?.nodeID,
+            let target = VolumeMovePlan.suggestedTarget(
+                for: volume,
+                of: service,
+                on: source,
+                in: store
+            )
+        else { return "" }
+        return store.argument(for: target.id)
+    }
+
+    func moveContents(_ volume: String, from source: NodeID?, input: String) -> DialogContent {
+        var contents = DialogContent(title: "Move volume \(volume)", docker: "", verb: "Estimate")
+        contents.fieldLabel = "target node"
+        contents.addLine(
+            "The service stops, its volumes are copied and verified, and it starts on the target node."
+        )
+        contents.addLine(
+            "The next dialog shows the size and the downtime. Nothing changes until you confirm it."
+        )
+        guard !input.isEmpty, let target = try? NameResolver(cluster: cluster).node(input) else {
+            contents.fieldError = "enter the name of a node"
+            return contents
+        }
+        do {
+            _ = try VolumeMovePlan(
+                volume: volume,
+                to: target,
+                from: source.flatMap { store.node($0) },
+                in: store
+            )
+        } catch {
+            contents.dangers.append(Line("✗ \(error)".safe, .bad))
+            contents.fieldError = "the volume cannot move to \(target.displayName)"
+            return contents
+        }
+        let from = source.map { ["--from=\(store.argument(for: $0))"] } ?? []
+        let call = SubcommandCall(
+            ["volume", "move", "--to=\(store.argument(for: target.id))"] + from + ["--", volume],
+            title: contents.title
+        )
+        (contents.action, contents.docker) = (.subcommand(call), call.commandLine)
+        return contents
+    }
+}

@@ -1,0 +1,56 @@
+package import Basics
+import Localization
+package import Operations
+import Reports
+import SwarmModel
+
+/// A skep subcommand that the console runs on its own cluster.
+package struct SubcommandCall: Hashable, Sendable {
+    package let arguments: [String]
+    let title: LocalizedText
+    /// The subcommand to interrupt first.
+    package var replaces: OperationID?
+
+    init(_ arguments: [String], title: LocalizedText) {
+        self.arguments = arguments
+        self.title = title
+    }
+
+    var commandLine: QuotedCommand { .joining(["skep"] + arguments.map { "\($0)" }) }
+
+    /// Whether the maintenance board shows the subcommand's output.
+    var isMaintenance: Bool {
+        arguments.first == "maintenance"
+            || arguments.first == "operations" && arguments.dropFirst(2).first == "maintenance"
+    }
+}
+
+package enum SubcommandReport: Sendable {
+    case line(SafeText, isWarning: Bool)
+    /// The current step, and how much of it is done if that is known.
+    case status(SafeText, fraction: Double?)
+    /// A new question, or `nil` once the subcommand no longer waits for an answer.
+    case question(SubcommandQuestion?)
+    case maintenance(MaintenancePlan)
+    /// The risks that have stopped the subcommand, and that the user can accept.
+    case risks([RiskAcceptance])
+    case ended(Int32)
+}
+
+package struct SubcommandQuestion: Hashable, Sendable {
+    package enum Kind: Hashable, Sendable {
+        case confirmation, text
+        /// Whether the user has finished the work on a drained node.
+        case nodeWork(NodeID)
+    }
+
+    let kind: Kind
+    let text: String
+
+    package init(_ kind: Kind, _ text: String) { (self.kind, self.text) = (kind, text) }
+}
+
+package enum SubcommandInput: Hashable, Sendable {
+    case pause(Bool)
+    case answer(String)
+}

@@ -1,0 +1,186 @@
+import Basics
+import Cells
+import Localization
+import Operations
+import Reports
+
+/// The output and the state of one subcommand.
+struct SubcommandRun: Sendable {
+    private static let maximumLines = 2_000
+
+    let call: SubcommandCall
+    /// Whether the subcommand can change the cluster.
+    let isChange: Bool
+    fileprivate(set) var lines: [Line] = []
+    fileprivate(set) var status = SafeText()
+    fileprivate(set) var fraction: Double?
+    fileprivate(set) var question: SubcommandQuestion?
+    fileprivate(set) var plan: MaintenancePlan?
+    fileprivate(set) var risks: [RiskAcceptance] = []
+    fileprivate(set) var exitCode: Int32?
+    fileprivate(set) var isPaused = false
+    fileprivate(set) var isStopping = false
+    /// When the user last started or answered it.
+    fileprivate var lastInput: WallTime
+    /// Whether a dialog has shown the current question.
+    fileprivate var isAsked = false
+
+    var isRunning: Bool { exitCode == nil }
+
+    fileprivate mutating func record(_ report: SubcommandReport) {
+        switch report {
+        case .line(let text, let isWarning):
+            lines.append(Line(text, isWarning ? .warn : .text))
+            if lines.count > Self.maximumLines { lines.removeFirst(Self.maximumLines / 10) }
+        case .status(let text, let done): (status, fraction) = (text, done)
+        case .question(let new): (question, isAsked) = (new, false)
+        case .maintenance(let latest): plan = latest
+        case .risks(let new): risks = (risks + new).uniqued()
+        case .ended(let code): (exitCode, question) = (code, nil)
+        }
+    }
+}
+
+/// The subcommands that this console has started.
+struct SubcommandFeature: ConsoleFeature {
+    private static let maximumRuns = 20
+    /// The exit code of a subcommand that was interrupted.
+    static let interrupted: Int32 = 130
+
+    /// The runs, oldest first.
+    fileprivate(set) var runs: [(id: OperationID, run: SubcommandRun)] = []
+
+    subscript(id: OperationID) -> SubcommandRun? { runs.last { $0.id == id }?.run }
+
+    static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
+        switch event {
+        case .received(.subcommand(let id, let report)): model.handle(id, report)
+        case .sync: return model.syncQuestions()
+        // The operation may not have begun at that time.
+        case .rewound:
+            return model.subcommands.runs.filter(\.run.isRunning).flatMap {
+                model.stopSubcommand($0.id)
+            }
+        default: break
+        }
+        return []
+    }
+
+    fileprivate mutating func change(_ id: OperationID, _ body: (inout SubcommandRun) -> Void) {
+        if let index = runs.lastIndex(where: { $0.id == id }) { body(&runs[index].run) }
+    }
+
+    fileprivate mutating func add(_ run: SubcommandRun, as id: OperationID) {
+        if runs.count >= Self.maximumRuns,
+            let oldest = runs.firstIndex(where: { !$0.run.isRunning })
+        {
+            runs.remove(at: oldest)
+        }
+        runs.append((id, run))
+    }
+}
+
+extension ConsoleModel {
+    /// Starts a subcommand and opens its page.
+    mutating func begin(_ call: SubcommandCall, isChange: Bool = true, origin: SafeText)
+        -> [ConsoleEffect]
+    {
+        let id = operations.takeID()
+        subcommands.add(SubcommandRun(call: call, isChange: isChange, lastInput: now), as: id)
+        if let replaced = call.replaces { subcommands.change(replaced) { $0.isStopping = true } }
+        operations.add(
+            Operation(
+                id: id,
+                at: now,
+                title: call.title.safe,
+                origin: origin,
+                subject: "",
+                docker: call.commandLine.safe,
+                hasSteps: true
+            )
+        )
+        return openText(call.isMaintenance ? .maintenance : .subcommand(id)) + [
+            .runSubcommand(call, id)
+        ]
+    }
+
+    /// The subcommand whose output is on the current page.
+    var shownSubcommand: (id: OperationID, run: SubcommandRun)? {
+        guard case .text(let page) = pages.top.body, case .subcommand(let id) = page.content else {
+            return nil
+        }
+        return subcommands[id].map { (id, $0) }
+    }
+
+    mutating func stopSubcommand(_ id: OperationID) -> [ConsoleEffect] {
+        subcommands.change(id) { ($0.isStopping, $0.question) = (true, nil) }
+        refreshText()
+        return [.stopWork(id, awaitsStep: false)]
+    }
+
+    mutating func send(_ input: SubcommandInput, to id: OperationID) -> [ConsoleEffect] {
+        let now = now
+        subcommands.change(id) { run in
+            if case .pause(let isPaused) = input {
+                run.isPaused = isPaused
+            } else {
+                (run.question, run.lastInput) = (nil, now)
+            }
+        }
+        refreshText()
+        return [.inputToSubcommand(id, input)]
+    }
+
+    fileprivate mutating func handle(_ id: OperationID, _ report: SubcommandReport) {
+        subcommands.change(id) { $0.record(report) }
+        defer { refreshText() }
+        guard let run = subcommands[id] else { return }
+        switch report {
+        case .question(.some)
+        where run.call.isMaintenance ? shownBoard == nil : shownSubcommand?.id != id:
+            toast("\(run.call.title) waits for you; see :operations", .warning)
+        case .ended(let code):
+            let isStopped = run.isStopping || code == SubcommandFeature.interrupted
+            let state: Operation.State =
+                code == 0
+                ? .done("")
+                : .failed(
+                    isStopped ? "" : run.lines.last { $0.spans.first?.slot == .warn }?.text ?? ""
+                )
+            operations.change(id) { $0.isStopped = isStopped && code != 0 }
+            _ = operations.finish(id, state, at: now)
+            let isShown = run.call.isMaintenance ? shownBoard != nil : shownSubcommand?.id == id
+            guard !isShown, !isStopped else { return }
+            if code == 0 {
+                toast("\(run.call.title): done", .success)
+            } else {
+                toast("\(run.call.title) failed; see :operations", .failure)
+            }
+        default: break
+        }
+    }
+
+    /// Opens the dialog of a new question, and cancels a subcommand whose dialog was dismissed.
+    fileprivate mutating func syncQuestions() -> [ConsoleEffect] {
+        var effects: [ConsoleEffect] = []
+        for (id, run) in subcommands.runs where !run.call.isMaintenance {
+            guard let question = run.question, let cluster else { continue }
+            let change = Change.answer(id, question, title: run.call.title, output: run.lines)
+            var open = [lateDialog]
+            if case .dialog(let dialog) = layer { open.append(dialog) }
+            if run.isAsked {
+                let isOpen = open.contains {
+                    if case .answer(id, _, _, _)? = $0?.change { true } else { false }
+                }
+                if !isOpen { effects += stopSubcommand(id) }
+            } else if shownSubcommand?.id == id, lateDialog == nil {
+                subcommands.change(id) { $0.isAsked = true }
+                self.open(
+                    late: Dialog([change], input: nil, origin: "", cluster: cluster),
+                    after: run.lastInput
+                )
+            }
+        }
+        return effects
+    }
+}

@@ -1,0 +1,41 @@
+import Basics
+import Cells
+import Localization
+import Reports
+
+extension SubcommandRun {
+    /// The page of a subcommand, which ends with its status, as a terminal does.
+    func page(width: Int) -> [Line] {
+        let output = [Line("$ " + call.commandLine.safe, .dim)] + lines
+        return (output + [Line()] + footer(width: width)).flatMap {
+            $0.wrapped(toWidth: width, indent: 2)
+        }
+    }
+
+    private func footer(width: Int) -> [Line] {
+        switch exitCode {
+        case 0: return [Line("✓ \(call.title): done", .ok)]
+        // A dry run exits with 2 if it has found changes.
+        case 2: return [Line("✓ \(call.title): no changes were made", .ok)]
+        case SubcommandFeature.interrupted?: return [Line("▲ \(call.title): stopped", .warn)]
+        case let code?: return [Line("✗ \(call.title): failed with exit code \(code)", .bad)]
+        case nil where isStopping: return [Line("stopping …", .warn)]
+        case nil where question != nil: return [Line("waiting for your confirmation", .accent)]
+        case nil:
+            let bar = fraction.map {
+                Line(progress: $0, width: max(8, min(40, width - 8)))
+                    + Line(" \(Int($0 * 100))%".safe)
+            }
+            return [status.isEmpty ? Line("running …", .progress) : Line(status, .progress)]
+                + [bar].compactMap(\.self)
+        }
+    }
+}
+
+extension Line {
+    /// A progress bar for a fraction from 0 to 1.
+    init(progress fraction: Double, width: Int) {
+        let filled = Int(Double(width) * Swift.min(1, Swift.max(0, fraction)))
+        self.init(SafeText("█").repeated(filled) + SafeText("░").repeated(width - filled), .ok)
+    }
+}

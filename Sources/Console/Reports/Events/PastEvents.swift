@@ -1,0 +1,281 @@
+package import Basics
+import Cells
+package import ClusterSession
+import Localization
+import Operations
+import StackDeployment
+import SwarmModel
+import SwarmStore
+
+/// The events before a snapshot, rebuilt from its objects and from the events that the engine keeps.
+package struct PastEvents {
+    /// The longest gap between two tasks that one event reports.
+    private static let groupGap = Duration.seconds(60)
+    /// How far the times of one change can differ between the sources.
+    private static let tolerance = Duration.seconds(300)
+
+    /// The events, oldest first.
+    package private(set) var events: [ClusterEvent] = []
+    private let cluster: ClusterState
+    private let start: Moment
+    private var stacks: [String: StackHistory] = [:]
+
+    package init(_ cluster: ClusterState, since start: Moment, _ known: [PastEngineEvent]) {
+        (self.cluster, self.start) = (cluster, start)
+        for name in cluster.stacks.names {
+            stacks[name] = StackHistory(of: name, in: cluster.store)
+        }
+        for service in cluster.store.services {
+            addReleases(of: service)
+            addUpdateStatus(of: service)
+        }
+        for node in cluster.store.nodes { addStatus(of: node) }
+        // The derived events come first, because only they have authors and causes.
+        var unmatched = events
+        for event in known.flatMap(translate) {
+            if let index = unmatched.firstIndex(where: { Self.isSame($0, event) }) {
+                unmatched.remove(at: index)
+            } else {
+                add(event)
+            }
+        }
+        for stack in cluster.stacks.names { addDeployments(of: stack) }
+        for service in cluster.store.services { addTasks(of: service) }
+        events = events.enumerated().sorted {
+            ($0.element.moment, $0.offset) < ($1.element.moment, $1.offset)
+        }.map(\.element)
+    }
+
+    private mutating func add(_ event: ClusterEvent) {
+        if event.moment >= start { events.append(event) }
+    }
+
+    private mutating func add(
+        _ text: LocalizedText,
+        about subject: ObjectReference,
+        at moment: Moment,
+        _ slot: StyleRole,
+        action: String = "update",
+        _ attributes: [String: String]
+    ) {
+        add(
+            ClusterEvent(
+                moment: moment,
+                subject: subject,
+                phrase: text,
+                slot: slot,
+                action: action,
+                attributes: attributes
+            )
+        )
+    }
+
+    private static func isSame(_ one: ClusterEvent, _ other: ClusterEvent) -> Bool {
+        guard one.subject == other.subject, one.action == other.action,
+            max(one.moment - other.moment, other.moment - one.moment) <= tolerance
+        else { return false }
+        return one.action != "update"
+            || one.attributes.contains {
+                $0.key.hasSuffix(".new") && other.attributes[$0.key] == $0.value
+            }
+    }
+
+    private static func by(_ author: String?) -> LocalizedText {
+        author.map { " (by \($0))" } ?? ""
+    }
+
+    // MARK: - From the objects
+
+    private mutating func addReleases(of service: Service) {
+        guard service.meta.updatedAt >= start else { return }
+        let (name, subject) = (service.name, ObjectReference.service(service.id))
+        let releases = ServiceReleases(
+            of: service,
+            in: cluster.snapshot,
+            stack: service.stack.flatMap { stacks[$0] }
+        ).entries
+        let creator = releases.first { $0.release.number == 1 }?.author
+        let created: LocalizedText = "service \(name) created"
+        add(
+            "\(created)\(Self.by(creator))",
+            about: subject,
+            at: service.meta.createdAt,
+            .added,
+            action: "create",
+            ["name": name]
+        )
+        for (before, entry) in zip(releases, releases.dropFirst()) {
+            // Swarm does not record when a release began whose tasks it has removed.
+            let isCurrent = entry.release.number == releases.last?.release.number
+            guard let moment = entry.start ?? (isCurrent ? service.updateStatus?.startedAt : nil)
+            else { continue }
+            let fields = cluster.differences(from: before.release.spec, to: entry.release.spec)
+                .filter { $0.effect != .none }.prefix(3)
+            func text(_ summary: (SpecDifference) -> String) -> LocalizedText {
+                "\(name): release \(entry.release.number): \(fields.map(summary).joined(separator: ", "))\(Self.by(entry.author))"
+            }
+            let attributes = [
+                "name": name, "image.old": before.release.spec.task.container.image,
+                "image.new": entry.release.spec.task.container.image,
+            ]
+            add(
+                ClusterEvent(
+                    moment: moment,
+                    subject: subject,
+                    phrase: text(\.summary),
+                    slot: .accent,
+                    attributes: attributes,
+                    masked: text(\.maskedSummary)
+                )
+            )
+        }
+    }
+
+    private mutating func addUpdateStatus(of service: Service) {
+        guard let status = service.updateStatus, !status.state.isActive,
+            !UpdatePause.isPausedByOperatorOnly(service)
+        else { return }
+        var text: LocalizedText = "\(service.name): \(cluster.updateText(of: service))"
+        if status.state == .rollbackCompleted, let cause = cluster.store.updateCause(of: service) {
+            text = "\(service.name): rolled back after a failure of \(cause)"
+        }
+        let slot: StyleRole = status.state.isPaused || service.isRolledBackBySwarm ? .bad : .ok
+        add(
+            text,
+            about: .service(service.id),
+            at: status.completedAt ?? service.meta.updatedAt,
+            slot,
+            ["name": service.name, "updatestate.new": status.state.rawValue]
+        )
+    }
+
+    /// The last change of a node that is down is usually the one that marked it so.
+    private mutating func addStatus(of node: Node) {
+        let (name, subject) = (node.displayName, ObjectReference.node(node.id))
+        add(
+            "node \(name) joined",
+            about: subject,
+            at: node.meta.createdAt,
+            .added,
+            action: "create",
+            ["name": name]
+        )
+        guard node.status.state == .down else { return }
+        let message = node.status.message.isEmpty ? "" : ": \(node.status.message)"
+        add(
+            "node \(name) is \(node.status.state.rawValue)\(message)",
+            about: subject,
+            at: node.meta.updatedAt,
+            .bad,
+            ["name": name, "state.new": node.status.state.rawValue]
+        )
+    }
+
+    private mutating func addDeployments(of stack: String) {
+        for record in stacks[stack]?.records ?? [] {
+            let message = record.message.isEmpty ? "" : ": \(record.message)"
+            add(
+                "stack \(stack): deployment \(record.number)\(message)\(Self.by(record.author))",
+                about: .stack(stack),
+                at: .zero + (record.moment - cluster.snapshot.epoch),
+                .accent,
+                ["name": stack]
+            )
+        }
+    }
+
+    /// Reports the tasks that reached the same state with the same error as one event.
+    private mutating func addTasks(of service: Service) {
+        var groups: [(event: TaskEvent, tasks: [SwarmTask])] = []
+        let tasks = cluster.store.tasks(of: service.id).filter { $0.status.timestamp >= start }
+        for task in tasks.sorted(by: { $0.status.timestamp < $1.status.timestamp }) {
+            guard let event = TaskEvent(enteredBy: task) else { continue }
+            let index = groups.indices.suffix(8).last { index in
+                guard groups[index].event == event, let last = groups[index].tasks.last else {
+                    return false
+                }
+                return last.image == task.image && last.status.error == task.status.error
+                    && task.status.timestamp - last.status.timestamp <= Self.groupGap
+            }
+            if let index {
+                groups[index].tasks.append(task)
+            } else {
+                groups.append((event, [task]))
+            }
+        }
+        let builder = ClusterEventBuilder(cluster: cluster)
+        for (event, tasks) in groups {
+            guard let last = tasks.last else { continue }
+            guard tasks.count > 1 else {
+                add(
+                    builder.message(for: event, last),
+                    about: .task(last.id),
+                    at: last.status.timestamp,
+                    event.slot,
+                    action: event.action,
+                    builder.attributes(of: last)
+                )
+                continue
+            }
+            let error = last.status.error.isEmpty ? "" : ": \(last.status.error)"
+            add(
+                "\(service.name): \(tasks.count) tasks \(event.manyText)\(error)",
+                about: .service(service.id),
+                at: last.status.timestamp,
+                event.slot,
+                action: event.action,
+                ["name": service.name, "tasks": "\(tasks.count)"]
+            )
+        }
+    }
+
+    // MARK: - From the engine
+
+    /// Returns one event for each field that an engine's event names.
+    ///
+    /// - Source: moby: daemon/events.go (`logNodeEvent`, `logServiceEvent`).
+    private func translate(_ event: PastEngineEvent) -> [ClusterEvent] {
+        let isNode = event.type == "node"
+        let subject =
+            isNode
+            ? NodeID(event.id).map(ObjectReference.node)
+            : ServiceID(event.id).map(ObjectReference.service)
+        guard let subject else { return [] }
+        let name =
+            event.attributes["name"].flatMap { $0.isEmpty ? nil : $0 }
+            ?? cluster.name(of: subject).string
+        func past(_ text: LocalizedText, _ slot: StyleRole, field: String = "") -> ClusterEvent {
+            ClusterEvent(
+                moment: .zero + (event.time - cluster.snapshot.epoch),
+                subject: subject,
+                phrase: text,
+                slot: slot,
+                action: event.action,
+                attributes: event.attributes.filter {
+                    $0.key == "name" || $0.key.hasPrefix(field + ".")
+                }
+            )
+        }
+        switch event.action {
+        case "create":
+            return [past(isNode ? "node \(name) joined" : "service \(name) created", .added)]
+        case "remove":
+            return [past(isNode ? "node \(name) removed" : "service \(name) removed", .removed)]
+        default: break
+        }
+        return event.attributes.keys.filter { $0.hasSuffix(".new") }.sorted().map { key in
+            let field = String(key.dropLast(4))
+            var (old, new) = (event.attributes[field + ".old"] ?? "", event.attributes[key] ?? "")
+            if field == "image" { (old, new) = ImageMessages.pair(old, new) }
+            let isBad = ["down", "unreachable", "paused", "rollback_started", "rollback_paused"]
+                .contains(new)
+            let change =
+                field == "updatestate" ? "update status \(new)" : "\(field) \(old) → \(new)"
+            return past(
+                isNode ? "node \(name): \(change)" : "\(name): \(change)",
+                isBad ? .bad : .text,
+                field: field
+            )
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package import Basics
+package import ClusterSession
+package import Operations
+package import StackDeployment
+package import SwarmModel
+import SwarmStore
+
+/// The releases of a service, with what its stack's history adds about them.
+package struct ServiceReleases {
+    package struct Entry {
+        package let release: Release
+        package let start: Moment?
+        package let author: String?
+    }
+
+    package let history: ReleaseHistory
+    /// The releases, oldest first.
+    package let entries: [Entry]
+
+    /// A caller that reads many services passes the history of their `stack`, which is slow to decode.
+    package init(of service: Service, in snapshot: ClusterSnapshot, stack: StackHistory? = nil) {
+        history = ReleaseHistory(of: service, in: snapshot.store, now: snapshot.now)
+        entries = history.releases.map { release in
+            guard release.number == 1 else {
+                return Entry(release: release, start: release.startedAt, author: release.author)
+            }
+            let creator = (stack ?? service.stack.map { StackHistory(of: $0, in: snapshot.store) })?
+                .creator(of: service.name)
+            return Entry(
+                release: release,
+                start: release.startedAt ?? service.meta.createdAt,
+                author: release.author ?? creator
+            )
+        }
+    }
+}

@@ -1,0 +1,18 @@
+/// The labels in which skep stores its own state, which only a raw view shows.
+package enum InternalLabel {
+    private static let markers = Set(ServiceMarker.labels + [NodeMarker.runLabel])
+    /// The labels of the configs that are skep's records.
+    private static let records = [
+        "skep.deploying", "skep.maintenance", "skep.volume", "skep.releases", "skep.deploy",
+    ]
+
+    package static func contains(_ key: some StringProtocol) -> Bool {
+        key.hasPrefix("skep.")
+            && (markers.contains(String(key))
+                || records.contains { key == $0 || key.hasPrefix($0 + ".") })
+    }
+}
+
+extension [String: String] {
+    package var withoutInternalLabels: Self { filter { !InternalLabel.contains($0.key) } }
+}
