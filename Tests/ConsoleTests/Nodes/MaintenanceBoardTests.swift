@@ -17,7 +17,7 @@ struct MaintenanceBoardTests {
     init() throws {
         live = try LiveCluster(managers: 3, workers: 1, size: Size(columns: 80, rows: 24))
         try live.create("db") {
-            $0.task.container.mounts = [Mount(type: .volume, source: "data", target: "/data")]
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
             $0.task.placement.constraints = ["node.hostname == node4"]
         }
         live.run(.seconds(20))

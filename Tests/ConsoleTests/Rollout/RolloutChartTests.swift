@@ -1,3 +1,4 @@
+import SwarmWorld
 import Basics
 import Cells
 import ClusterSession
@@ -105,7 +106,7 @@ struct RolloutChartTests {
     func `the graph equals the running tasks at every moment of a generated update`(seed: Int)
         throws
     {
-        var random = SeededRandom(seed: UInt64(seed))
+        var random = SeededGenerator(seed: UInt64(seed))
         var live = try LiveCluster()
         let replicas = UInt64.random(in: 2...8, using: &random)
         let id = try live.create("web", replicas: replicas, image: "myapp:v1") {

@@ -114,7 +114,9 @@ extension Painter {
             Span(model.showsDialogDetails ? " summary " : " details ", .keyText),
         ]
         if !dialog.dockerLine.isEmpty {
-            line = line + [Span(" ^y".safe, .key), Span(" copy docker command ", .keyText)]
+            let isOwn = dialog.contents.docker.text.hasPrefix("skep ")
+            let label: LocalizedText = isOwn ? " copy skep command " : " copy docker command "
+            line = line + [Span(" ^y".safe, .key), Span(label, .keyText)]
         }
         let border = frame.splitBottom(1).bottom.inset(rows: 0, columns: 2)
         grid.write(line, row: border.row, column: border.column, in: border)

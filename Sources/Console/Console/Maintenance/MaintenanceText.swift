@@ -107,6 +107,8 @@ struct MaintenanceText {
         SafeText, LocalizedText, StyleRole
     ) {
         if stop.isSkipped == true { return ("-", "skipped", .warn) }
+        let hasEnded = board.claim == nil && !board.isBusy && !board.isRefused
+        if hasEnded, stop.step != .done { return ("-", "not done", .dim) }
         let step: LocalizedText =
             switch stop.step {
             case .waiting: "waiting"

@@ -41,13 +41,14 @@ struct ReleasesText {
         guard !rows.isEmpty else { return page.show(remarks, rows: nil) }
         let now = cluster.snapshot.wallTime(of: cluster.snapshot.now)
         // The author and the image share the width that the other columns leave.
-        let room = max(16, width - 52)
+        let room = max(16, width - 46)
+        let authorWidth = min(room / 2, rows.map { ($0.author ?? "").safe.width }.max() ?? 0)
+        let imageWidth = room - max(2, authorWidth)
         var table = TextColumns(["#", "TIME (UTC)", "BY", "IMAGE", "OUTCOME", ""])
         for row in rows {
             let time = row.time.map { String(Age.time($0, seenAt: now).prefix(16)) } ?? "-"
             let image =
-                row.image.safe.width > room * 2 / 3
-                ? "…" + row.image.suffix(room * 2 / 3 - 1) : row.image
+                row.image.safe.width > imageWidth ? "…" + row.image.suffix(imageWidth - 1) : row.image
             table.add([
                 Span(SafeText(row.number)), Span(time.safe),
                 Span((row.author ?? "-").safe.truncated(toWidth: room / 2), .dim),

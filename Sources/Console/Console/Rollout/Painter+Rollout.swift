@@ -28,6 +28,14 @@ extension Painter {
         for (title, range) in columns.headings {
             write(title.localized, range, .heading, in: view.layout.heading)
         }
+        let phases: Line = [
+            Span("░ prepare ", .progress), Span("▒ start ", .accent), Span("█ monitor", .ok),
+        ]
+        var legend = view.layout.heading.columns(columns.timeline)
+        if legend.columns >= phases.text.width {
+            grid.fill(legend, slot: .text, glyph: " ")
+            draw([phases], in: &legend)
+        }
         rowsBuilt += view.rows.count
         area = view.layout.rows
         for (index, (row, progress)) in view.rows.enumerated() {

@@ -105,7 +105,6 @@ extension Painter {
         let lines: [Line] = [
             [Span("▒ \(latest.old) old ", .oldVersion), Span(" █ \(latest.new) new ready", .ok)],
             Line("lowest: \(lowest) of \(view.total) ready", lowest == 0 ? .bad : .dim),
-            [Span("░ prepare ", .progress), Span("▒ start ", .accent), Span("█ monitor", .ok)],
         ]
         draw(lines, in: &legend)
         let ruler = axis.columns(columns.timeline)

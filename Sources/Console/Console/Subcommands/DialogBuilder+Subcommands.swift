@@ -10,7 +10,7 @@ extension DialogBuilder {
     func subcommandContents(_ call: SubcommandCall, lines: [LocalizedText], isRisky: Bool)
         -> DialogContent
     {
-        var contents = DialogContent(title: call.title, docker: call.commandLine, verb: "Continue")
+        var contents = DialogContent(title: call.title, docker: call.commandLine, verb: "Confirm")
         for line in lines { if isRisky { contents.warn(line) } else { contents.addLine(line) } }
         if lines.isEmpty { contents.addLine("Runs \(call.commandLine.text)") }
         contents.needsAcceptance = isRisky
@@ -26,7 +26,7 @@ extension DialogBuilder {
         output: [Line],
         input: String
     ) -> DialogContent {
-        var contents = DialogContent(title: title, docker: "", verb: "Continue")
+        var contents = DialogContent(title: title, docker: "", verb: "Confirm")
         contents.dangers = output.filter { $0.spans.first?.slot == .warn }
         contents.lines = output.filter { $0.spans.first?.slot != .warn && !$0.isEmpty }
         contents.suggestions = [LocalizedText(named: question.text)]

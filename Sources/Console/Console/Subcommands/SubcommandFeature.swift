@@ -20,6 +20,7 @@ struct SubcommandRun: Sendable {
     fileprivate(set) var exitCode: Int32?
     fileprivate(set) var isPaused = false
     fileprivate(set) var isStopping = false
+    fileprivate var isCanceled = false
     /// When the user last started or answered it.
     fileprivate var lastInput: WallTime
     /// Whether a dialog has shown the current question.
@@ -29,6 +30,8 @@ struct SubcommandRun: Sendable {
 
     fileprivate mutating func record(_ report: SubcommandReport) {
         switch report {
+        // The run cannot tell this console's cancellation from another client's.
+        case .line(_, isWarning: true) where isCanceled: break
         case .line(let text, let isWarning):
             lines.append(Line(text, isWarning ? .warn : .text))
             if lines.count > Self.maximumLines { lines.removeFirst(Self.maximumLines / 10) }
@@ -88,6 +91,11 @@ extension ConsoleModel {
         let id = operations.takeID()
         subcommands.add(SubcommandRun(call: call, isChange: isChange, lastInput: now), as: id)
         if let replaced = call.replaces { subcommands.change(replaced) { $0.isStopping = true } }
+        if call.arguments.starts(with: ["operations", "cancel", "maintenance"]) {
+            for (other, run) in subcommands.runs where other != id && run.call.isMaintenance {
+                subcommands.change(other) { $0.isCanceled = true }
+            }
+        }
         operations.add(
             Operation(
                 id: id,
@@ -140,7 +148,7 @@ extension ConsoleModel {
         where run.call.isMaintenance ? shownBoard == nil : shownSubcommand?.id != id:
             toast("\(run.call.title) waits for you; see :operations", .warning)
         case .ended(let code):
-            let isStopped = run.isStopping || code == SubcommandFeature.interrupted
+            let isStopped = run.isStopping || run.isCanceled || code == SubcommandFeature.interrupted
             let state: Operation.State =
                 code == 0
                 ? .done("")

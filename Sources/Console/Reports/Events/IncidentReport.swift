@@ -131,9 +131,8 @@ package struct IncidentReport: Sendable {
                 return [
                     "\(service.name), release \(release.number) (\(facts.compactMap(\.self).joined(separator: ", ")))"
                 ]
-                    + cluster.differences(from: before.release.spec, to: release.spec).map {
-                        "  " + $0.maskedSummary
-                    }
+                    + cluster.differences(from: before.release.spec, to: release.spec)
+                    .filter { !$0.field.hasSuffix(StackLabel.image) }.map { "  " + $0.maskedSummary }
             }
         }
     }

@@ -200,8 +200,14 @@ extension KoreanTexts {
             서비스를 기다리는 중
         Quorum: %@ of %@ managers are reachable, and %@ are required
             쿼럼: 매니저 %2$@개 중 %1$@개 접속 가능, %3$@개 필요
-        Continue
-            계속
+        Confirm
+            확인
+        copy skep command
+            skep 명령 복사
+        not done
+            완료되지 않음
+        %@ exited with code 0%@
+            %@ 종료 코드 0으로 끝남%@
         Runs %@
             실행: %@
         answer
