@@ -135,7 +135,7 @@ struct OperationCommandTests {
         try await deploy("plain:crash", extra)
         let events = try await swarm.skep("events", "--since", "24h", "--no-stream")
         #expect(events.code == 0)
-        #expect(events.output.contains("shop_web: release 2: image 1.0 → crash"))
+        #expect(events.output.contains("shop_web: release 2: image plain:1.0 → plain:crash"))
         #expect(events.output.contains("shop_web: rolled back after a failure"))
     }
 }

@@ -189,7 +189,9 @@ struct SuggestedFixTests {
         swarm.run(.seconds(60))
         let running = swarm.world.store.taskTally.running
         // Two replicas with a host port or a limit per node do not fit on one node.
-        guard nodes > 1 || !flags.contains("--replicas 2") || running == 2 else { return }
+        guard nodes > 1 || !flags.contains("--replicas 2") || running == 2 else {
+            return #expect(running == 1)
+        }
         let (checks, choices) = (
             SwarmCheck.services.map(\.name), ["IMAGE:VERSION": "plain:1.0", "COMMAND": "true"]
         )

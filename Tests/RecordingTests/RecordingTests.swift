@@ -184,7 +184,7 @@ struct RecordingTests {
         }
         #expect(failure([]) == .noRecording)
         #expect(failure(Array("services:\n  web:\n    image: nginx\n".utf8)) == .noRecording)
-        #expect(failure(Array("skep recording 3\nxxxxxxxx".utf8)) == .otherVersion("3"))
+        #expect(failure(Array("skep recording 4\nxxxxxxxx".utf8)) == .otherVersion("4"))
         #expect(failure(Array("skep recording 1\n".utf8)) == .empty)
     }
 

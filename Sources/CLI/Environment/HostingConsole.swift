@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
+import Operations
 
 /// The console in which the current subcommand runs.
 ///
@@ -21,6 +22,13 @@ struct HostingConsole: Sendable {
             channel.report(.line(SafeText(sanitizing: String(line)), isWarning: isWarning))
         }
     }
+
+    func report(_ plan: MaintenancePlan) { channel.report(.maintenance(plan)) }
+
+    /// Reports the risks that have stopped the subcommand, so that the user can accept them.
+    func report(risks: [RiskAcceptance]) { channel.report(.risks(risks)) }
+
+    func waitWhilePaused() async throws { try await channel.waitWhilePaused() }
 
     /// Asks the user to confirm the preview that the subcommand has printed.
     ///

@@ -1,5 +1,3 @@
-import Console
-import ConsoleLoop
 import Basics
 import ClusterSession
 import Operations
@@ -92,7 +90,7 @@ struct MaintenanceCheck {
         for fix in rejected.compactMap(\.fix) { progress.warn("  \(fix)") }
         guard !rejected.isEmpty else { return }
         let risks = rejected.map { RiskAcceptance($0.kind, name: $0.service ?? name) }
-        HostingConsole.current?.channel.report(.risks(risks))
+        HostingConsole.current?.report(risks: risks)
         progress.warn(
             "  To continue anyway, add \(DrainRisk.acceptFlags(for: rejected, node: name))"
         )

@@ -1,5 +1,3 @@
-import Console
-import ConsoleLoop
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -207,7 +205,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
             if let steadiness { plan.manner.steadiness = steadiness.duration }
             if skipsDiscovery { plan.manner.skipsDiscovery = true }
-            HostingConsole.current?.channel.report(.maintenance(plan))
+            HostingConsole.current?.report(plan)
             if !plan.hasStarted, try await check(plan, nodes) != .done {
                 // Save the plan, so that `--resume --accept RISK` can start it later.
                 try file.write(plan)

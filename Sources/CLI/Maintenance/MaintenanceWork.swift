@@ -1,5 +1,3 @@
-import Console
-import ConsoleLoop
 import Basics
 import ClusterSession
 import Operations
@@ -37,7 +35,7 @@ struct MaintenanceWork: Sendable {
             guard maintenance.plan != saved else { return }
             try file.write(maintenance.plan)
             reportSteps(from: saved, to: maintenance.plan)
-            HostingConsole.current?.channel.report(.maintenance(maintenance.plan))
+            HostingConsole.current?.report(maintenance.plan)
             saved = maintenance.plan
         }
         loop.report = { runner, _ in
@@ -90,7 +88,7 @@ struct MaintenanceWork: Sendable {
             case .checkRisks(let id):
                 // Only this step is followed by new checks of the risks and the quorum.
                 if plan.current?.step == .waiting {
-                    try await HostingConsole.current?.channel.waitWhilePaused()
+                    try await HostingConsole.current?.waitWhilePaused()
                 }
                 // Maintaining the earlier nodes has changed the cluster since the first check.
                 let check = try await MaintenanceCheck(of: id.description, plan, nodes)
@@ -147,7 +145,7 @@ struct MaintenanceWork: Sendable {
         let name = maintenance.plan.current?.name ?? ""
         switch failure {
         case .quorum:
-            HostingConsole.current?.channel.report(.risks([RiskAcceptance(.quorum, name: name)]))
+            HostingConsole.current?.report(risks: [RiskAcceptance(.quorum, name: name)])
             progress.warn("skep: the managers would lose their quorum without \(name)")
             progress.warn("Bring the other managers back, or use --accept quorum:\(name).")
         case .cannotPin(let service, let rejection):

@@ -38,6 +38,7 @@ extension EffectRunner {
                 await environment.ask(.postMortem(task)) {
                     if case .postMortem(let reply) = $0 { sink.yield(reply) }
                 }
+                sink.finish()
             },
             Task {
                 try? await Task.sleep(for: Self.nodeTimeout)
@@ -45,7 +46,6 @@ extension EffectRunner {
             },
         ]
         defer { for task in tasks { task.cancel() } }
-        for await reply in replies { return reply }
-        return nil
+        return await replies.reduce(nil) { $1 }
     }
 }

@@ -13,12 +13,31 @@ extension NodeEngines {
 
     /// Reports a task's container state repeatedly until the task ends or the call is canceled.
     func followPostMortem(of id: TaskID, _ report: @Sendable (PostMortem) -> Void) async {
+        var isFirst = true
         while !Task.isCancelled {
             // Check whether the task is live first, so that a task that ends during the report is
             // reported once more.
             let isLive = await session.snapshot().store.task(id)?.isLive == true
-            report(await postMortem(of: id))
+            if isFirst { await reportFirst(of: id, report) } else { report(await postMortem(of: id)) }
+            isFirst = false
             guard isLive, (try? await Task.sleep(for: Self.pause)) != nil else { return }
+        }
+    }
+
+    /// Reports the manager's logs first if the node is slow, because a connection can take long to fail.
+    private func reportFirst(of id: TaskID, _ report: @Sendable (PostMortem) -> Void) async {
+        await withTaskGroup { group in
+            group.addTask { (isComplete: true, await self.postMortem(of: id)) }
+            group.addTask {
+                let silence = EngineError(status: 504, message: "the node has not responded yet")
+                let isDue = (try? await Task.sleep(for: Self.pause)) != nil
+                let log = isDue ? await self.linesByManager(of: id, silence) : .failure(silence)
+                return (isComplete: false, PostMortem(container: .failure(silence), log: log))
+            }
+            for await (isComplete, details) in group {
+                report(details)
+                if isComplete { return group.cancelAll() }
+            }
         }
     }
 

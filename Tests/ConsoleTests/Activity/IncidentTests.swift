@@ -36,9 +36,9 @@ struct IncidentTests {
     @Test mutating func `the events start with the past, and group similar tasks`() throws {
         live.send(.pastEvents(try pastEvents()))
         live.command("events")
-        #expect(live.text.contains("web: release 2: image v1 → crash"))
+        #expect(live.text.contains("web: release 2: image myapp:v1 → myapp:crash"))
         #expect(live.text.contains("web: rolled back after a failure"))
-        #expect(live.text.contains("web: 2 tasks"))
+        #expect(live.text.contains("web: 3 tasks are running"))
     }
 
     @Test(arguments: ["why web", "rollout web"])

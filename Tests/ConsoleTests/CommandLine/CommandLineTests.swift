@@ -142,7 +142,7 @@ struct CommandLineTests {
             ("fly", "unknown command fly; press ^a to list all commands"),
             (
                 "re",
-                "re is ambiguous: resume, requests, request, rebalance, recover, refresh, redraw"
+                "re is ambiguous: resume, requests, request, rebalance, recover, report, restore"
             ),
             ("scale", "usage: scale SERVICE N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),

@@ -42,7 +42,9 @@ struct MaintenanceBoardTests {
 
     /// Presses a key on the board, confirms its dialog, and returns the effects.
     private mutating func confirm(_ key: String) -> [ConsoleEffect] {
+        live.driver.pass(.seconds(2))
         live.driver.type(key)
+        live.driver.pass(.seconds(2))
         return live.driver.model.agree() ?? []
     }
 

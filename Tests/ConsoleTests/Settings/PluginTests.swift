@@ -115,7 +115,7 @@ struct PluginTests {
         driver.type("D")
         #expect(driver.dialog?.contents.title.english.contains("Drain") == true)
         driver.type("<esc>?")
-        #expect(driver.grid(120, 200).text.contains("D               Drain"))
+        #expect(driver.text.contains(" D      Drain"))
         driver.type("<esc>^w")
         #expect(driver.model.table?.isWide == false)
         #expect(driver.grid(120, 40).text.contains("D drain"))

@@ -47,6 +47,7 @@ struct MaintenanceBoard: Sendable {
 
     var whyNotSkipped: LocalizedText? {
         if let whyNotSteered { return whyNotSteered }
+        if isRefused { return "the maintenance has not started" }
         // Killing the command, such as a package upgrade, could damage the node.
         let isCommandRunning =
             active != nil && current?.step == .running && active?.run.question == nil

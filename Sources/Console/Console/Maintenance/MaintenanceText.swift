@@ -53,6 +53,11 @@ struct MaintenanceText {
             return run.isPaused ? line + Line(" · pauses before the next node", .warn) : line
         }
         if board.isBusy { return Line("running …", .progress) }
+        if board.isRefused {
+            return board.risks.isEmpty
+                ? Line("✗ Not started. r: check again · x: cancel", .bad)
+                : Line("✗ Not started because of a risk. r: check again · D: accept it · x: cancel", .bad)
+        }
         if !board.risks.isEmpty {
             return Line(
                 "✗ Stopped by a risk. r: check again · D: accept it · s: skip the node",
@@ -122,7 +127,7 @@ struct MaintenanceText {
             case .done: "done"
             }
         if stop.step == .done { return ("✓", step, .ok) }
-        if !isCurrent { return ("·", step, .dim) }
+        if !isCurrent || board.isRefused { return ("·", step, .dim) }
         return board.isInterrupted ? ("✗", step, .bad) : ("◐", step, .progress)
     }
 

@@ -200,6 +200,12 @@ extension KoreanTexts {
             서비스를 기다리는 중
         Quorum: %@ of %@ managers are reachable, and %@ are required
             쿼럼: 매니저 %2$@개 중 %1$@개 접속 가능, %3$@개 필요
+        the maintenance has not started
+            유지보수가 시작되지 않았습니다
+        ✗ Not started. r: check again · x: cancel
+            ✗ 시작하지 못했습니다. r: 다시 확인 · x: 취소
+        ✗ Not started because of a risk. r: check again · D: accept it · x: cancel
+            ✗ 위험이 있어 시작하지 못했습니다. r: 다시 확인 · D: 위험 감수 · x: 취소
         Confirm
             확인
         copy skep command
