@@ -63,6 +63,7 @@ let support = layer(
         .systemLibrary(name: "COpenSSL"),
         .systemLibrary(name: "CSQLite"),
         .systemLibrary(name: "CYAML"),
+        .target(name: "CTOML"),
         .target(name: "CProgram", cSettings: origin),
         library("Basics"),
         library("POSIX", ["Basics"]),
@@ -171,7 +172,7 @@ let console = layer(
             ]
         ),
         library("Cells", ["Basics"]),
-        library("Theming", ["Cells", "Basics", "EmbeddedFiles", "POSIX", "TOMLKit"]),
+        library("Theming", ["Cells", "Basics", "EmbeddedFiles", "POSIX", "CTOML"]),
         library("Curses", ["CNcurses", "Theming", "Cells", "Basics"]),
         library(
             "Reports",
@@ -375,9 +376,9 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
         .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
-        .package(url: "https://github.com/LebJe/TOMLKit", from: "0.6.0"),
     ],
-    targets: layers + program + tools + testSupport + suites
+    targets: layers + program + tools + testSupport + suites,
+    cxxLanguageStandard: .cxx17
 )
 
 // `SKEP_TESTS=Compose,Tidy swift test` builds only those suites and the targets that they need.

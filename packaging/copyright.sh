@@ -10,14 +10,14 @@ part() { # TITLE FILE
 }
 
 cat LICENSE
-for name in swift-argument-parser swift-atomics swift-collections swift-nio TOMLKit; do
+for name in swift-argument-parser swift-atomics swift-collections swift-nio; do
     for file in .build/checkouts/$name/LICENSE* .build/checkouts/$name/NOTICE*; do
         [ ! -e "$file" ] || part "$name: $(basename "$file")" "$file"
     done
 done
 swift=$(dirname "$(dirname "$(realpath "$(command -v swift)")")")
 part "Swift's standard library, Foundation, Dispatch" "$swift/share/swift/LICENSE.txt"
-for package in libc6-dev libncurses-dev libsqlite3-dev libssl-dev libyaml-dev; do
+for package in libc6-dev libncurses-dev libsqlite3-dev libssl-dev libtomlplusplus-dev libyaml-dev; do
     [ ! -e /usr/share/doc/$package ] || part "$package" "/usr/share/doc/$package/copyright"
 done
 part "glibc: LGPL 2.1. To link skep with another glibc, run make build in skep's source." \

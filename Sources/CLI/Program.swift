@@ -27,9 +27,12 @@ package enum Program {
     private static func run(_ arguments: [String]) async {
         // ArgumentParser handles `--version` itself and ignores other flags.
         if arguments.sorted() == ["--verbose", "--version"] { return print(BuildInfo.details) }
+        let typed = TypedCommand(arguments)
         do {
-            try await run(Skep.asyncParseAsRoot(ExecCommand.separated(arguments)))
+            try await run(Skep.asyncParseAsRoot(ExecCommand.separated(typed.arguments)))
         } catch {
+            let isUsage = Skep.exitCode(for: error) == .validationFailure
+            if isUsage, let unknown = typed.unknownCommand { StandardOutput.exit(with: unknown) }
             guard let page = HelpPage(requestedBy: error) else { StandardOutput.exit(with: error) }
             print(page.text)
         }

@@ -4,7 +4,7 @@ import ArgumentParser
 ///
 /// Without a subcommand, it opens the console on the user's simulated cluster.
 struct Skep: AsyncParsableCommand {
-    static let version = "0.1.0"
+    static let version = "0.2.0"
 
     static let configuration = CommandConfiguration(
         commandName: "skep",
@@ -14,6 +14,9 @@ struct Skep: AsyncParsableCommand {
             inside skep and is saved to disk. Its nodes and containers are simulated, and its \
             orchestration follows Docker Swarm's rules. On the first run, skep asks which kind \
             of cluster to open. New to Swarm? Start with `skep learn`.
+
+            For the options of that console, see `skep demo --help`. For those of its Engine API, see \
+            `skep serve --help`.
 
             To use the console in Korean (한국어), run `LANG=ko_KR.UTF-8 skep`, or type \
             `:language ko` in the console.
@@ -37,7 +40,7 @@ struct Skep: AsyncParsableCommand {
                 name: "Deploy",
                 subcommands: [
                     PlanCommand.self, DeployCommand.self, ScaleCommand.self, WaitCommand.self,
-                    RolloutCommand.self, PullCommand.self, StackCommand.self,
+                    RolloutCommand.self, SetCommand.self, PullCommand.self, StackCommand.self,
                 ]
             ),
             CommandGroup(

@@ -12,7 +12,8 @@ struct RobustnessCoverageTests {
 
     /// Options that share one implementation, so that one command covers them.
     private static let shared = [
-        "--accept", "--timeout", "--probe", "--probe-rate", "--max-errors",
+        "--accept", "--timeout", "--probe", "--probe-rate", "--max-errors", "--dry-run", "--yes",
+        "--canary", "--steps", "--bake", "--gate", "--with-registry-auth",
     ]
 
     private static let exempt = [

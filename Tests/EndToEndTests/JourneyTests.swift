@@ -33,7 +33,7 @@ extension EndToEndTests {
             throws
         {
             let journey = try JourneyReader.read(
-                "# t\nstart --version\nend 0\nexpect \"0.1\"\nexpect \"nothing of the kind\"\n"
+                "# t\nstart --version\nend 0\nexpect \"skep 0.\"\nexpect \"nothing of the kind\"\n"
             )
             let stage = try JourneyStage(binary: Skep.binary) { _ in }
             let error = #expect(throws: JourneyError.self) {
@@ -41,7 +41,7 @@ extension EndToEndTests {
             }
             #expect(error?.description.contains("line 5") == true)
             #expect(error?.description.contains("nothing of the kind") == true)
-            #expect(error?.description.contains("0.1.0") == true)
+            #expect(error?.description.contains("skep 0.2") == true)
         }
     }
 }

@@ -68,7 +68,7 @@ extension EndToEndTests {
             try skep.command("deck")
             try skep.see("┌─ replica map")
             try skep.command("hold")
-            try skep.see("usage: pause-update SERVICE")
+            try skep.see("usage: rollout pause SERVICE")
             try skep.type("<esc>")
             try skep.command("at services")
             try skep.seeNo("┌─ replica map")

@@ -1,3 +1,4 @@
+import Reports
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -48,6 +49,10 @@ struct RestoreCommand: AsyncParsableCommand {
     @Flag(help: "Also create the jobs, which runs them.")
     var runJobs = false
 
+    @Flag(help: "Wait until the tasks of the restored services are running.")
+    var wait = false
+
+    @OptionGroup var waiting: WaitOptions
     @OptionGroup var risks: AcceptOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
@@ -73,7 +78,12 @@ struct RestoreCommand: AsyncParsableCommand {
             try output.print(rehearsal.report, after: progress)
             return try (rehearsal.problems.isEmpty ? CommandEnd.done : .failed).finish()
         }
-        try await ScriptRun(target: target, progress: progress, onlyReads: isDryRun).run {
+        try await ScriptRun(
+            changing: target,
+            progress,
+            timeout: waiting.timeout,
+            isDryRun: isDryRun
+        ).run {
             [options] session in
             var options = options
             for name in backup.usedNetworks {
@@ -110,6 +120,7 @@ struct RestoreCommand: AsyncParsableCommand {
                     "the backup is restored without its lost services. Deploy them again, or also restore an earlier backup."
                 )
             }
+            if wait { return try await waitForServices(besides: snapshot.store, session, progress) }
             if plan.hasChanges {
                 progress.note(
                     "The backup is restored. Run skep status to see whether its tasks start."
@@ -117,6 +128,23 @@ struct RestoreCommand: AsyncParsableCommand {
             }
             return .done
         }
+    }
+
+    private func waitForServices(
+        besides before: Store,
+        _ session: any ClusterSession,
+        _ progress: ProgressLine
+    )
+        async throws -> CommandEnd
+    {
+        let snapshot = await session.snapshot()
+        let created = snapshot.store.services.filter { before.service($0.id) == nil }
+        let watch = RolloutWatch(
+            created.map { ServiceWatch($0, after: .presence, now: snapshot.now) }
+        )
+        let result = try await waiting.wait(in: session, progress).wait(for: watch)
+        for line in result.reasons + result.notes { progress.warn(line) }
+        return result.outcome.end
     }
 
     private static func report(of plan: RestorePlan, _ backup: SwarmBackup) -> CommandReport {

@@ -20,7 +20,7 @@ struct StackExportCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
+    @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"), completion: .stacks)
     var name: String
 
     @Option(

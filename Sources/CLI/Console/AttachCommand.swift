@@ -39,6 +39,15 @@ struct AttachCommand: AsyncParsableCommand {
     var hosts: [String] = []
 
     @Option(
+        name: [.customShort("H"), .customLong("host")],
+        help: ArgumentHelp(
+            "Docker engine to connect to, as in `docker --host`.",
+            valueName: "address"
+        )
+    )
+    var host: String?
+
+    @Option(
         help: ArgumentHelp(
             "Docker context to use. (default: the current context)",
             valueName: "name"
@@ -49,16 +58,20 @@ struct AttachCommand: AsyncParsableCommand {
 
     @OptionGroup var options: Options
 
+    private var targets: [EngineChoice] {
+        hosts.map { EngineChoice($0) }
+            + [host.map(EngineChoice.host), context.map(EngineChoice.context)].compactMap(\.self)
+    }
+
     func validate() throws {
         try options.console.refuseClusterOptions()
-        if options.view.isPlain, hosts.count + (context == nil ? 0 : 1) > 1 {
+        if options.view.isPlain, targets.count > 1 {
             throw ValidationError("--plain supports only one cluster at a time")
         }
     }
 
     func run() async throws {
         let options = try options.console
-        let targets = hosts.map { EngineChoice($0) } + (context.map { [.context($0)] } ?? [])
         try await Self.open(targets.isEmpty ? [.usual] : targets, options: options)
     }
 

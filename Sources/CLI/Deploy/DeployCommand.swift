@@ -68,6 +68,12 @@ struct DeployCommand: AsyncParsableCommand {
     @Flag(help: "Take over from a deployment of this stack that is still running.")
     var force = false
 
+    @Flag(
+        name: .customLong("dry-run"),
+        help: "Print the plan, as `skep plan` does. Exits with 2 if there are changes."
+    )
+    var isDryRun = false
+
     @OptionGroup var gates: GateOptions
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var waiting: WaitOptions
@@ -82,6 +88,15 @@ struct DeployCommand: AsyncParsableCommand {
             gates.gates, atomic, force
         )
         let ready = request
+        if isDryRun {
+            let run = ScriptRun(
+                changing: target,
+                progress,
+                timeout: waiting.timeout,
+                isDryRun: true
+            )
+            return try await PlanCommand.show(ready, hasForecast: true, output, run)
+        }
         try await waiting.run(on: target, progress, probe, isStaged: ready.rollout.isStaged) {
             session,
             wait in
@@ -114,17 +129,22 @@ extension StackWork {
             return try await deployInWaves(request, message: message, wait)
         }
         let outcome = try await deploy(request, message: message)
-        var watch = RolloutWatch(outcome.services)
-        if waits || !wait.automaticGates.isEmpty {
-            return (try await wait.wait(for: watch), outcome)
-        }
+        return (try await wait.follow(outcome.services, toEnd: waits), outcome)
+    }
+}
+
+extension RolloutWait {
+    /// Waits for changed services as long as `toEnd`, the gates and their canaries require.
+    func follow(_ services: [ServiceWatch], toEnd: Bool) async throws -> RolloutResult {
+        var watch = RolloutWatch(services)
+        if toEnd || !automaticGates.isEmpty { return try await wait(for: watch) }
         // A step can take several updates, so skep must stay until the first step is reached.
         let store = await session.snapshot().store
-        let canaries = outcome.services.filter { store.service($0.id)?.spec.canary != nil }
-        guard !canaries.isEmpty else { return (await wait.glance(at: watch), outcome) }
+        let canaries = services.filter { store.service($0.id)?.spec.canary != nil }
+        guard !canaries.isEmpty else { return await glance(at: watch) }
         watch = RolloutWatch(canaries)
         watch.stopsAtCanaryStep = true
-        return (try await wait.wait(for: watch), outcome)
+        return try await wait(for: watch)
     }
 }
 

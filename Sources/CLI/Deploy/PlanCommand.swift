@@ -1,3 +1,4 @@
+import Compose
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -34,20 +35,30 @@ struct PlanCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        let request = try stack.request(progress)
-        try await ScriptRun(target: target, progress: progress).run { session in
+        let run = ScriptRun(target: target, progress: progress, onlyReads: true)
+        try await Self.show(try stack.request(progress), hasForecast: !leavesForecast, output, run)
+    }
+
+    static func show(
+        _ request: StackRequest,
+        hasForecast: Bool,
+        _ output: OutputOptions,
+        _ run: ScriptRun
+    ) async throws {
+        let progress = run.progress
+        try await run.run { session in
             let ready = try await request.lookedUp(in: session)
             let store = await session.snapshot().store
             let plan = StackPlan(ready, in: store)
             var expected: ExpectedResult?
-            if !leavesForecast, !plan.isEmpty, plan.rejection == nil {
+            if hasForecast, !plan.isEmpty, plan.rejection == nil {
                 expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
                     try await session.rehearse(StackDryRun(checkingImagesOf: ready))
                 }
             }
             let response = PlanResponse(
                 plan: plan,
-                stack: stack.name,
+                stack: request.name.text,
                 store: store,
                 expected: expected
             )

@@ -35,7 +35,8 @@ struct PullCommand: AsyncParsableCommand {
             image's repository)
             """,
             valueName: "name"
-        )
+        ),
+        completion: .services
     )
     var service: String?
 
@@ -47,13 +48,8 @@ struct PullCommand: AsyncParsableCommand {
     )
     var parallel: Int?
 
-    @Option(
-        help: ArgumentHelp(
-            "Time out after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @OptionGroup var dryRun: DryRunOption
+    @OptionGroup var timeout: TimeoutOption
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
@@ -64,7 +60,12 @@ struct PullCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress, timeout: timeout).run { session in
+        try await ScriptRun(
+            changing: target,
+            progress,
+            timeout: timeout.limit,
+            isDryRun: dryRun.isSet
+        ).run { session in
             let store = await session.snapshot().store
             let desired = try service.map { try ServiceSelection.one($0, in: store) }
             let order = try PullOrder(
@@ -75,6 +76,11 @@ struct PullCommand: AsyncParsableCommand {
             )
             guard !order.nodes.isEmpty else {
                 throw Failure("no available node can run a task that uses \(order.image)")
+            }
+            if dryRun.isSet {
+                let names = order.nodes.compactMap { store.node($0)?.displayName }
+                progress.note("would pull \(order.image) on \(names.joined(separator: ", "))")
+                return .done
             }
             let run = try await PullWork(session: session, progress: progress).pull(order)
             try output.print(Self.response(run, in: store), after: progress)

@@ -23,12 +23,16 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
+    @Argument(
+        help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"),
+        completion: .servicesAndStacks
+    )
     var name: String
 
     @Flag(help: "Skip all remaining steps, bake times and gates.")
     var full = false
 
+    @OptionGroup var dryRun: DryRunOption
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
@@ -41,6 +45,9 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
                 throw Failure("cannot promote \(name), because \(silence)")
             }
             let work = ServiceWork(session: session, progress: progress)
+            if dryRun.isSet {
+                return try await work.previewCanaries(of: name, .promote(isFull: full))
+            }
             var watch = try await work.watch(
                 try await work.changeCanaries(of: name, .promote(isFull: full))
             )
@@ -65,9 +72,13 @@ struct RolloutAbortCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
+    @Argument(
+        help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"),
+        completion: .servicesAndStacks
+    )
     var name: String
 
+    @OptionGroup var dryRun: DryRunOption
     @OptionGroup var risks: AcceptOption
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var waiting: WaitOptions
@@ -78,6 +89,7 @@ struct RolloutAbortCommand: AsyncParsableCommand {
         let progress = output.progress
         try await waiting.run(on: target, progress, probe) { session, wait in
             if let record = DeploymentRecord(of: name, in: await session.snapshot().store) {
+                if dryRun.isSet { return record.previewUndo(of: name, progress) }
                 let result = try await StackWork(session: session, progress: progress).undo(
                     record,
                     accepting: risks.accept,
@@ -86,6 +98,7 @@ struct RolloutAbortCommand: AsyncParsableCommand {
                 return try output.finish(result, after: progress)
             }
             let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
+            if dryRun.isSet { return try await work.previewCanaries(of: name, .abort) }
             return try await output.finish(
                 try await work.watch(try await work.changeCanaries(of: name, .abort)),
                 waits: true,
@@ -96,6 +109,22 @@ struct RolloutAbortCommand: AsyncParsableCommand {
 }
 
 extension ServiceWork {
+    private static func subject(_ name: String, in store: Store) -> ObjectReference {
+        (try? ServiceSelection.one(name, in: store)).map { .service($0.id) } ?? .stack(name)
+    }
+
+    fileprivate func previewCanaries(of name: String, _ kind: CanaryChange.Kind) async throws
+        -> CommandEnd
+    {
+        let snapshot = await session.snapshot()
+        _ = try ServiceSelection.services([name], in: snapshot.store)
+        let change = CanaryChange(kind, of: Self.subject(name, in: snapshot.store), in: snapshot)
+        if let rejection = change.rejection { throw Failure("\(name): \(rejection)") }
+        for line in change.warnings + change.lines { progress.note(line.english) }
+        let admission = Admission(snapshot, accepting: accepted)
+        return await preview(commands: try change.commands.map { try admission.admit($0).command })
+    }
+
     /// Promotes or aborts the canaries of a service or stack.
     ///
     /// - Returns: the services of those canaries.
@@ -104,9 +133,7 @@ extension ServiceWork {
     {
         var snapshot = await session.snapshot()
         let selected = try ServiceSelection.services([name], in: snapshot.store)
-        let subject: ObjectReference =
-            (try? ServiceSelection.one(name, in: snapshot.store)).map { .service($0.id) }
-            ?? .stack(name)
+        let subject = Self.subject(name, in: snapshot.store)
         let canaries = Canary.all(of: selected, in: snapshot.store, now: snapshot.now)
         var pending = canaries.flatMap(\.members).map(\.service)
         if pending.isEmpty {

@@ -26,7 +26,7 @@ struct RolloutCommand: AsyncParsableCommand {
         subcommands: [
             RolloutStatusCommand.self, RolloutPauseCommand.self, RolloutResumeCommand.self,
             RolloutPromoteCommand.self, RolloutAbortCommand.self, RolloutUndoCommand.self,
-            RolloutHistoryCommand.self,
+            RolloutRestartCommand.self, RolloutHistoryCommand.self,
         ]
     )
 }
@@ -48,7 +48,10 @@ struct RolloutStatusCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"))
+    @Argument(
+        help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"),
+        completion: .servicesAndStacks
+    )
     var names: [String]
 
     @OptionGroup var eligibility: EligibilityOption
@@ -90,12 +93,20 @@ struct RolloutPauseCommand: AsyncParsableCommand {
     )
 
     @OptionGroup var options: RolloutChangeOptions
+    @OptionGroup var timeout: TimeoutOption
 
     func run() async throws {
-        let progress = options.output.progress
-        try await ScriptRun(target: options.target, progress: progress).run { session in
+        let (progress, isDryRun) = (options.output.progress, options.dryRun.isSet)
+        try await ScriptRun(
+            changing: options.target,
+            progress,
+            timeout: timeout.limit,
+            isDryRun: isDryRun
+        ).run { session in
             let work = ServiceWork(session: session, progress: progress)
-            for service in try await options.services(in: session, where: UpdatePause.canPause) {
+            let services = try await options.services(in: session, where: UpdatePause.canPause)
+            if isDryRun { return try await work.preview(services.map { ($0, .pause) }) }
+            for service in services {
                 try await work.change(service, .pause)
                 progress.note("\(service.name) is paused")
             }
@@ -120,6 +131,9 @@ struct RolloutResumeCommand: AsyncParsableCommand {
             """
     )
 
+    @Flag(help: "Wait until the updates have finished.")
+    var wait = false
+
     @OptionGroup var options: RolloutChangeOptions
     @OptionGroup var waiting: WaitOptions
 
@@ -128,6 +142,9 @@ struct RolloutResumeCommand: AsyncParsableCommand {
         try await waiting.run(on: options.target, progress) { session in
             let work = ServiceWork(session: session, progress: progress)
             let services = try await options.services(in: session, where: UpdatePause.isPaused)
+            if options.dryRun.isSet {
+                return try await work.preview(services.map { ($0, .resume) })
+            }
             let before = await session.snapshot()
             for service in services { try await work.change(service, .resume) }
             var watch = try await work.watch(services)
@@ -141,7 +158,7 @@ struct RolloutResumeCommand: AsyncParsableCommand {
             }
             let wait = waiting.wait(in: session, progress)
             var end = CommandEnd.done
-            if await wait.needsSupervision(watch) {
+            if await wait.needsSupervision(watch) || self.wait {
                 end = try options.output.finish(try await wait.wait(for: watch), after: progress)
             } else {
                 for service in rolledBack {
@@ -155,9 +172,13 @@ struct RolloutResumeCommand: AsyncParsableCommand {
 
 /// The options of commands that change an update in progress.
 struct RolloutChangeOptions: ParsableArguments {
-    @Argument(help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"))
+    @Argument(
+        help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"),
+        completion: .servicesAndStacks
+    )
     var names: [String]
 
+    @OptionGroup var dryRun: DryRunOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -170,157 +191,5 @@ struct RolloutChangeOptions: ParsableArguments {
     ) async throws -> [Service] {
         let all = try ServiceSelection.services(names, in: await session.snapshot().store)
         return all.contains(where: applies) ? all.filter(applies) : Array(all.prefix(1))
-    }
-}
-
-/// `skep rollout undo NAME`: returns a service or a stack to its previous good release.
-struct RolloutUndoCommand: AsyncParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "undo",
-        abstract: "Roll back to the previous good release.",
-        discussion: """
-            Rolls back a service or a stack. Failed releases are skipped, and a second undo \
-            goes further back. For a stack, undo restores all service specs and removes \
-            services that were added later. It does not change the contents of volumes.
-
-            If the rollback needs a temporary update config, the command waits even without \
-            --wait, so that it can restore the original config.
-
-            Examples:
-              skep rollout undo web --wait
-              skep rollout undo shop --to 3
-            """
-    )
-
-    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
-    var name: String
-
-    @Option(
-        help: ArgumentHelp(
-            """
-            Release or deployment to restore, from `skep rollout history`. (default: the \
-            previous good one)
-            """,
-            valueName: "number"
-        )
-    )
-    var to: Int?
-
-    @Flag(help: "Do not exit until the rollback finishes.")
-    var wait = false
-
-    @OptionGroup var risks: AcceptOption
-    @OptionGroup var waiting: WaitOptions
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
-
-    func run() async throws {
-        let progress = output.progress
-        try await waiting.run(on: target, progress) { session in
-            let snapshot = await session.snapshot()
-            let store = snapshot.store
-            let history = StackHistory(of: name, in: store)
-            let wait = waiting.wait(in: session, progress)
-            // An unfinished deployment is not in the history yet, so an undo would go back too far.
-            if to == nil, let record = DeploymentRecord(of: name, in: store) {
-                let admission = Admission(snapshot, accepting: risks.accept)
-                if let refusal = admission.refusal(ofDeploying: name) { throw refusal }
-                try await HostingConsole.current?.confirm(
-                    "Undo the unfinished deployment of stack \(name)?"
-                )
-                return try output.finish(
-                    try await StackWork(session: session, progress: progress).undo(
-                        record,
-                        accepting: risks.accept,
-                        wait
-                    ),
-                    after: progress
-                )
-            }
-            if to == nil || history.records.isEmpty,
-                let service = try? ServiceSelection.one(name, in: store)
-            {
-                let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
-                try await HostingConsole.current?.confirm("Roll back service \(service.name)?")
-                try await work.change(service, .rollback(to: to))
-                let watch = try await work.watch([service])
-                let mustWait = await wait.needsSupervision(watch)
-                return try await output.finish(watch, waits: self.wait || mustWait, wait)
-            }
-            let record = try record(in: history, snapshot)
-            var request: StackRequest
-            do { request = try StackRequest(restoring: record, as: name) } catch {
-                throw Failure(error)
-            }
-            request.rollout.accepted = risks.accept
-            let time = record.moment.toTheSecond.rfc3339
-            progress.note("rolling back stack \(name) to deployment \(record.number) from \(time)")
-            for line in Self.notes(on: record, in: history, store) { progress.note(line) }
-            let work = StackWork(session: session, progress: progress)
-            if let console = HostingConsole.current {
-                await work.preview(request, in: store)
-                try await console.confirm("Roll back stack \(name) to deployment \(record.number)?")
-            }
-            let outcome = try await work.deploy(
-                request,
-                message: record.undoMessage
-            )
-            let mustWait = await wait.needsSupervision(RolloutWatch(outcome.services))
-            return try await output.finish(outcome, of: name, waits: self.wait || mustWait, wait)
-        }
-    }
-
-    /// Names the services that do not get the release of the deployment, or get one without a digest.
-    private static func notes(on target: StackRecord, in history: StackHistory, _ store: Store)
-        -> [String]
-    {
-        let recorded = history.record(target.number)?.services ?? []
-        return zip(recorded, target.services ?? []).flatMap { recorded, spec -> [String] in
-            let isKept = store.service(named: spec.name)?.userSpec.isSameRelease(as: spec) == true
-            let image = ImageMessages.short(spec.task.container.image)
-            var notes = isKept ? [] : [spec.unpinnedWarning?.english].compactMap(\.self)
-            if !recorded.isSameRelease(as: spec) {
-                notes.append(
-                    isKept
-                        ? "stays on \(image), because it has no good release to return to"
-                        : "returns to its last good release, \(image)"
-                )
-            }
-            return notes.reversed().map { "\(spec.name): \($0)" }
-        }
-    }
-
-    private func record(in history: StackHistory, _ snapshot: ClusterSnapshot) throws -> StackRecord
-    {
-        guard let last = history.records.last else {
-            throw Failure(
-                """
-                \(name) is not a service or a stack with a deployment history. Use `skep \
-                deploy` to record deployments.
-                """
-            )
-        }
-        if let to {
-            if let record = history.record(to) { return record }
-            let known = history.records.map { "\($0.number)" }.joined(separator: ", ")
-            throw Failure(
-                "deployment \(to) is not in the history of stack \(name) (available: \(known))"
-            )
-        }
-        if let record = history.previousGood(in: snapshot.store, now: snapshot.now) {
-            return record
-        }
-        guard history.records.count > 1 else {
-            throw Failure(
-                """
-                cannot roll back: deployment \(last.number) is the only one in the history of \
-                stack \(name)
-                """
-            )
-        }
-        throw Failure(
-            "stack \(name) has no earlier good deployment. "
-                + "Run skep rollout history \(name), and choose one with --to."
-        )
     }
 }

@@ -23,7 +23,10 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"))
+    @Argument(
+        help: ArgumentHelp("Name of a service or stack.", valueName: "service|stack"),
+        completion: .servicesAndStacks
+    )
     var name: String
 
     @OptionGroup var output: OutputOptions

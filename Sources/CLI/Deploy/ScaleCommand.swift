@@ -23,13 +23,15 @@ struct ScaleCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Service names and their desired replica counts.",
             valueName: "service=replicas"
-        )
+        ),
+        completion: .services
     )
     var scales: [String]
 
     @Flag(help: "Wait until all replicas are running.")
     var wait = false
 
+    @OptionGroup var dryRun: DryRunOption
     @OptionGroup var risks: AcceptOption
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
@@ -63,6 +65,11 @@ struct ScaleCommand: AsyncParsableCommand {
             let admission = Admission(snapshot, accepting: risks.accept)
             for (service, request) in zip(services, requests) where request.replicas == 0 {
                 if let refusal = admission.refusal(ofChangingMoved: service) { throw refusal }
+            }
+            if dryRun.isSet {
+                return try await work.preview(
+                    zip(services, requests).map { ($0, .scale($1.replicas)) }
+                )
             }
             var replicas: [ServiceID: UInt64] = [:]
             for (service, request) in zip(services, requests) {

@@ -15,12 +15,19 @@ final class ServiceWork: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
     let accepted: [RiskAcceptance]
+    private let options: RequestOptions
     /// Forecasts delay the changes of one command by at most a second in total.
     private let forecastDeadline = ContinuousClock.now + .seconds(1)
     /// The specs that were sent, which the wait must find.
     private let sent = Mutex<[ServiceID: ServiceSpec]>([:])
 
-    init(session: any ClusterSession, progress: ProgressLine, accepted: [RiskAcceptance] = []) {
+    init(
+        session: any ClusterSession,
+        progress: ProgressLine,
+        accepted: [RiskAcceptance] = [],
+        options: RequestOptions = RequestOptions()
+    ) {
+        self.options = options
         self.accepted = accepted
         self.session = session
         self.progress = progress
@@ -61,6 +68,7 @@ final class ServiceWork: Sendable {
             do throws(EngineError) {
                 let outcome = try await session.performRecorded(
                     command,
+                    options: options,
                     isRollback: change.rollback != nil
                 )
                 sent.withLock { $0[service.id] = command.spec ?? current.previousSpec }
@@ -73,6 +81,57 @@ final class ServiceWork: Sendable {
                 }
             }
         }
+    }
+
+    /// Returns the commands of several changes, so that none is sent if another would be rejected.
+    @discardableResult
+    func check(_ changes: [(Service, ServiceChange.Kind)]) async throws -> [ClusterCommand] {
+        let snapshot = await session.snapshot()
+        return try changes.compactMap { service, kind in
+            let change = ServiceChange(kind, of: service, by: .current(), in: snapshot)
+            if let rejection = change.rejection { throw Failure("\(service.name): \(rejection)") }
+            return try change.command.map {
+                try Admission(snapshot, accepting: accepted).admit($0).command
+            }
+        }
+    }
+
+    /// Prints what the changes would do.
+    func preview(_ changes: [(Service, ServiceChange.Kind)]) async throws -> CommandEnd {
+        let snapshot = await session.snapshot()
+        for (service, kind) in changes {
+            for warning in ServiceChange(kind, of: service, in: snapshot).warnings {
+                progress.warn("\(service.name): \(warning)")
+            }
+        }
+        return await preview(commands: try await check(changes))
+    }
+
+    /// Prints the fields that the commands would change, and their forecast.
+    func preview(commands: [ClusterCommand]) async -> CommandEnd {
+        let store = await session.snapshot().store
+        guard !commands.isEmpty else {
+            progress.note("No changes.")
+            return .done
+        }
+        for command in commands {
+            guard let service = command.service.flatMap({ store.service($0) }) else { continue }
+            var changed = service
+            changed.spec = command.spec ?? service.previousSpec ?? service.spec
+            let fields = SpecDifference.between(service.userSpec, changed.userSpec) {
+                store.network($0)?.name ?? $0.short
+            }
+            for field in fields {
+                progress.note("\(service.name): \(field.field) \(field.oldText) → \(field.newText)")
+            }
+        }
+        let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
+            try await session.forecast(ForecastRequest(commands))
+        }
+        guard let expected else { return .done }
+        for warning in expected.warnings { progress.warn(warning.message) }
+        progress.note("expected result: \(expected.verdict.message)")
+        return expected.forecast.rejections.isEmpty ? .done : .failed
     }
 
     private func announce(

@@ -43,55 +43,22 @@ struct StackDeployOptions: ParsableArguments {
     )
     var renew = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Update only this many replicas of each changed service, such as 1 or 10%, and wait for `skep rollout promote`.",
-            valueName: "count"
-        )
-    )
-    var canary: String?
-
-    @Option(
-        help: ArgumentHelp(
-            "Update in canary steps, such as 1,25%,100%. Use 100% to ignore the canary labels.",
-            valueName: "steps"
-        )
-    )
-    var steps: String?
-
-    @Option(
-        help: ArgumentHelp(
-            "Promote each canary step after it has run this long without failures. (default: wait for a promotion)",
-            valueName: "duration"
-        )
-    )
-    var bake: TimeLimit?
+    @OptionGroup var canary: CanaryOptions
 
     @Flag(help: "Deploy in waves by depends_on, and wait for each wave and its jobs.")
     var ordered = false
 
     @OptionGroup var risks: AcceptOption
 
-    @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
+    @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"), completion: .stacks)
     var name: String
 
     private var rollout: RolloutOptions {
-        var options = RolloutOptions()
-        options.steps = steps ?? canary
-        options.bake = bake?.duration
+        var options = canary.rollout
         options.isOrdered = ordered
         options.accepted = risks.accept
         options.owner = .current()
         return options
-    }
-
-    func validate() throws {
-        guard canary == nil || steps == nil else {
-            throw ValidationError("use either --canary or --steps")
-        }
-        do { _ = try rollout.canaryPlan(labels: [:]) } catch {
-            throw ValidationError(error.description)
-        }
     }
 
     /// Loads the Compose files.

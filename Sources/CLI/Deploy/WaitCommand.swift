@@ -24,7 +24,10 @@ struct WaitCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"))
+    @Argument(
+        help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"),
+        completion: .servicesAndStacks
+    )
     var names: [String]
 
     @OptionGroup var gates: GateOptions
@@ -94,7 +97,8 @@ struct WaitOptions: ParsableArguments {
             target: target,
             progress: progress,
             timeout: timeout,
-            grace: Self.grace
+            grace: Self.grace,
+            reportsOutcome: true
         )
         try await run.run(work)
     }
@@ -108,8 +112,13 @@ struct WaitOptions: ParsableArguments {
         _ work: @escaping @Sendable (any ClusterSession, RolloutWait) async throws -> CommandEnd
     ) async throws {
         let grace = Self.grace + (isStaged ? timeout?.duration ?? .zero : .zero)
-        try await ScriptRun(target: target, progress: progress, timeout: timeout, grace: grace).run
-        { session in
+        try await ScriptRun(
+            target: target,
+            progress: progress,
+            timeout: timeout,
+            grace: grace,
+            reportsOutcome: true
+        ).run { session in
             try await probe.run(in: session, progress) { run in
                 var wait = wait(in: session, progress)
                 wait.probe = run

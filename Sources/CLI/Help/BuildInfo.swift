@@ -2,6 +2,7 @@ import CProgram
 import Ciphers
 import Curses
 import Hosting
+import Theming
 import YAMLText
 
 /// The commit and date of this build.
@@ -21,7 +22,8 @@ enum BuildInfo {
     static var details: String {
         let libraries = [
             "glibc \(String(cString: cportable_libc_version()))", "OpenSSL \(OpenSSL.version)",
-            "SQLite \(SQLite.version)", "libyaml \(LibYAML.version)", CursesScreen.library,
+            "SQLite \(SQLite.version)", "libyaml \(LibYAML.version)",
+            "toml++ \(TOMLLibrary.version)", CursesScreen.library,
         ]
         let title =
             cportable_is_static()

@@ -38,7 +38,9 @@ struct HelpPage {
         let arguments = command.positionals.flatMap {
             row(placeholder($0), [$0.summary, $0.discussion])
         }
-        let options = command.optionGroups.map { title, options in
+        // The root's shared options are those of `skep demo`, whose help lists them.
+        let groups = command.optionGroups.filter { command.path.count > 1 || $0.title == "Options" }
+        let options = groups.map { title, options in
             section(title, options.flatMap { row(label($0), [$0.summary, $0.discussion]) })
         }
         var blocks = [wrap(command.abstract ?? ""), usage(name)] + commands

@@ -26,7 +26,10 @@ struct AccessCommand: AsyncParsableCommand {
         aliases: ["reach"]
     )
 
-    @Argument(help: ArgumentHelp("Nodes to test. (default: all nodes)", valueName: "node"))
+    @Argument(
+        help: ArgumentHelp("Nodes to test. (default: all nodes)", valueName: "node"),
+        completion: .nodes
+    )
     var names: [String] = []
 
     @OptionGroup var output: OutputOptions

@@ -90,7 +90,10 @@ struct ExecCommand: AsyncParsableCommand {
     )
     var detachKeys = ""
 
-    @Argument(help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"))
+    @Argument(
+        help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"),
+        completion: .services
+    )
     var name: String
 
     @Argument(help: ArgumentHelp("Command to run, with its arguments.", valueName: "command"))

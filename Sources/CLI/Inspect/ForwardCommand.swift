@@ -24,7 +24,10 @@ struct ForwardCommand: AsyncParsableCommand {
         aliases: ["forward"]
     )
 
-    @Argument(help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"))
+    @Argument(
+        help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"),
+        completion: .services
+    )
     var name: String
 
     @Argument(

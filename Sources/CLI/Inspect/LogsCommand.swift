@@ -22,7 +22,10 @@ struct LogsCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Stacks, services, nodes or tasks.", valueName: "name"))
+    @Argument(
+        help: ArgumentHelp("Stacks, services, nodes or tasks.", valueName: "name"),
+        completion: .servicesAndStacks
+    )
     var names: [String]
 
     @Flag(name: .shortAndLong, help: "Keep printing new lines, including those of new tasks.")

@@ -29,7 +29,8 @@ struct TopCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Services, stacks, nodes or tasks to include. (default: all)",
             valueName: "name"
-        )
+        ),
+        completion: .servicesAndStacks
     )
     var names: [String] = []
 

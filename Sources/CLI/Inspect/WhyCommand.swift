@@ -27,7 +27,10 @@ struct WhyCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"))
+    @Argument(
+        help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"),
+        completion: .services
+    )
     var name: String
 
     @OptionGroup var output: OutputOptions

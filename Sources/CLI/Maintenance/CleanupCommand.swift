@@ -27,54 +27,50 @@ struct CleanupCommand: AsyncParsableCommand {
     @Flag(name: .customLong("dry-run"), help: "List the changes without making them.")
     var isDryRun = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Time out after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @OptionGroup var timeout: TimeoutOption
 
-    @Flag(name: .shortAndLong, help: "Print errors only.")
-    var quiet = false
+    @OptionGroup var output: OutputOptions
 
     @OptionGroup var target: TargetOptions
 
     func run() async throws {
-        let progress = ProgressLine(isQuiet: quiet)
-        try await ScriptRun(target: target, progress: progress, timeout: timeout).run { session in
-            let snapshot = await session.snapshot()
-            let cleanup = MarkerCleanup(snapshot.store)
-            let orphans =
-                snapshot.unreadable.isEmpty
-                ? ReleaseRecord.orphans(in: snapshot.store, now: snapshot.now) : []
-            if !isDryRun {
-                try await session.writeGate.check()
-                try await OperationLoop(session: session, progress: progress).run(cleanup)
-                for config in orphans { _ = try await session.perform(.removeConfig(config.id)) }
-            }
-            let (restored, deleted) =
-                isDryRun ? ("would restore", "would delete") : ("restored", "deleted")
-            let lines =
-                cleanup.services.map { "\(restored) service \($0.name)" }
-                + cleanup.nodes.map { "\(restored) node \($0.displayName)" }
-                + orphans.map { "\(deleted) config \($0.name)" }
-            for line in lines { progress.note(line) }
-            let copies = Self.partialCopies(in: snapshot)
-            if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }
-            var end = CommandEnd.done
-            for (volume, node) in copies {
-                let name = "the partial copy of volume \(volume) on \(node.displayName)"
-                do {
-                    if !isDryRun { try await Self.remove(volume, on: node, in: session) }
-                    progress.note("\(deleted) \(name)")
-                } catch {
-                    progress.warn("skep: cannot delete \(name): \(error)")
-                    end = .failed
+        let progress = output.progress
+        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
+            .run { session in
+                let snapshot = await session.snapshot()
+                let cleanup = MarkerCleanup(snapshot.store)
+                let orphans =
+                    snapshot.unreadable.isEmpty
+                    ? ReleaseRecord.orphans(in: snapshot.store, now: snapshot.now) : []
+                if !isDryRun {
+                    try await session.writeGate.check()
+                    try await OperationLoop(session: session, progress: progress).run(cleanup)
+                    for config in orphans {
+                        _ = try await session.perform(.removeConfig(config.id))
+                    }
                 }
+                let (restored, deleted) =
+                    isDryRun ? ("would restore", "would delete") : ("restored", "deleted")
+                let lines =
+                    cleanup.services.map { "\(restored) service \($0.name)" }
+                    + cleanup.nodes.map { "\(restored) node \($0.displayName)" }
+                    + orphans.map { "\(deleted) config \($0.name)" }
+                for line in lines { progress.note(line) }
+                let copies = Self.partialCopies(in: snapshot)
+                if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }
+                var end = CommandEnd.done
+                for (volume, node) in copies {
+                    let name = "the partial copy of volume \(volume) on \(node.displayName)"
+                    do {
+                        if !isDryRun { try await Self.remove(volume, on: node, in: session) }
+                        progress.note("\(deleted) \(name)")
+                    } catch {
+                        progress.warn("skep: cannot delete \(name): \(error)")
+                        end = .failed
+                    }
+                }
+                return end
             }
-            return end
-        }
     }
 
     /// The copies that no move is still writing or could resume.

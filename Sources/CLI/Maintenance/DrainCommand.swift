@@ -24,7 +24,7 @@ struct DrainCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Node to drain.", valueName: "node"))
+    @Argument(help: ArgumentHelp("Node to drain.", valueName: "node"), completion: .nodes)
     var name: String
 
     @Flag(help: "Start each replacement task before stopping the old task. Implies --wait.")
@@ -38,13 +38,7 @@ struct DrainCommand: AsyncParsableCommand {
     @Flag(name: .customLong("dry-run"), help: "Show the expected result without making changes.")
     var isDryRun = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Time out after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @OptionGroup var timeout: TimeoutOption
 
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var output: OutputOptions
@@ -58,35 +52,36 @@ struct DrainCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress, timeout: timeout).run(
-            probing: probe
-        ) { session in
-            let wait = wait || probe.url != nil
-            let nodes = NodeWork(session: session, progress: progress)
-            try await manner.checkNames(in: session)
-            let node = try await nodes.node(called: name)
-            let options = SafeDrain.Options(
-                for: node,
-                parallelism: manner.parallel,
-                accepted: manner.accept
-            )
-            let work = DrainWork(nodes: nodes, options: options)
-            if isDryRun { return try await report(of: node, work, progress) }
-            try await session.writeGate.check()
-            guard node.spec.availability != .drain || node.marker != nil else {
-                if safe || wait { try await work.waitUntilEmpty(node) }
-                progress.note("\(node.displayName) is already drained")
-                return .done
-            }
-            guard safe else {
-                try await work.drainPlainly(node, waits: wait)
-                progress.note(
-                    wait ? "\(node.displayName) is drained" : "\(node.displayName) is draining"
+        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
+            .run(
+                probing: probe
+            ) { session in
+                let wait = wait || probe.url != nil
+                let nodes = NodeWork(session: session, progress: progress)
+                try await manner.checkNames(in: session)
+                let node = try await nodes.node(called: name)
+                let options = SafeDrain.Options(
+                    for: node,
+                    parallelism: manner.parallel,
+                    accepted: manner.accept
                 )
-                return .done
+                let work = DrainWork(nodes: nodes, options: options)
+                if isDryRun { return try await report(of: node, work, progress) }
+                try await session.writeGate.check()
+                guard node.spec.availability != .drain || node.marker != nil else {
+                    if safe || wait { try await work.waitUntilEmpty(node) }
+                    progress.note("\(node.displayName) is already drained")
+                    return .done
+                }
+                guard safe else {
+                    try await work.drainPlainly(node, waits: wait)
+                    progress.note(
+                        wait ? "\(node.displayName) is drained" : "\(node.displayName) is draining"
+                    )
+                    return .done
+                }
+                return try await Self.drain(node, work)
             }
-            return try await Self.drain(node, work)
-        }
     }
 
     /// Drains a node safely, unless there is a risk that the user has not accepted.

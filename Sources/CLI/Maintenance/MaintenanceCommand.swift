@@ -42,7 +42,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "Nodes in the order to process them, followed by -- and the command.",
             valueName: "node"
-        )
+        ),
+        completion: .nodes
     )
     var arguments: [String] = []
 
@@ -84,7 +85,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
             repeated.
             """,
             valueName: "service"
-        )
+        ),
+        completion: .services
     )
     var stoppedInPlace: [String] = []
 
@@ -128,8 +130,8 @@ struct MaintenanceCommand: AsyncParsableCommand {
     )
     var skipsDiscovery = false
 
-    @Flag(name: .shortAndLong, help: "Print errors only.")
-    var quiet = false
+    @OptionGroup var timeout: TimeoutOption
+    @OptionGroup var output: OutputOptions
 
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var target: TargetOptions
@@ -170,50 +172,51 @@ struct MaintenanceCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let progress = ProgressLine(isQuiet: quiet)
-        try await ScriptRun(target: target, progress: progress).run(probing: probe) { session in
-            let nodes = NodeWork(session: session, progress: progress)
-            try await manner.checkNames(in: session)
-            if isDryRun {
+        let progress = output.progress
+        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
+            .run(probing: probe) { session in
+                let nodes = NodeWork(session: session, progress: progress)
+                try await manner.checkNames(in: session)
+                if isDryRun {
+                    let snapshot = await session.snapshot()
+                    let record = MaintenanceRecord(in: snapshot.store)
+                    try Self.requireInterrupted(record, in: snapshot)
+                    return try await check(try await begin(nodes, besides: record?.plan), nodes)
+                }
+                try await session.writeGate.check()
                 let snapshot = await session.snapshot()
+                let file = try MaintenanceWork.file(of: snapshot.store)
+                let local = try file.read(version: MaintenancePlan.currentVersion)
                 let record = MaintenanceRecord(in: snapshot.store)
-                try Self.requireInterrupted(record, in: snapshot)
-                return try await check(try await begin(nodes, besides: record?.plan), nodes)
+                // This process holds the lock on the local plan file, so a run that began on this
+                // machine is no longer active.
+                if record?.plan.startedAt != local?.startedAt {
+                    try Self.requireInterrupted(record, in: snapshot)
+                }
+                let left = MaintenancePlan.interrupted(recorded: record?.plan, local: local)
+                if forget {
+                    if let record { _ = try await session.perform(record.removal) }
+                    file.remove()
+                    progress.note(
+                        left.map { "discarded the interrupted maintenance: \($0.remainder)" }
+                            ?? "no interrupted maintenance found"
+                    )
+                    return .done
+                }
+                var plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
+                if let expectedVersion { plan.manner.expectedVersion = "\(expectedVersion)" }
+                if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
+                if let steadiness { plan.manner.steadiness = steadiness.duration }
+                if skipsDiscovery { plan.manner.skipsDiscovery = true }
+                HostingConsole.current?.report(plan)
+                if !plan.hasStarted, try await check(plan, nodes) != .done {
+                    // Save the plan, so that `--resume --accept RISK` can start it later.
+                    try file.write(plan)
+                    progress.warn("skep: maintenance did not start, and no node was changed")
+                    return .failed
+                }
+                return try await MaintenanceWork(nodes: nodes, file: file).run(plan)
             }
-            try await session.writeGate.check()
-            let snapshot = await session.snapshot()
-            let file = try MaintenanceWork.file(of: snapshot.store)
-            let local = try file.read(version: MaintenancePlan.currentVersion)
-            let record = MaintenanceRecord(in: snapshot.store)
-            // This process holds the lock on the local plan file, so a run that began on this
-            // machine is no longer active.
-            if record?.plan.startedAt != local?.startedAt {
-                try Self.requireInterrupted(record, in: snapshot)
-            }
-            let left = MaintenancePlan.interrupted(recorded: record?.plan, local: local)
-            if forget {
-                if let record { _ = try await session.perform(record.removal) }
-                file.remove()
-                progress.note(
-                    left.map { "discarded the interrupted maintenance: \($0.remainder)" }
-                        ?? "no interrupted maintenance found"
-                )
-                return .done
-            }
-            var plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
-            if let expectedVersion { plan.manner.expectedVersion = "\(expectedVersion)" }
-            if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
-            if let steadiness { plan.manner.steadiness = steadiness.duration }
-            if skipsDiscovery { plan.manner.skipsDiscovery = true }
-            HostingConsole.current?.report(plan)
-            if !plan.hasStarted, try await check(plan, nodes) != .done {
-                // Save the plan, so that `--resume --accept RISK` can start it later.
-                try file.write(plan)
-                progress.warn("skep: maintenance did not start, and no node was changed")
-                return .failed
-            }
-            return try await MaintenanceWork(nodes: nodes, file: file).run(plan)
-        }
     }
 
     private static func requireInterrupted(

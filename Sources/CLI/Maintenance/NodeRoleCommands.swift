@@ -22,16 +22,23 @@ struct ActivateCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Nodes to activate.", valueName: "node"))
+    @Argument(help: ArgumentHelp("Nodes to activate.", valueName: "node"), completion: .nodes)
     var names: [String]
 
+    @OptionGroup var dryRun: DryRunOption
+    @OptionGroup var timeout: TimeoutOption
     @OptionGroup var risks: AcceptOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
     func run() async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress).run { session in
+        try await ScriptRun(
+            changing: target,
+            progress,
+            timeout: timeout.limit,
+            isDryRun: dryRun.isSet
+        ).run { session in
             let nodes = NodeWork(session: session, progress: progress)
             // Resolve all names before changing any node.
             var found: [Node] = []
@@ -41,6 +48,12 @@ struct ActivateCommand: AsyncParsableCommand {
                 if let refusal = admission.refusal(ofActivating: node.id) { throw refusal }
             }
             for node in found {
+                if dryRun.isSet {
+                    progress.note(
+                        "\(node.displayName): availability \(node.spec.availability.rawValue) → active"
+                    )
+                    continue
+                }
                 // Remove temporary constraints first. Otherwise Swarm would evict the tasks that
                 // violate them once the node is active.
                 try await nodes.cancelMoves(from: node)
@@ -95,19 +108,16 @@ struct DemoteCommand: AsyncParsableCommand {
 
 /// The options and logic that `promote` and `demote` share.
 struct RoleOptions: ParsableArguments {
-    @Argument(help: ArgumentHelp("Nodes to change, in order.", valueName: "node"))
+    @Argument(
+        help: ArgumentHelp("Nodes to change, in order.", valueName: "node"),
+        completion: .nodes
+    )
     var names: [String]
 
     @Flag(name: .customLong("dry-run"), help: "Show the expected result without making changes.")
     var isDryRun = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Time out after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @OptionGroup var timeout: TimeoutOption
 
     @OptionGroup var risks: AcceptOption
     @OptionGroup var output: OutputOptions
@@ -116,26 +126,27 @@ struct RoleOptions: ParsableArguments {
     /// Changes the role of each node, waiting for each change before starting the next.
     func run(to role: NodeRole) async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress, timeout: timeout).run { session in
-            let nodes = NodeWork(session: session, progress: progress)
-            var found: [Node] = []
-            for name in names { found.append(try await nodes.node(called: name)) }
-            found = found.filter { node in
-                if node.spec.role != role { return true }
-                progress.note("\(node.displayName) is already a \(role.rawValue)")
-                return false
+        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
+            .run { session in
+                let nodes = NodeWork(session: session, progress: progress)
+                var found: [Node] = []
+                for name in names { found.append(try await nodes.node(called: name)) }
+                found = found.filter { node in
+                    if node.spec.role != role { return true }
+                    progress.note("\(node.displayName) is already a \(role.rawValue)")
+                    return false
+                }
+                let snapshot = await session.snapshot()
+                for node in found {
+                    try nodes.admit(node, accepting: risks.accept, in: snapshot) { $0.role = role }
+                }
+                if isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
+                for node in found {
+                    guard await check([node], to: role, nodes) else { return .failed }
+                    try await change(node, to: role, nodes)
+                }
+                return .done
             }
-            let snapshot = await session.snapshot()
-            for node in found {
-                try nodes.admit(node, accepting: risks.accept, in: snapshot) { $0.role = role }
-            }
-            if isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
-            for node in found {
-                guard await check([node], to: role, nodes) else { return .failed }
-                try await change(node, to: role, nodes)
-            }
-            return .done
-        }
     }
 
     /// Prints the expected result of changing the nodes in order, and returns whether to continue.

@@ -21,7 +21,7 @@ struct PruneCommand: AsyncParsableCommand {
 
             Examples:
               skep prune --dry-run
-              skep prune --force
+              skep prune --yes
               skep prune --volume old-data
             """
     )
@@ -36,8 +36,8 @@ struct PruneCommand: AsyncParsableCommand {
     )
     var volumes: [String] = []
 
-    @Flag(help: "Do not prompt for confirmation.")
-    var force = false
+    @OptionGroup var yes: YesOption
+    @OptionGroup var timeout: TimeoutOption
 
     @Option(
         help: ArgumentHelp(
@@ -56,29 +56,30 @@ struct PruneCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress).run { session in
-            // Fail before the user is asked to confirm.
-            if !isDryRun { try await session.writeGate.check() }
-            let work = PruneWork(session: session, progress: progress)
-            let (found, silent) = try await work.plan(volumes: volumes)
-            var plan = found
-            if let parallel { plan.parallelism = parallel }
-            let store = await session.snapshot().store
-            try output.print(PruneResponse(plan: plan, store: store).response, after: progress)
-            for (node, reason) in silent {
-                progress.warn("skep: cannot load the disk usage of \(node): \(reason)")
+        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
+            .run { session in
+                // Fail before the user is asked to confirm.
+                if !isDryRun { try await session.writeGate.check() }
+                let work = PruneWork(session: session, progress: progress)
+                let (found, silent) = try await work.plan(volumes: volumes)
+                var plan = found
+                if let parallel { plan.parallelism = parallel }
+                let store = await session.snapshot().store
+                try output.print(PruneResponse(plan: plan, store: store).response, after: progress)
+                for (node, reason) in silent {
+                    progress.warn("skep: cannot load the disk usage of \(node): \(reason)")
+                }
+                for name in plan.missing {
+                    progress.warn("skep: volume \(name) was not found on any node")
+                }
+                let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
+                if isDryRun || plan.isEmpty { return end }
+                if !yes.isSet, try await !agrees(to: plan) {
+                    progress.note("nothing was removed")
+                    return .failed
+                }
+                return try await work.carryOut(plan, in: store) ? end : .failed
             }
-            for name in plan.missing {
-                progress.warn("skep: volume \(name) was not found on any node")
-            }
-            let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
-            if isDryRun || plan.isEmpty { return end }
-            if !force, try await !agrees(to: plan) {
-                progress.note("nothing was removed")
-                return .failed
-            }
-            return try await work.carryOut(plan, in: store) ? end : .failed
-        }
     }
 
     /// Prompts for confirmation.
@@ -89,7 +90,7 @@ struct PruneCommand: AsyncParsableCommand {
         guard !names.isEmpty else { return try await Confirmation.ask("Remove these items?") }
         return try await Confirmation.response(
             to: "Type \(names) to confirm the removal:",
-            flag: "--force"
+            flag: "--yes"
         ) == names
     }
 }

@@ -28,19 +28,13 @@ struct RebalanceCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: "Service to rebalance. (default: all services)")
+    @Argument(help: "Service to rebalance. (default: all services)", completion: .services)
     var service: String?
 
     @Flag(name: .customLong("dry-run"), help: "List the moves without making them.")
     var isDryRun = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Time out after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @OptionGroup var timeout: TimeoutOption
 
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var output: OutputOptions
@@ -48,17 +42,18 @@ struct RebalanceCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        try await ScriptRun(target: target, progress: progress, timeout: timeout).run(
-            probing: probe
-        ) { session in
-            let nodes = NodeWork(session: session, progress: progress)
-            let work = try await plan(in: session)
-            let end = try await carryOut(work, nodes)
-            // If this pass restored services from an interrupted rebalance, plan again, because
-            // those services can move now.
-            guard work.hasLeftovers, end == .done, !isDryRun else { return end }
-            return try await carryOut(try await plan(in: session), nodes)
-        }
+        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
+            .run(
+                probing: probe
+            ) { session in
+                let nodes = NodeWork(session: session, progress: progress)
+                let work = try await plan(in: session)
+                let end = try await carryOut(work, nodes)
+                // If this pass restored services from an interrupted rebalance, plan again, because
+                // those services can move now.
+                guard work.hasLeftovers, end == .done, !isDryRun else { return end }
+                return try await carryOut(try await plan(in: session), nodes)
+            }
     }
 
     private func plan(in session: any ClusterSession) async throws -> RebalancePlan {

@@ -58,6 +58,9 @@ struct RecoverCommand: AsyncParsableCommand {
     )
     var dataPathAddr: String?
 
+    @OptionGroup var yes: YesOption
+    @OptionGroup var dryRun: DryRunOption
+    @OptionGroup var timeout: TimeoutOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -71,7 +74,12 @@ struct RecoverCommand: AsyncParsableCommand {
 
     func run() async throws {
         let progress = output.progress
-        var run = ScriptRun(target: target, progress: progress, onlyReads: survivor == nil)
+        var run = ScriptRun(
+            changing: target,
+            progress,
+            timeout: timeout.limit,
+            isDryRun: survivor == nil || dryRun.isSet
+        )
         run.needsState = false
         try await run.run { session in
             try await NodeEngines.using(session) { engines in
@@ -88,6 +96,7 @@ struct RecoverCommand: AsyncParsableCommand {
                     return plan.isHealthy ? .done : .failed
                 }
                 let manager = try await agreedManager(survivor, plan, text, progress)
+                if dryRun.isSet { return .done }
                 let listen =
                     try await address(
                         listenAddr,
@@ -129,7 +138,7 @@ struct RecoverCommand: AsyncParsableCommand {
         async throws -> String
     {
         if let given { return given }
-        guard confirm == nil else {
+        guard confirm == nil, !yes.isSet else {
             progress.warn(
                 "Docker resets the \(kind) address to \(usual). Use \(flag) to keep another one."
             )
@@ -170,6 +179,7 @@ struct RecoverCommand: AsyncParsableCommand {
         progress.warn(
             "If the swarm uses autolock, stop here: Docker fails, and \(name) then needs a restart and the unlock key."
         )
+        if confirm == nil, yes.isSet || dryRun.isSet { return manager }
         let typed =
             if let confirm { confirm } else {
                 try await Confirmation.response(

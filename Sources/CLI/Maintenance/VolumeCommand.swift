@@ -42,14 +42,18 @@ struct VolumeMoveCommand: AsyncParsableCommand {
     @Argument(help: "Name of the volume.")
     var volume: String
 
-    @Option(help: ArgumentHelp("Node to move the volume to.", valueName: "node"))
+    @Option(
+        help: ArgumentHelp("Node to move the volume to.", valueName: "node"),
+        completion: .nodes
+    )
     var to: String?
 
     @Option(
         help: ArgumentHelp(
             "Node that has the data. (default: the node of the service's tasks)",
             valueName: "node"
-        )
+        ),
+        completion: .nodes
     )
     var from: String?
 
@@ -70,11 +74,10 @@ struct VolumeMoveCommand: AsyncParsableCommand {
     )
     var isDryRun = false
 
-    @Flag(help: "Do not prompt for confirmation.")
-    var force = false
+    @OptionGroup var yes: YesOption
+    @OptionGroup var timeout: TimeoutOption
 
-    @Flag(name: .shortAndLong, help: "Print errors only.")
-    var quiet = false
+    @OptionGroup var output: OutputOptions
 
     @OptionGroup var risks: AcceptOption
     @OptionGroup var target: TargetOptions
@@ -86,8 +89,8 @@ struct VolumeMoveCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let progress = ProgressLine(isQuiet: quiet)
-        var run = ScriptRun(target: target, progress: progress, onlyReads: isDryRun)
+        let progress = output.progress
+        var run = ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
         run.shutdownTime = VolumeWork.abortTime
         try await run.run { session in
             if !isDryRun { try await session.writeGate.check() }
@@ -121,7 +124,7 @@ struct VolumeMoveCommand: AsyncParsableCommand {
                 if !plan.isSwitched, let refusal = admission.refusal(of: plan) { throw refusal }
                 let size = plan.isSwitched ? nil : try await work.describe(plan)
                 if isDryRun { return .done }
-                if !force, !plan.isSwitched,
+                if !yes.isSet, !plan.isSwitched,
                     try await !Confirmation.ask("Stop \(plan.service.name) and move it?")
                 {
                     progress.note("nothing was changed")

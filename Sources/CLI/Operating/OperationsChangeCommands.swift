@@ -31,7 +31,9 @@ struct OperationsResumeCommand: AsyncParsableCommand {
     var command: [String] = []
 
     func run() async throws {
-        try await operation.run { try await $0.resume(gates: gates.gates, command: command) }
+        try await operation.run("resume") {
+            try await $0.resume(gates: gates.gates, command: command)
+        }
     }
 }
 
@@ -51,7 +53,7 @@ struct OperationsCancelCommand: AsyncParsableCommand {
 
     @OptionGroup var operation: OperationSelection
 
-    func run() async throws { try await operation.run { try await $0.cancel() } }
+    func run() async throws { try await operation.run("cancel") { try await $0.cancel() } }
 }
 
 /// The arguments that `resume` and `cancel` share.
@@ -59,17 +61,25 @@ struct OperationSelection: ParsableArguments {
     @Argument(help: ArgumentHelp("Operation from `skep operations`.", valueName: "operation"))
     var name: String
 
-    @Flag(name: .shortAndLong, help: "Print errors only.")
-    var quiet = false
+    @OptionGroup var dryRun: DryRunOption
+    @OptionGroup var timeout: TimeoutOption
+    @OptionGroup var output: OutputOptions
 
     @OptionGroup var target: TargetOptions
 
     /// Finds the operation, and runs the subcommand that `work` chooses for it.
-    func run(_ work: @escaping @Sendable (ClaimWork) async throws -> ClaimWork.Next) async throws {
-        let progress = ProgressLine(isQuiet: quiet)
+    func run(_ verb: String, _ work: @escaping @Sendable (ClaimWork) async throws -> ClaimWork.Next)
+        async throws
+    {
+        let progress = output.progress
         let next = Mutex<ClaimWork.Subcommand?>(nil)
-        try await ScriptRun(target: target, progress: progress).run { session in
-            try await session.writeGate.check()
+        try await ScriptRun(
+            changing: target,
+            progress,
+            timeout: timeout.limit,
+            isDryRun: dryRun.isSet
+        ).run { session in
+            if !dryRun.isSet { try await session.writeGate.check() }
             let snapshot = await session.snapshot()
             let claims = Claim.all(in: snapshot.store, now: snapshot.now)
             guard let claim = claims.first(where: { $0.name == name }) else {
@@ -81,16 +91,26 @@ struct OperationSelection: ParsableArguments {
                             : "The operations are \(names).")
                 )
             }
+            if dryRun.isSet {
+                progress.note("would \(verb) \(claim.description): \(claim.progress)")
+                return .done
+            }
             let nodes = NodeWork(session: session, progress: progress)
             switch try await work(ClaimWork(claim: claim, snapshot: snapshot, nodes: nodes)) {
             case .end(let end): return end
             case .run(let subcommand):
                 next.withLock { $0 = subcommand }
+                // The subcommand prints the report.
+                progress.markReported()
                 return .done
             }
         }
         guard let subcommand = next.withLock({ $0 }) else { return }
-        let options = subcommand.options + target.arguments + (quiet ? ["--quiet"] : [])
+        let common = [
+            "--format=\(output.format)", output.quiet ? "--quiet" : nil,
+            output.noColor ? "--no-color" : nil, timeout.limit.map { "--timeout=\($0)" },
+        ]
+        let options = subcommand.options + target.arguments + common.compactMap(\.self)
         let operands = subcommand.operands.isEmpty ? [] : ["--"] + subcommand.operands
         var command = try Skep.parseAsRoot(options + operands) as? any AsyncParsableCommand
         try await command?.run()

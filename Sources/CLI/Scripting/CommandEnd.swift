@@ -1,3 +1,5 @@
+import SwarmModel
+import Basics
 import ArgumentParser
 
 /// The exit codes of non-interactive commands.
@@ -16,5 +18,22 @@ enum CommandEnd: Int32 {
     /// Throws the exit code, unless it is `done`.
     func finish() throws {
         if self != .done { throw ExitCode(rawValue) }
+    }
+
+    /// The report of a command that has no other result than its messages.
+    func report(_ messages: [SafeText]) -> CommandReport {
+        let outcome =
+            switch self {
+            case .done, .changes: "done"
+            case .failed, .usage: "failed"
+            case .timedOut: "timeout"
+            case .interrupted: "interrupted"
+            }
+        var report = CommandReport(schema: "skep.result/1", list: nil, titles: [])
+        let json: KeyValuePairs<String, JSONValue> = [
+            "Outcome": .string(outcome), "Messages": .strings(messages.map(\.string)),
+        ]
+        report.rows = [CommandReport.Row(name: outcome, json: json, cells: [])]
+        return report
     }
 }

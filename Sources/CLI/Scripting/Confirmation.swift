@@ -11,7 +11,7 @@ enum Confirmation {
             return true
         }
         return ["y", "yes"].contains(
-            try await response(to: question + " [y/N]", flag: "--force").lowercased()
+            try await response(to: question + " [y/N]", flag: "--yes").lowercased()
         )
     }
 

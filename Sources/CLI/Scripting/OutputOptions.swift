@@ -59,6 +59,7 @@ struct OutputOptions: ParsableArguments {
     @discardableResult
     func print(_ response: CommandReport, after progress: ProgressLine) throws -> Bool {
         progress.end()
+        progress.markReported()
         let terminal = OutputTerminal.standardOutput
         let ink = Ink(isColored: terminal.isColored && !noColor)
         let text = try response.text(

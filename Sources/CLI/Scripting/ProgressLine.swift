@@ -14,7 +14,12 @@ final class ProgressLine: Sendable {
         var isDrawn = false
         /// The lines to collect instead of printing them, or `nil` to print.
         var collected: [SafeText]?
+        /// The permanent lines, for a command that has no report of its own.
+        var messages: [SafeText] = []
+        var hasReport = false
     }
+
+    private static let maximumMessages = 1_000
 
     /// The command's output options, or `nil` if it has none.
     let output: OutputOptions?
@@ -42,6 +47,11 @@ final class ProgressLine: Sendable {
 
     /// Removes and returns the collected lines.
     func takeLines() -> [SafeText] { state.withLock { exchange(&$0.collected, with: []) ?? [] } }
+
+    /// The permanent lines so far, or `nil` once the command has printed a report.
+    var unreported: [SafeText]? { state.withLock { $0.hasReport ? nil : $0.messages } }
+
+    func markReported() { state.withLock { $0.hasReport = true } }
 
     var last: SafeText { state.withLock { $0.status } }
 
@@ -75,6 +85,7 @@ final class ProgressLine: Sendable {
 
     /// Prints a permanent line, unless in quiet mode.
     func note(_ text: String) {
+        remember(text)
         if isQuiet { return }
         state.withLock { state in
             let wasDrawn = state.isDrawn
@@ -86,6 +97,7 @@ final class ProgressLine: Sendable {
 
     /// Prints a permanent line, even in quiet mode.
     func warn(_ text: String) {
+        remember(text)
         state.withLock { state in
             clear(&state)
             write(SafeText(sanitizing: text), &state, isWarning: true)
@@ -94,6 +106,14 @@ final class ProgressLine: Sendable {
 
     /// Clears the progress line.
     func end() { state.withLock { clear(&$0) } }
+
+    private func remember(_ text: String) {
+        guard let output, output.format != "table" else { return }
+        state.withLock { state in
+            if state.messages.count == Self.maximumMessages { state.messages.removeFirst() }
+            state.messages.append(SafeText(sanitizing: text))
+        }
+    }
 
     private func draw(_ state: inout State) {
         var text = state.status

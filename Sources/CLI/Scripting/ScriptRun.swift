@@ -25,6 +25,9 @@ struct ScriptRun {
     /// The time that canceled work gets to clean up and close the cluster.
     var shutdownTime = Duration.seconds(5)
 
+    /// Whether `--format` prints the outcome if the work has printed no report.
+    var reportsOutcome = false
+
     private enum Outcome {
         case ended(CommandEnd)
         case interrupted
@@ -60,7 +63,13 @@ struct ScriptRun {
             if let outcome { end(outcome) }
             return outcome
         }
-        try (outcome.map { Self.end(of: $0) } ?? .failed).finish()
+        let code = outcome.map { Self.end(of: $0) } ?? .failed
+        if reportsOutcome, let output = progress.output, output.format != "table",
+            let messages = progress.unreported
+        {
+            try output.print(code.report(messages), after: progress)
+        }
+        try code.finish()
     }
 
     private func open(
@@ -122,5 +131,23 @@ struct ScriptRun {
             try? await Task.sleep(for: shutdownTime)
             _exit(code)
         }
+    }
+}
+
+extension ScriptRun {
+    /// Prepares a command that changes the cluster, unless it is a dry run.
+    init(
+        changing target: TargetOptions,
+        _ progress: ProgressLine,
+        timeout: TimeLimit?,
+        isDryRun: Bool
+    ) {
+        self.init(
+            target: target,
+            progress: progress,
+            timeout: timeout,
+            onlyReads: isDryRun,
+            reportsOutcome: true
+        )
     }
 }

@@ -1,4 +1,4 @@
-import TOMLKit
+import CTOML
 
 /// A parsed TOML document as plain values, with the line numbers of its keys.
 struct TOMLDocument {
@@ -22,34 +22,55 @@ struct TOMLDocument {
 
     init(_ text: String, file: String) throws(ThemeProblem) {
         try TOMLPrecheck.check(text, file: file)
-        do {
-            let table = try TOMLTable(string: text)
-            entries = withExtendedLifetime(table) { Self.entries(of: table) }
-        } catch let error as TOMLParseError {
-            throw ThemeProblem(
-                file: file,
-                line: error.source.begin.line,
-                reason: .notTOML(error.description)
-            )
-        } catch {
-            throw ThemeProblem(file: file, reason: .notTOML("\(error)"))
+        var builder = NodeBuilder()
+        withUnsafeMutablePointer(to: &builder) { context in
+            let handler: CTOMLHandler = { context, event, text, length, number in
+                let bytes = UnsafeRawBufferPointer(start: text, count: length)
+                context?.assumingMemoryBound(to: NodeBuilder.self).pointee
+                    .add(event, String(decoding: bytes, as: UTF8.self), Int(number))
+            }
+            ctoml_parse(text, text.utf8.count, handler, context)
         }
+        if let (line, message) = builder.error {
+            throw ThemeProblem(file: file, line: line, reason: .notTOML(message))
+        }
+        entries = builder.root
         lines = KeyLines(text)
     }
 
     /// Returns the line of a key, or of its enclosing table if the key has no line of its own.
     func line(of path: [String]) -> Int? { lines.line(of: path) }
+}
 
-    private static func entries(of table: TOMLTable) -> [Entry] {
-        table.map { key, value in Entry(key: key, node: node(value)) }
+package enum TOMLLibrary {
+    package static var version: String { String(cString: ctoml_version()) }
+}
+
+/// Builds a document from the parser's events.
+private struct NodeBuilder {
+    private(set) var root: [TOMLDocument.Entry] = []
+    private(set) var error: (line: Int, message: String)?
+    /// The unfinished arrays and tables, each with the key of its next value.
+    private var open: [(isTable: Bool, key: String, entries: [TOMLDocument.Entry])] = []
+
+    mutating func add(_ event: CTOMLEvent, _ text: String, _ number: Int) {
+        switch event {
+        case .key: open[open.count - 1].key = text
+        case .string: append(.string(text))
+        case .integer: append(.number(number))
+        case .other: append(.other)
+        case .array, .table: open.append((event == .table, "", []))
+        case .end:
+            let (isTable, _, entries) = open.removeLast()
+            guard !open.isEmpty else { return root = entries }
+            append(isTable ? .table(entries) : .array(entries.map(\.node)))
+        case .error: error = (number, text)
+        }
     }
 
-    private static func node(_ value: any TOMLValueConvertible) -> Node {
-        if let text = value.string { return .string(text) }
-        if let array = value.array { return .array(array.map { node($0) }) }
-        if let table = value.table { return .table(entries(of: table)) }
-        if let number = value.int { return .number(number) }
-        return .other
+    private mutating func append(_ node: TOMLDocument.Node) {
+        let last = open.count - 1
+        open[last].entries.append(TOMLDocument.Entry(key: open[last].key, node: node))
     }
 }
 

@@ -1,4 +1,4 @@
-/// Rejects the invalid TOML that crashes the parser, toml++ 3.4.
+/// Rejects the invalid TOML that crashes the parser, toml++.
 ///
 /// The parser recurses once for each part of a dotted key. It also fails assertions on malformed
 /// dates, and on table names and array elements that start with an unexpected character.

@@ -376,4 +376,21 @@ struct CommandLineTests {
     func `splits arguments like a shell`(line: String, arguments: [String]) {
         #expect(CommandArguments.split(line) == arguments)
     }
+
+    @Test(arguments: [
+        ("set image shop_web=nginx:2", "image shop_web nginx:2"),
+        ("rollout restart shop_web", "update shop_web"),
+        ("drain node2 --safe --parallel 2", "safe-drain node2 2"), ("status", "checks"),
+        ("what-if drain node2", "whatif drain node2"),
+        ("rollout status shop_web", "rollout shop_web"),
+    ])
+    func `a subcommand's name works at the prompt`(shared: String, earlier: String) {
+        var (one, other) = (ConsoleDriver(), ConsoleDriver())
+        one.command(shared)
+        other.command(earlier)
+        #expect(one.prompt?.error == other.prompt?.error)
+        #expect(
+            one.dialog?.change == other.dialog?.change && one.model.surface == other.model.surface
+        )
+    }
 }

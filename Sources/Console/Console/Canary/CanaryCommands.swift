@@ -40,6 +40,8 @@ enum CanaryCommands {
             }
         switch call.arguments.count == 2 || call.word(0) == "undo" ? call.word(0) : "" {
         case "history", "undo": return try ReleaseCommands.run(call, on: subject, in: &model)
+        case "status":
+            return subject.service.map { model.openRollout($0) } ?? model.openRollout(of: subject)
         case "promote":
             return try model.ask(
                 .promote(subject, isFull: call.flags.contains("--full")),
@@ -61,7 +63,7 @@ enum CanaryCommands {
                 keys: [.character("a")],
                 in: [.service],
                 risk: .change,
-                docker: "skep deploy --canary 1",
+                docker: "skep set image SERVICE=IMAGE --canary 1",
                 isForOne: true,
                 rejection: { $0.service?.canaryRejection },
                 perform: { model in

@@ -47,18 +47,9 @@ extension DialogBuilder {
             contents.fieldError = "enter an image other than the current one"
             return contents
         }
-        var spec = service.userSpec
-        spec.task.container.image = input
-        let command = service.updating(
-            to: spec.startingCanary(
-                plan,
-                with: [service.name],
-                replacing: service,
-                by: cluster.owner,
-                in: store,
-                now: cluster.snapshot.now
-            )
-        )
+        let kind = ServiceChange.Kind.image(input, plan, with: [service.name])
+        let change = ServiceChange(kind, of: service, by: cluster.owner, in: cluster.snapshot)
+        guard let command = change.command else { return contents }
         (contents.action, contents.docker) = (
             .command(command), QuotedCommand(step: command, in: store)
         )
@@ -150,23 +141,5 @@ extension DialogBuilder {
         if !progress.jobs.isEmpty { contents.warn(progress.jobsText) }
         contents.action = .undoDeployment(record.stack)
         return contents
-    }
-}
-
-extension Service {
-    /// Why a canary of the service cannot start now, or `nil` if it can.
-    var canaryRejection: LocalizedText? {
-        if spec.mode.isJob { return "a job cannot have a canary" }
-        switch spec.marker?.kind {
-        case .canary: return "the service already has a canary; promote or abort it first"
-        case .pause: return "the update is paused; resume it or roll it back first"
-        case .rollback: return "a rollback is in progress; wait until it is complete"
-        case .drain, .rebalance, .maintenance, .volume, .restore:
-            return "another operation holds the service; see :operations"
-        // A canary takes over the supervision of an unfinished update.
-        case .supervise, nil:
-            return spec.isPausedByOperator
-                ? "the update is paused; resume it or roll it back first" : nil
-        }
     }
 }

@@ -101,7 +101,7 @@ struct Command: Sendable {
 
 extension Command {
     /// The syntax, including all flags.
-    var syntax: String { usage + flags.map { " [\($0)]" }.joined() }
+    var syntax: String { shownUsage + flags.map { " [\($0)]" }.joined() }
 }
 
 /// All console commands.
@@ -155,11 +155,12 @@ extension ConsoleModel {
     ///
     /// - Throws: The reason that the command was rejected.
     mutating func run(line: String) throws(CommandRejection) -> [ConsoleEffect] {
-        let arguments = CommandArguments.split(line)
+        let typed = CommandArguments.split(line)
+        let arguments = SharedName.resolved(typed)
         guard let first = arguments.first else { return [] }
-        if let alias = settings.aliases.first(where: { $0.name == first }) {
+        if let alias = settings.aliases.first(where: { $0.name == typed.first }) {
             return try run(
-                line: ([alias.line] + arguments.dropFirst()).joined(separator: " "),
+                line: ([alias.line] + typed.dropFirst()).joined(separator: " "),
                 of: alias
             )
         }

@@ -123,10 +123,12 @@ struct Completion: Sendable {
         if line.isEmpty || line.hasSuffix(" ") { choices.append("") }
         let word = choices.last ?? ""
         self.word = word
+        if choices.count > 1 { choices = SharedName.resolved(choices.dropLast()) + [word] }
         let all =
             choices.count <= 1
-            ? (CommandRegistry.all.map(\.name) + model.settings.aliases.map(\.name)).sorted()
+            ? Self.commands(startingWith: word, model: model)
             : Self.candidates(after: choices, model: model)
+                + (choices.count == 2 ? SharedName.words(after: choices[0]) : [])
         candidates = Array(all.filter { $0.hasPrefix(word) }.prefix(Self.limit))
         isPath = choices.count > 1 && Self.isPath(choices)
     }
@@ -138,6 +140,15 @@ struct Completion: Sendable {
             candidates: safe.map(CommandArguments.quoted),
             endsWord: safe.first?.hasSuffix("/") != true
         )
+    }
+
+    /// Offers an earlier name only if no current one matches.
+    private static func commands(startingWith word: String, model: ConsoleModel) -> [String] {
+        let current =
+            CommandRegistry.all.map { $0.sharedName?.words.first ?? $0.name }
+            + model.settings.aliases.map(\.name)
+        let isKnown = current.contains { $0.hasPrefix(word) }
+        return Set(isKnown ? current : SharedName.all.map(\.command)).sorted()
     }
 
     private static func isPath(_ typed: [String]) -> Bool {

@@ -419,10 +419,10 @@ extension Painter {
 
     /// Returns the usage of the command being typed, once its name is recognized.
     private func usage(of prompt: Prompt) -> SafeText? {
-        let arguments = CommandArguments.split(prompt.editor.text)
+        let arguments = SharedName.resolved(CommandArguments.split(prompt.editor.text))
         guard let first = arguments.first, let command = try? CommandRegistry.command(first) else {
             return nil
         }
-        return "\(command.usage): \(command.summary.localized)".safe
+        return "\(command.shownUsage): \(command.summary.localized)".safe
     }
 }

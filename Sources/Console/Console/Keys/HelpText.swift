@@ -113,7 +113,7 @@ enum HelpText {
         [Line("Commands (press : first)", .title)]
             + CommandRegistry.all.map { command in
                 var line: Line = [
-                    Span("  " + column(command.usage.safe, commandWidth), .key),
+                    Span("  " + column(command.shownUsage.safe, commandWidth), .key),
                     Span(command.summary, .text),
                 ]
                 if !command.docker.isEmpty { line += Span("   $ " + command.docker, .dim) }

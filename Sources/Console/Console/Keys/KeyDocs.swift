@@ -51,7 +51,7 @@ package enum KeyDocs {
         guard !actions.isEmpty else { return "" }
         var text =
             """
-            \n## \(heading(of: context))\n\n| Keys | Action | Docker equivalent | ID \
+            \n## \(heading(of: context))\n\n| Keys | Action | Shell equivalent | ID \
             |\n|---|---|---|---|\n
             """
         for action in actions {
@@ -87,13 +87,15 @@ package enum KeyDocs {
             unique prefix.
             Tab completes both.
 
-            | Command | Description | Docker equivalent |
+            | Command | Description | Shell equivalent |
             |---|---|---|
 
             """
         for command in CommandRegistry.all {
             text += "| \(code(command.syntax)) | \(command.summary) | \(code(command.docker)) |\n"
         }
+        text += "\nThese earlier names keep working.\n\n| Earlier name | Name |\n|---|---|\n"
+        for name in SharedName.all { text += "| \(code(name.command)) | \(code(name.text)) |\n" }
         return text
     }
 

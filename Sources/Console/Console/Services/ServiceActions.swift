@@ -82,14 +82,14 @@ enum ServiceActions {
             "Roll back to the previous good release",
             "rollback",
             .control("l"),
-            "docker service rollback SERVICE"
+            "skep rollout undo SERVICE"
         ) { .rollback($0) },
         change(
             "service.pause",
             "Pause the update",
             "pause",
             .character("p"),
-            "docker service update --update-delay 720h SERVICE",
+            "skep rollout pause SERVICE",
             rejection: { $0.service.flatMap(ServiceChange.rejection(ofPausing:)) },
             { .holdUpdate($0) }
         ),
@@ -98,7 +98,7 @@ enum ServiceActions {
             "Resume a paused update",
             "resume",
             .character("Z"),
-            "docker service update SERVICE",
+            "skep rollout resume SERVICE",
             rejection: {
                 guard let service = $0.service else { return nil }
                 if service.spec.canary != nil { return ServiceChange.canaryRejection }

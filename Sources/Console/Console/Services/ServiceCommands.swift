@@ -34,8 +34,10 @@ enum ServiceCommands {
             flags: ServiceFlag.allCases.map(\.rawValue),
             counts: 1...2
         ) { model, call throws(CommandRejection) in
-            let service = try model.resolver().service(call.word(0))
-            let image = call.arguments.count > 1 ? call.word(1) : nil
+            // Also accept the subcommand's syntax, web=nginx:1.27.
+            let parts = call.arguments.flatMap { $0.split(separator: "=").map(String.init) }
+            let service = try model.resolver().service(parts.first ?? "")
+            let image = parts.dropFirst().first
             if let image, ImageReference(image) == nil {
                 throw CommandRejection("invalid image reference: \(image)")
             }
@@ -70,7 +72,7 @@ enum ServiceCommands {
         Command(
             "rollback SERVICE [RELEASE]",
             "roll back to the previous good release, or to the release with that number",
-            docker: "docker service rollback SERVICE",
+            docker: "skep rollout undo SERVICE",
             arguments: [.service, .text],
             counts: 1...2
         ) { model, call throws(CommandRejection) in
@@ -88,7 +90,7 @@ enum ServiceCommands {
         onService(
             "resume",
             "resume a paused update",
-            "docker service update SERVICE",
+            "skep rollout resume SERVICE",
             flags: auth
         ) { .resumeUpdate($0) },
         Command(
@@ -128,7 +130,7 @@ enum ServiceCommands {
             "pause-update SERVICE",
             "pause an update; resume continues it",
             aliases: ["hold"],
-            docker: "docker service update --update-delay 720h SERVICE",
+            docker: "skep rollout pause SERVICE",
             arguments: [.service],
             flags: ServiceCommands.auth,
             counts: 1...1

@@ -147,3 +147,21 @@ extension Store {
             + members.filter { $0.spec.canary?.role != nil }
     }
 }
+
+extension Service {
+    /// Why a canary of the service cannot start now, or `nil` if it can.
+    package var canaryRejection: LocalizedText? {
+        if spec.mode.isJob { return "a job cannot have a canary" }
+        switch spec.marker?.kind {
+        case .canary: return "the service already has a canary; promote or abort it first"
+        case .pause: return "the update is paused; resume it or roll it back first"
+        case .rollback: return "a rollback is in progress; wait until it is complete"
+        case .drain, .rebalance, .maintenance, .volume, .restore:
+            return "another operation holds the service; see :operations"
+        // A canary takes over the supervision of an unfinished update.
+        case .supervise, nil:
+            return spec.isPausedByOperator
+                ? "the update is paused; resume it or roll it back first" : nil
+        }
+    }
+}

@@ -5,7 +5,7 @@ package import Operations
 package import SwarmModel
 import SwarmStore
 
-/// A scale, pause, resumption or rollback of one service, with its risks.
+/// A change of one service, with its risks.
 package struct ServiceChange: Sendable {
     package enum Kind: Hashable, Sendable {
         case scale(UInt64)
@@ -14,6 +14,10 @@ package struct ServiceChange: Sendable {
         case resume
         /// Rolls back to the numbered release, or to the previous good one.
         case rollback(to: Int?)
+        /// Replaces every task.
+        case restart
+        /// Releases an image, as a canary together with the named services if there is a plan.
+        case image(String, CanaryPlan? = nil, with: [String] = [])
     }
 
     package static let maximumReplicas: UInt64 = 1_000_000
@@ -44,11 +48,34 @@ package struct ServiceChange: Sendable {
         case .pause: pause(service, by: owner, in: snapshot.store)
         case .resume: resume(service, in: snapshot)
         case .rollback(let number): rollBack(service, to: number, in: snapshot)
+        case .restart: update(service) { $0.task.forceUpdate += 1 }
+        case .image(let image, nil, _): update(service) { $0.task.container.image = image }
+        case .image(let image, let plan?, let names):
+            var spec = service.userSpec
+            spec.task.container.image = image
+            spec = spec.startingCanary(
+                plan,
+                with: names,
+                replacing: service,
+                by: owner,
+                in: snapshot.store,
+                now: snapshot.now
+            )
+            (command, rejection) = (service.updating(to: spec), service.canaryRejection)
         }
         if rejection == nil, let command, let supervised = Self.supervised(command, in: snapshot) {
             self.command = supervised
             warnings.append(Self.supervision)
         }
+    }
+
+    private mutating func update(_ service: Service, _ change: (inout ServiceSpec) -> Void) {
+        var spec = service.spec
+        change(&spec)
+        guard spec != service.spec else { return }
+        if service.spec.canary != nil { rejection = Self.canaryRejection }
+        command = service.updating(to: spec)
+        warnings += [Self.updateWarning(for: service)].compactMap(\.self)
     }
 
     private mutating func scale(_ service: Service, to replicas: UInt64) {

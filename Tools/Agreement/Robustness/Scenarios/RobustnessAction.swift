@@ -169,6 +169,11 @@ package struct RobustnessAction: Sendable {
             ShellStep("skep scale -q \($0.service)=2", .actsLikeDocker, .mustSucceed)
                 .with { $0.goals = [.replicas(.web): "2"] }
         },
+        Self("deploy", "image") { $0.setImage("--wait") },
+        Self("deploy", "unresolved-image", on: [.web]) { $0.setImage("--wait --no-resolve-image") },
+        Self("deploy", "restart") {
+            $0.rollout("rollout restart shop --wait", .waits, .actsLikeDocker).withDryRun
+        },
         Self("undo", "service", after: { [$0.deployNewRelease()] }) { $0.undo($0.service) },
         Self("undo", "stack", after: { [$0.deployNewRelease()] }) { $0.undo("shop") },
         Self("undo", "chosen", after: { [$0.deployNewRelease()] }) {
@@ -191,6 +196,11 @@ package struct RobustnessAction: Sendable {
         Self("pause", "update", after: { [$0.startSlowUpdate()] }) { $0.pause },
         Self("resume", "update", after: { [$0.startSlowUpdate(), $0.pause] }) { setting in
             setting.resume.with { $0.cancel = [setting.resume] }.adding(.mustSucceed)
+        },
+        Self("resume", "wait", after: { [$0.startSlowUpdate(), $0.pause] }) { setting in
+            setting.rollout("rollout resume \(setting.service) --wait --timeout 10s").with {
+                $0.cancel = [setting.resume]
+            }
         },
         Self("cleanup", "all") { _ in ShellStep("skep cleanup", .mustSucceed).withDryRun },
     ]
@@ -262,7 +272,9 @@ package struct RobustnessAction: Sendable {
             step: { $0.moveVolume(to: $0.node) }
         ),
         Self("restore", "service", after: { removeAfterBackup($0) }) { _ in restore("") },
-        Self("restore", "jobs", after: { removeAfterBackup($0) }) { _ in restore(" --run-jobs") },
+        Self("restore", "jobs", after: { removeAfterBackup($0) }) { _ in
+            restore(" --run-jobs --wait --timeout 1m")
+        },
     ]
 
     private static func removeAfterBackup(_ setting: RoundSetting) -> [ShellStep] {

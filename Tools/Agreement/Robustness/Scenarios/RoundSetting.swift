@@ -97,6 +97,16 @@ struct RoundSetting {
         }
     }
 
+    /// Releases an image without the stack file.
+    mutating func setImage(_ options: String) -> ShellStep {
+        let release = file.newRelease()
+        let command = "skep set image -q \(service)=\(subject.image(release)) \(options)"
+        return ShellStep(command, .waits, .actsLikeDocker).withDryRun.with {
+            $0.mayChange = ClusterFact.specs(of: [subject])
+            $0.goals = [.release(subject): release]
+        }
+    }
+
     var abort: ShellStep { rollout("rollout abort shop", .rollsBack) }
     var wait: ShellStep { rollout("wait \(service) --timeout 10s") }
     var resume: ShellStep { rollout("rollout resume \(service)") }
@@ -161,7 +171,7 @@ struct RoundSetting {
     }
 
     func moveVolume(to target: String, _ options: String = "") -> ShellStep {
-        ShellStep("skep volume move \(service) --to \(target) \(options)--force", .waits, .pinsData)
+        ShellStep("skep volume move \(service) --to \(target) \(options)--yes", .waits, .pinsData)
             .withDryRun.with {
                 $0.goals = [.location(subject): target]
                 $0.cancel = [ShellStep("skep volume move \(service) --abort")]

@@ -1,0 +1,67 @@
+import ArgumentParser
+import Testing
+
+@testable import CLI
+@testable import Console
+
+/// Tests what all commands have in common, so that one can be guessed from another.
+struct CommonFormTests {
+    /// `exec` runs a program in a container, whose effect and output skep does not know.
+    private static let writers =
+        ReadOnlyTests.writers.keys.filter { $0 != "exec" } + ["maintenance", "recover"]
+    private static let returnEarly = [
+        "deploy", "scale", "set image", "rollout restart", "rollout resume", "rollout undo",
+        "drain", "restore",
+    ]
+    private static let ask = ["prune", "volume move", "recover"]
+
+    @Test func `every command that changes a cluster has the common options`() throws {
+        let commands = try CommandReference().withDescendants
+        for path in Self.writers {
+            let command = try #require(
+                commands.first { $0.path.dropFirst().joined(separator: " ") == path }
+            )
+            let flags = Set(command.optionGroups.flatMap(\.options).flatMap(\.flags))
+            let expected =
+                ["--dry-run", "--format", "--timeout"]
+                + (Self.returnEarly.contains(path) ? ["--wait"] : [])
+                + (Self.ask.contains(path) ? ["--yes"] : [])
+            #expect(expected.filter { !flags.contains($0) } == [], "\(path)")
+        }
+    }
+
+    @Test func `every shared name of the prompt is a subcommand`() throws {
+        let paths = try CommandReference().withDescendants.map { Array($0.path.dropFirst()) }
+        for name in SharedName.all {
+            #expect(paths.contains(name.words.filter { !$0.hasPrefix("--") }), "\(name.text)")
+            #expect(try CommandRegistry.command(name.command).name == name.command)
+        }
+    }
+
+    @Test(arguments: [
+        ("-H tcp://a:1 status", "status -H tcp://a:1"),
+        (
+            "--context=prod --read-only rollout status web",
+            "rollout status --read-only --context=prod web"
+        ),
+        ("-H tcp://a:1", "attach -H tcp://a:1"),
+        ("-H tcp://a:1 maintenance n -- ssh -H x", "maintenance -H tcp://a:1 n -- ssh -H x"),
+        ("--state dir", "--state dir"),
+    ])
+    func `the engine can be named before the subcommand`(typed: String, parsed: String) {
+        let arguments = TypedCommand(typed.split(separator: " ").map(String.init)).arguments
+        #expect(arguments.joined(separator: " ") == parsed)
+    }
+
+    @Test(arguments: [
+        ("stauts", "status"), ("rollback web", "rollout undo"),
+        ("stack deploy -c a.yml shop", "deploy"),
+        ("rollout udno web", "rollout undo"), ("restart web", "rollout restart"),
+        ("whatif x", "what-if"),
+        ("-H tcp://a:1 service scale web=1", "scale"),
+    ])
+    func `an unknown command gets the right suggestion`(typed: String, meant: String) {
+        let error = TypedCommand(typed.split(separator: " ").map(String.init)).unknownCommand
+        #expect(error?.message.hasSuffix("Did you mean `skep \(meant)`?") == true)
+    }
+}
