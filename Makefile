@@ -204,7 +204,7 @@ casts: build ## play Journeys/*.journey and record them as asciicasts in .build/
 	swift build --product skep-casts $(BUILD_FLAGS)
 	@.build/debug/skep-casts --binary $(SKEP) Journeys/*.journey
 
-screenshot: build ## regenerate the README's picture from the real program
+screenshot: build ## regenerate the manual's pictures from the real program
 	swift build --product skep-casts $(BUILD_FLAGS)
 	@.build/debug/skep-casts --binary $(SKEP) --svg --output docs/images docs/images/*.journey
 

@@ -1,3 +1,4 @@
+import Synchronization
 import ArgumentParser
 import Glibc
 import Operations
@@ -31,6 +32,9 @@ package enum Program {
         do {
             try await run(Skep.asyncParseAsRoot(ExecCommand.separated(typed.arguments)))
         } catch {
+            if let completion = NameCompletion.requested.withLock({ $0 }) {
+                return print(await completion.names().joined(separator: "\n"))
+            }
             let isUsage = Skep.exitCode(for: error) == .validationFailure
             if isUsage, let unknown = typed.unknownCommand { StandardOutput.exit(with: unknown) }
             guard let page = HelpPage(requestedBy: error) else { StandardOutput.exit(with: error) }

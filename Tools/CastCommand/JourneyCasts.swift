@@ -22,7 +22,7 @@ struct JourneyCasts: ParsableCommand {
     @Option(help: "Maximum length of a recorded pause, in seconds.")
     var idle = 2.0
 
-    @Flag(help: "Write an SVG screenshot of the last caption instead of a recording.")
+    @Flag(help: "Write an SVG screenshot of each caption, in one image, instead of a recording.")
     var svg = false
 
     @Argument(help: "Journey scripts (*.journey).")

@@ -5,9 +5,12 @@ import Recording
 import TerminalKit
 import Theming
 
-/// Renders the screen as an SVG image, as it was at a script's last caption.
+/// Renders the screen as an SVG image, as it was at a script's captions.
+///
+/// Several captions give an animation.
 final class Screenshot: JourneyWatcher {
     private var screen = TerminalPicture(columns: 1, rows: 1)
+    private var frames: [[SVGRow]] = []
     private(set) var svg = ""
 
     func began(columns: Int, rows: Int) { screen = TerminalPicture(columns: columns, rows: rows) }
@@ -18,8 +21,10 @@ final class Screenshot: JourneyWatcher {
         guard let theme = try? ThemeLibrary().theme(named: "dark") else { return }
         let colors = SVGColors(of: theme)
         var film = SVGFilm(title: caption)
-        let rows = (0..<screen.rows).map { SVGRow(runs(ofRow: $0), row: $0, on: colors) }
-        film.add(rows, columns: screen.columns, on: colors, at: .zero)
+        frames.append((0..<screen.rows).map { SVGRow(runs(ofRow: $0), row: $0, on: colors) })
+        for (index, rows) in frames.enumerated() {
+            film.add(rows, columns: screen.columns, on: colors, at: .seconds(3 * index))
+        }
         svg = film.svg
     }
 

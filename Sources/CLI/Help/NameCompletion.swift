@@ -1,0 +1,59 @@
+import ClusterSession
+import EngineClient
+import SwarmStore
+import Synchronization
+
+/// A shell's request for the names of a cluster's objects.
+///
+/// The parser only records it, and ``Program`` answers it. With an asynchronous completion,
+/// ArgumentParser would abort every synchronous parse.
+struct NameCompletion: Sendable {
+    static let requested = Mutex<NameCompletion?>(nil)
+
+    let words: [String]
+    let prefix: String
+    let read: @Sendable (Store) -> [String]
+
+    func names() async -> [String] {
+        guard let store = await store() else { return [] }
+        // A node chooses its own name, and a shell can expand a candidate.
+        return Set(read(store)).filter {
+            $0.hasPrefix(prefix) && $0.wholeMatch(of: /\w[\w.-]*/) != nil
+        }.sorted()
+    }
+
+    /// Reads the cluster that the command line selects, or gives up after two seconds.
+    private func store() async -> Store? {
+        func value(of names: String...) -> String? {
+            // bash splits a word at = and at the colons of an address.
+            let line = words.joined(separator: " ").replacing(/\s?([=:])\s?/) {
+                $0.1 == "=" ? " " : ":"
+            }
+            return line.split(separator: " ").drop { !names.contains(String($0)) }.dropFirst().first
+                .map(String.init)
+        }
+        // Opening a state directory would start its cluster.
+        guard value(of: "--state") == nil else { return nil }
+        let choice: EngineChoice =
+            value(of: "-H", "--host").map { .host($0) } ?? value(of: "--context").map {
+                .context($0)
+            } ?? .usual
+        // A task group would wait for a connection that cannot be canceled.
+        let (results, sink) = AsyncStream.makeStream(of: Store?.self)
+        let tasks = [
+            Task {
+                let session = try? await choice.attach()
+                let store = await session?.snapshot().store
+                await session?.close()
+                sink.yield(store)
+            },
+            Task {
+                try? await Task.sleep(for: .seconds(2))
+                sink.finish()
+            },
+        ]
+        defer { for task in tasks { task.cancel() } }
+        for await store in results { return store }
+        return nil
+    }
+}
