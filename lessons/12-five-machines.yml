@@ -234,11 +234,10 @@ steps:
 
         `:nodes`에서 `node5`를 고르고 `W`를 누르세요. 보드에 노드별 단계, 쿼럼, 옮겨 가는 태스크가 나옵니다.
     goal:
-      - once: [{node: node5, availability: drain, status: down}]
-        say: {en: node5 reboots while it is drained, ko: node5를 비운 채로 재부팅}
-      - node: node5
-        availability: active
-        status: ready
+      - all:
+          - {node: node5, availability: active, status: ready, running: 0}
+          - never: [{node: node5, availability: active, status: down}]
+        say: {en: node5 is emptied and returns to service, ko: node5를 비웠다가 다시 서비스에 넣음}
       - service: gallery
         replicas: 10
         running: all
@@ -268,6 +267,7 @@ steps:
         - :fault kill node5
         - wait 30s
         - :fault start node5
+        - wait 30s
         - docker node update --availability active node5
       keys:
         - ":nodes<enter>"

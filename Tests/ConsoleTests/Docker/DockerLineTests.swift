@@ -130,7 +130,7 @@ struct DockerLineTests {
     }
 
     @Test(arguments: [
-        ("docker service update --rollback shop_web", "^l (Roll"),
+        ("docker service update --rollback shop_web", nil),
         ("docker service update --image a:1 shop_web", "i (Change the image"),
         ("docker service update --image a:1 --env-add A=1 shop_web", nil),
         ("docker service update --limit-cpu 1 shop_web", nil),

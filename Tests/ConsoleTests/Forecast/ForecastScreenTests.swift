@@ -284,7 +284,7 @@ struct ForecastScreenTests {
     }
 
     @Test(arguments: [
-        ("whatif", "usage: whatif COMMAND"),
+        ("whatif", "usage: what-if COMMAND"),
         ("whatif nodes", "whatif needs a command that makes a change"),
         ("whatif drain node9", "node node9 not found"),
         ("whatif scale shop_web", "nothing to forecast"),

@@ -118,7 +118,7 @@ struct RegistryTests {
         driver.command("image shop_web shop/web:5 --with-registry")
         #expect(
             driver.prompt?.error
-                == "usage: image SERVICE IMAGE [--with-registry-auth] [--no-resolve-image]"
+                == "usage: set image SERVICE IMAGE [--with-registry-auth] [--no-resolve-image]"
         )
         driver.type("<esc>:")
         driver.send(.input(.paste("image shop_web --n")))
