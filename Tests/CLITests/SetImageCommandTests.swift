@@ -12,7 +12,7 @@ struct SetImageCommandTests {
             services:
               web: {image: "plain:1.0", deploy: {replicas: 3}}
               api: {image: "plain:1.0", deploy: {replicas: 2}}
-              cron: {image: "plain:1.0", deploy: {replicas: 0, labels: {skep.workload: one-shot}}}
+              cron: {image: "plain:1.0", deploy: {replicas: 0, restart_policy: {condition: none}}}
             """
         let file = try swarm.write(text, to: "s.yml")
         try #require(try await swarm.skep("deploy", "-c", file, "shop", "--wait").code == 0)
@@ -56,9 +56,25 @@ struct SetImageCommandTests {
     }
 
     @Test func `the shell completes the names of services and stacks`() async throws {
-        let request = [
-            "---completion", "wait", "--", "positional@0", "2", "2", "skep", "wait", "sh",
-        ]
-        #expect(try await swarm.skep(request).output == "shop\nshop_api\nshop_cron\nshop_web\n")
+        let request = #"exec "$0" ---completion wait -- positional@0 4 2 skep wait "$@" sh"#
+        let names = try await swarm.skep([], by: ["sh", "-c", request]).output
+        #expect(names == "shop\nshop_api\nshop_cron\nshop_web\n")
+    }
+
+    @Test func `a task that could lose its volume is replaced only on request`() async throws {
+        let text =
+            "services: {db: {image: 'plain:1.0', volumes: ['data:/data']}}\nvolumes: {data: {}}\n"
+        _ = try await swarm.skep(
+            "deploy",
+            "-c",
+            try swarm.write(text, to: "db.yml"),
+            "store",
+            "--wait"
+        )
+        for command in [["rollout", "restart", "store"], ["set", "image", "store_db=plain:2.0"]] {
+            let refused = try await swarm.skep(command)
+            #expect(refused.code == 1 && refused.errors.contains("--accept data:store_db"))
+        }
+        #expect(try await swarm.skep("rollout", "restart", "store", "--accept", "data").code == 0)
     }
 }

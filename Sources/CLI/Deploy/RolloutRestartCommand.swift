@@ -42,8 +42,8 @@ struct RolloutRestartCommand: AsyncParsableCommand {
             }
             let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
             let changes = services.map { ($0, ServiceChange.Kind.restart) }
+            try await work.checkWithVolumes(changes)
             if options.dryRun.isSet { return try await work.preview(changes) }
-            try await work.check(changes)
             for service in services {
                 try await work.change(service, .restart)
                 progress.note("restarting \(service.name)")

@@ -85,7 +85,8 @@ final class ServiceWork: Sendable {
 
     /// Returns the commands of several changes, so that none is sent if another would be rejected.
     @discardableResult
-    func check(_ changes: [(Service, ServiceChange.Kind)]) async throws -> [ClusterCommand] {
+    private func check(_ changes: [(Service, ServiceChange.Kind)]) async throws -> [ClusterCommand]
+    {
         let snapshot = await session.snapshot()
         return try changes.compactMap { service, kind in
             let change = ServiceChange(kind, of: service, by: .current(), in: snapshot)
@@ -93,6 +94,26 @@ final class ServiceWork: Sendable {
             return try change.command.map {
                 try Admission(snapshot, accepting: accepted).admit($0).command
             }
+        }
+    }
+
+    /// Also rejects changes whose new tasks could start without their volumes.
+    func checkWithVolumes(_ changes: [(Service, ServiceChange.Kind)]) async throws {
+        try await check(changes)
+        let exposed = changes.filter { service, _ in
+            service.spec.task.container.mounts.contains { $0.kind == .volume }
+                && !accepted.accepts(.data, service: service.name, node: "")
+        }
+        let commands = try await check(exposed)
+        guard !commands.isEmpty else { return }
+        let store = await session.snapshot().store
+        let forecast = try await session.forecast(ForecastRequest(commands))
+        for warning in ForecastWarning.all(in: forecast, before: store) where warning.kind == .data
+        {
+            let name = warning.service.map { ":\($0)" } ?? ""
+            throw Failure(
+                "\(warning.message). Add a constraint for its node, or --accept data\(name)."
+            )
         }
     }
 

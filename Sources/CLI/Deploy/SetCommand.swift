@@ -84,8 +84,8 @@ struct SetImageCommand: AsyncParsableCommand {
                 options: options
             )
             let changes = try await changes(in: session, options, progress)
+            try await work.checkWithVolumes(changes)
             if dryRun.isSet { return try await work.preview(changes) }
-            try await work.check(changes)
             for (service, kind) in changes {
                 let isNew = try await work.change(service, kind)
                 progress.note(
