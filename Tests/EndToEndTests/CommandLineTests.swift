@@ -19,16 +19,16 @@ extension EndToEndTests {
             #expect(libraries == ["skep", "glibc", "OpenSSL", "SQLite", "libyaml", "ncurses"])
         }
 
-        @Test func `--help lists the commands and options`() throws {
+        @Test func `--help lists the commands, and names the help with the options`() throws {
             let home = try Home()
             // The terminal is tall enough that the commands do not scroll off the screen.
             let skep = try Skep.start(["--help"], in: home, size: .init(columns: 80, rows: 200))
             #expect(try skep.waitForEnd() == .exited(0))
             let text = skep.picture.lines.joined(separator: "\n")
-            for word in ["demo", "theme", "--theme", "--read-only", "--state", "--speed", "--seed"]
-            {
+            for word in ["attach", "theme", "skep demo --help", "skep serve --help"] {
                 #expect(text.contains(word), "\(word) is missing")
             }
+            #expect(!text.contains("--seed"))
         }
 
         @Test(arguments: [["--bogus"], ["nonsense"], ["--speed", "0"], ["--speed", "fast"]])

@@ -172,7 +172,7 @@ package struct RobustnessAction: Sendable {
         Self("deploy", "image") { $0.setImage("--wait") },
         Self("deploy", "unresolved-image", on: [.web]) { $0.setImage("--wait --no-resolve-image") },
         Self("deploy", "restart") {
-            $0.rollout("rollout restart shop --wait", .waits, .actsLikeDocker).withDryRun
+            $0.rollout("rollout restart \($0.service) --wait", .waits, .actsLikeDocker).withDryRun
         },
         Self("undo", "service", after: { [$0.deployNewRelease()] }) { $0.undo($0.service) },
         Self("undo", "stack", after: { [$0.deployNewRelease()] }) { $0.undo("shop") },
