@@ -58,7 +58,7 @@ extension EndToEndTests {
             ("docker service update --image diamol/ch12-timecheck:2.0 timecheck", .asks("Update")),
             ("docker service ps timecheck", .answers("diamol/ch12-timecheck:2.0")),
             ("docker service logs --since 20s timecheck", .answers()),
-            ("docker service update --rollback timecheck", .asks("Roll back", "^l")),
+            ("docker service update --rollback timecheck", .asks("Roll back", "timecheck")),
             ("docker service ps timecheck", .answers("diamol/ch12-timecheck:1.0")),
             ("docker service logs --since 25s timecheck", .answers()),
             ("docker service rm timecheck", .asks("Remove", "timecheck")),

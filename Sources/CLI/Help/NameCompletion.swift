@@ -22,7 +22,7 @@ struct NameCompletion: Sendable {
         }.sorted()
     }
 
-    /// Reads the cluster that the command line selects, or gives up after two seconds.
+    /// Reads the cluster that the command line selects, or times out after two seconds.
     private func store() async -> Store? {
         func value(of names: String...) -> String? {
             // bash splits a word at = and at the colons of an address.

@@ -7,7 +7,7 @@ import Reports
 import StackDeployment
 import SwarmModel
 
-// The work for a user who asks what has happened, which is too slow for the console's loop.
+// Reads the history and writes the report, which is too slow for the loop of the console.
 extension EffectRunner {
     private static let recentPast = Duration.seconds(6 * 3_600)
     /// How long a report waits for the nodes, because one of them may be the cause of the incident.

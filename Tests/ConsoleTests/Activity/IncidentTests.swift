@@ -33,7 +33,7 @@ struct IncidentTests {
         PastEvents(try #require(live.driver.model.cluster), since: .zero, []).events
     }
 
-    @Test mutating func `the events start with the past, and group similar tasks`() throws {
+    @Test mutating func `the events start with the history, and group similar tasks`() throws {
         live.send(.pastEvents(try pastEvents()))
         live.command("events")
         #expect(live.text.contains("web: release 2: image myapp:v1 → myapp:crash"))

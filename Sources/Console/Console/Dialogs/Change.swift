@@ -70,7 +70,7 @@ indirect enum Change: Hashable, Sendable {
     /// Drains each node in turn, and runs the command in the dialog's field.
     case maintenance([NodeID])
     case moveVolume(String, from: NodeID?)
-    /// Runs a subcommand that does not ask by itself. `lines` describe its effect, or its risks.
+    /// Runs a subcommand that does not ask automatically. `lines` describe its effect, or its risks.
     case subcommand(SubcommandCall, lines: [LocalizedText] = [], isRisky: Bool = false)
     /// Answers the question of a running subcommand.
     case answer(OperationID, SubcommandQuestion, title: LocalizedText, output: [Line])

@@ -377,7 +377,7 @@ extension ClusterEventBuilder {
             return "\(name) running\(location) after \(Age.tenths(spent))s"
         case .failed: return "\(name) failed\(location)\(error)"
         case .rejected: return "\(name) rejected\(location)\(error)"
-        // A server that has stopped by itself has not completed anything.
+        // A server that exits has not completed anything.
         case .complete where task.hasFailed: return "\(name) exited with code 0\(location)"
         case .complete: return "\(name) completed\(location)"
         case .orphaned: return "\(name) orphaned\(location)"
