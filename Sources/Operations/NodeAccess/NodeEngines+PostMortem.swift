@@ -18,7 +18,11 @@ extension NodeEngines {
             // Check whether the task is live first, so that a task that ends during the report is
             // reported once more.
             let isLive = await session.snapshot().store.task(id)?.isLive == true
-            if isFirst { await reportFirst(of: id, report) } else { report(await postMortem(of: id)) }
+            if isFirst {
+                await reportFirst(of: id, report)
+            } else {
+                report(await postMortem(of: id))
+            }
             isFirst = false
             guard isLive, (try? await Task.sleep(for: Self.pause)) != nil else { return }
         }

@@ -56,7 +56,10 @@ struct MaintenanceText {
         if board.isRefused {
             return board.risks.isEmpty
                 ? Line("✗ Not started. r: check again · x: cancel", .bad)
-                : Line("✗ Not started because of a risk. r: check again · D: accept it · x: cancel", .bad)
+                : Line(
+                    "✗ Not started because of a risk. r: check again · D: accept it · x: cancel",
+                    .bad
+                )
         }
         if !board.risks.isEmpty {
             return Line(

@@ -48,7 +48,8 @@ struct ReleasesText {
         for row in rows {
             let time = row.time.map { String(Age.time($0, seenAt: now).prefix(16)) } ?? "-"
             let image =
-                row.image.safe.width > imageWidth ? "…" + row.image.suffix(imageWidth - 1) : row.image
+                row.image.safe.width > imageWidth
+                ? "…" + row.image.suffix(imageWidth - 1) : row.image
             table.add([
                 Span(SafeText(row.number)), Span(time.safe),
                 Span((row.author ?? "-").safe.truncated(toWidth: room / 2), .dim),

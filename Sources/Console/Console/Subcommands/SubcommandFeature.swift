@@ -148,7 +148,8 @@ extension ConsoleModel {
         where run.call.isMaintenance ? shownBoard == nil : shownSubcommand?.id != id:
             toast("\(run.call.title) waits for you; see :operations", .warning)
         case .ended(let code):
-            let isStopped = run.isStopping || run.isCanceled || code == SubcommandFeature.interrupted
+            let isStopped =
+                run.isStopping || run.isCanceled || code == SubcommandFeature.interrupted
             let state: Operation.State =
                 code == 0
                 ? .done("")

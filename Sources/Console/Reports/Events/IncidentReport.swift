@@ -132,7 +132,9 @@ package struct IncidentReport: Sendable {
                     "\(service.name), release \(release.number) (\(facts.compactMap(\.self).joined(separator: ", ")))"
                 ]
                     + cluster.differences(from: before.release.spec, to: release.spec)
-                    .filter { !$0.field.hasSuffix(StackLabel.image) }.map { "  " + $0.maskedSummary }
+                    .filter { !$0.field.hasSuffix(StackLabel.image) }.map {
+                        "  " + $0.maskedSummary
+                    }
             }
         }
     }
