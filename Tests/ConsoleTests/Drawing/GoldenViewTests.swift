@@ -62,6 +62,9 @@ struct GoldenViewTests {
         ("dialog-heal", .command("heal")),
         ("dialog-hold", .command("hold shop_web")),
         ("messages", .keys(":nodes<enter>uJ<f8>:messages<enter>")),
+        ("releases", .command("rollout history shop_web")),
+        ("maintenance", .keys(":maintenance node4 node5<enter><enter>")),
+        ("subcommand", .command("upgrade plan 29.3.0")),
         ("prompt-refused", .command("scale nothing 3")),
     ]
 

@@ -67,6 +67,11 @@ enum ViewCommands {
             if call.arguments.count > 1 { return try CanaryCommands.run(call, in: &model) }
             let resolver = try model.resolver()
             if let stack = resolver.stackIfAny(call.word(0)) { return model.openRollout(of: stack) }
+            let verbs =
+                SharedName.words(after: "rollout") + ["history", "promote", "abort", "status"]
+            if verbs.contains(call.word(0)), (try? resolver.service(call.word(0))) == nil {
+                throw CommandRejection("usage: \("rollout \(call.word(0)) NAME")")
+            }
             let service = try resolver.service(call.word(0))
             return model.openRollout(service.id)
         },

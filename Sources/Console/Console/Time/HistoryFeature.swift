@@ -83,7 +83,9 @@ extension ConsoleModel {
     private mutating func showEvent(forward: Bool) {
         guard let cluster else { return }
         let shown = history.past?.moment ?? cluster.snapshot.now
-        let moments = events.events.map(\.moment)
+        // The events from before the console opened have no snapshots.
+        let first = history.snapshots.moments.first?.snapshot.now ?? .zero
+        let moments = events.events.map(\.moment).filter { $0 >= first }
         let order =
             forward ? moments.filter { $0 > shown } : moments.filter { $0 < shown }.reversed()
         for moment in order {
