@@ -67,6 +67,8 @@ extension EndToEndTests {
                 // An earlier message may still be visible when the next command is typed.
                 guard objections.insert(objection).inserted else { continue }
                 if line.isName, objection.contains("usage: ") { continue }
+                // A name can have two words.
+                if objection.contains("usage: \(line.text.dropFirst()) ") { continue }
                 // On a busy machine, simulated nodes respond late. The command is not the cause.
                 if objection.contains("no response for") { continue }
                 // The console accepted the command. Its forecast depends on the demo's state.
