@@ -18,7 +18,7 @@ enum DeployCommands {
             return model.planStack(try StackCall(call.arguments), line: (":" + call.line).safe)
         },
         Command(
-            "stack rm|export NAME [DIR]",
+            "stack rm NAME, stack export NAME [DIR]",
             "remove a stack, or write it as a Compose file",
             docker: "docker stack rm NAME",
             arguments: [.arguments(["export", "rm"]), .stack, .file],
