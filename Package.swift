@@ -30,6 +30,7 @@ func tests(_ name: String, _ uses: [Target.Dependency], exclude: [String] = []) 
 }
 
 let hashTrees = Target.Dependency.product(name: "HashTreeCollections", package: "swift-collections")
+let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
 let argumentParser = Target.Dependency.product(
     name: "ArgumentParser",
     package: "swift-argument-parser"
@@ -51,10 +52,16 @@ let origin = ["SKEP_COMMIT", "SKEP_DATE"].compactMap { name in
 
 /// `make build` sets `SKEP_STATIC`, so that the program runs with any system's C library.
 ///
-/// GNU's linkers would warn about every name lookup function. `portable.c` makes those safe.
+/// GNU's linkers would warn about every name lookup function. `portable.c` makes those safe, and
+/// explains the wrapped functions.
 let linking: [LinkerSetting] =
     Context.environment["SKEP_STATIC"] == nil
-    ? [] : [.unsafeFlags(["-static-executable", "-use-ld=lld"])]
+    ? []
+    : [
+        .unsafeFlags(["-static-executable", "-use-ld=lld"]),
+        .unsafeFlags(["-Xlinker", "--wrap=__register_frame_info"]),
+        .unsafeFlags(["-Xlinker", "--wrap=__deregister_frame_info"]),
+    ]
 
 // A layer may depend only on the layers before it. Console and Training depend on each other.
 let support = layer(
@@ -63,9 +70,10 @@ let support = layer(
         .systemLibrary(name: "COpenSSL"),
         .systemLibrary(name: "CSQLite"),
         .systemLibrary(name: "CYAML"),
+        .systemLibrary(name: "CZlib"),
         .target(name: "CTOML"),
         .target(name: "CProgram", cSettings: origin),
-        library("Basics"),
+        library("Basics", ["COpenSSL", heap]),
         library("POSIX", ["Basics"]),
         .target(name: "EmbeddedFiles", swiftSettings: house, plugins: ["EmbedFiles"]),
         library("GoTemplate", ["Basics"]),
@@ -83,16 +91,18 @@ let core = layer(
         library("SwarmStore", model + [hashTrees]),
         library("ClusterSession", store),
         library("RaftCore", ["Basics"]),
-        library("Scheduling", store),
+        library("Scheduling", store + [heap]),
         library("Allocation", store),
         library("Orchestration", store),
         library("Overlay", store),
         library("Replicas", model),
         library("ContainerShell", model),
-        library("Machines", session + ["ContainerShell"]),
+        library("Machines", session + ["ContainerShell", "CZlib"]),
         library(
             "Agents",
-            session + ["GoTemplate", "ContainerShell", "EmbeddedFiles", "Replicas", "YAMLText"]
+            session + [
+                "GoTemplate", "ContainerShell", "EmbeddedFiles", "Replicas", "YAMLText", heap,
+            ]
         ),
         library(
             "SwarmWorld",

@@ -53,6 +53,10 @@ import Testing
         }
         #expect(Base64.encode(Array("s3cret\n".utf8)) == "czNjcmV0Cg==")
         #expect(Base64.decode("czNj\ncmV0Cg") == Array("s3cret\n".utf8))
+        #expect(Base64.decode("-_8=") == [0xFB, 0xFF])
+        #expect(Base64.decode("QR=") == [0x41])
+        #expect(Base64.decode("    QUJD") == nil)
+        #expect(Base64.decode("QU*D") == nil)
         #expect(Base64.decode("a") == nil)
         #expect(Base64.decode("a=b=") == nil)
         #expect(Base64.decode("a b=") == nil)

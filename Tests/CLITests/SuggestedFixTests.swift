@@ -214,12 +214,14 @@ struct SuggestedFixTests {
     }
 
     @Test(arguments: [
-        "--label skep.overlap=forbid",
-        "--replicas-max-per-node 1 --constraint node.hostname==node1",
+        "--label skep.overlap=forbid plain:1.0",
+        "--replicas-max-per-node 1 --constraint node.hostname==node1 plain:1.0",
+        "--mount type=bind,src=/var/run/docker.sock,dst=/s,ro plain:1.0",
+        "registry.example/library/mariadb:11",
     ])
-    func `start-first is not suggested where it would cause another finding`(flags: String) throws {
+    func `start-first is not suggested where it would do harm`(flags: String) throws {
         var swarm = try TestSwarm(managers: 1)
-        try swarm.docker("\(Self.create) \(flags) plain:1.0")
+        try swarm.docker("\(Self.create) \(flags)")
         swarm.run(.seconds(60))
         let checks = SwarmChecks(swarm.snapshot, at: swarm.now).all.map(\.check)
         #expect(!checks.contains("single-replica-stop-first"))
@@ -284,15 +286,34 @@ struct SuggestedFixTests {
         )
     }
 
+    @Test(arguments: [
+        ("v2.11", "docker"), ("3.2.1", "docker"), ("3.2.2", "swarm"), ("v3.2", "swarm"),
+        ("3", "swarm"), ("latest", "swarm"),
+    ])
+    func `suggests the label that the running Traefik reads`(tag: String, prefix: String) throws {
+        var swarm = try TestSwarm()
+        try swarm.docker("docker service create -d --name proxy traefik:\(tag)")
+        try swarm.docker(
+            "\(Self.create) -l traefik.http.services.web.loadbalancer.server.port=80 plain:1.0"
+        )
+        let finding = SwarmChecks(swarm.snapshot, at: swarm.now).all.first {
+            $0.check == "traefik-bypasses-vip"
+        }
+        #expect(
+            finding?.subjects.first?.command.text?.contains("traefik.\(prefix).lbswarm") == true
+        )
+    }
+
     @Test func `shows the values that the nodes have and the plugin that they lack`() throws {
         var swarm = try TestSwarm()
         try swarm.docker("\(Self.create) --constraint node.platform.arch==amd64 plain:1.0")
         #expect(try swarm.why("web", line: "node2").hasSuffix("== amd64, has x86_64"))
         try swarm.docker(
-            "docker service create -d --name db --mount src=a,dst=/a,volume-driver=rexray plain:1.0"
+            "docker service create -d --name db --mount src=a,dst=/a,volume-driver=rexray"
+                + " --mount src=b,dst=/b,volume-driver=rexray plain:1.0"
         )
         #expect(try swarm.why("db", line: "node2").hasSuffix("needs volume plugin rexray"))
-        #expect(try swarm.why("db", line: "install").contains("the plugin rexray"))
+        #expect(try swarm.why("db", line: "install").contains("the plugin rexray on"))
     }
 
     @Test func `does not recommend a label when the only eligible node is full`() throws {

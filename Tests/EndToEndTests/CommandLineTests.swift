@@ -16,7 +16,9 @@ extension EndToEndTests {
             let (text, ending) = try Skep.output(["--version", "--verbose"], in: Home())
             #expect(ending == .exited(0))
             let libraries = text.matches(of: /(\w+) \d+\.\d+/).map(\.1)
-            #expect(libraries == ["skep", "glibc", "OpenSSL", "SQLite", "libyaml", "ncurses"])
+            #expect(
+                libraries == ["skep", "glibc", "OpenSSL", "SQLite", "libyaml", "zlib", "ncurses"]
+            )
         }
 
         @Test func `--help lists the commands, and names the help with the options`() throws {

@@ -119,5 +119,11 @@ import Testing
                 try Gunzip.unpacked(Array(packed.prefix(16)))
             } != nil
         )
+        #expect(try Gunzip.unpacked(numbers + numbers + [0, 0]) == Array((lines + lines).utf8))
+        var wrongChecksum = packed
+        wrongChecksum[packed.count - 8] ^= 1
+        #expect(throws: EngineError.wrong("gzip: invalid data")) {
+            try Gunzip.unpacked(wrongChecksum)
+        }
     }
 }

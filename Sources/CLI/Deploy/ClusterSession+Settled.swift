@@ -52,10 +52,7 @@ extension ClusterSession {
         // Treat the service as removed only after two failed lookups, because one can fail while
         // the engine is reconnecting.
         while misses < 2 {
-            if let text = await json(of: .service(id)) {
-                let object = try? JSONValue(bytes: Array(text.utf8))
-                return object?["Version"]?["Index"]?.integer.map { UInt64(clamping: $0) }
-            }
+            if let version = await currentVersion(of: id) { return version }
             // A cluster that runs in this process is always reachable, so the service no longer
             // exists.
             let snapshot = await snapshot()

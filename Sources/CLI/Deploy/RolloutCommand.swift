@@ -105,7 +105,9 @@ struct RolloutPauseCommand: AsyncParsableCommand {
         ).run { session in
             let work = ServiceWork(session: session, progress: progress)
             let services = try await options.services(in: session, where: UpdatePause.canPause)
-            if isDryRun { return try await work.preview(services.map { ($0, .pause) }) }
+            let changes = services.map { ($0, ServiceChange.Kind.pause) }
+            if isDryRun { return try await work.preview(changes) }
+            try await work.confirm(changes, "Pause the update of")
             for service in services {
                 try await work.change(service, .pause)
                 progress.note("\(service.name) is paused")
@@ -142,9 +144,9 @@ struct RolloutResumeCommand: AsyncParsableCommand {
         try await waiting.run(on: options.target, progress) { session in
             let work = ServiceWork(session: session, progress: progress)
             let services = try await options.services(in: session, where: UpdatePause.isPaused)
-            if options.dryRun.isSet {
-                return try await work.preview(services.map { ($0, .resume) })
-            }
+            let changes = services.map { ($0, ServiceChange.Kind.resume) }
+            if options.dryRun.isSet { return try await work.preview(changes) }
+            try await work.confirm(changes, "Resume the update of")
             let before = await session.snapshot()
             for service in services { try await work.change(service, .resume) }
             var watch = try await work.watch(services)

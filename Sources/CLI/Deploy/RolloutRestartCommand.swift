@@ -44,6 +44,7 @@ struct RolloutRestartCommand: AsyncParsableCommand {
             let changes = services.map { ($0, ServiceChange.Kind.restart) }
             try await work.checkWithVolumes(changes)
             if options.dryRun.isSet { return try await work.preview(changes) }
+            try await work.confirm(changes, "Restart")
             for service in services {
                 try await work.change(service, .restart)
                 progress.note("restarting \(service.name)")

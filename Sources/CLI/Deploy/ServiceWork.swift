@@ -10,6 +10,13 @@ import Synchronization
 
 /// Changes services with the same checks as the console's dialogs.
 final class ServiceWork: Sendable {
+    private struct CheckedChange {
+        let service: Service
+        /// The admitted command, or `nil` if the service needs no change.
+        let command: ClusterCommand?
+        let warnings: [String]
+    }
+
     static let attempts = 5
 
     let session: any ClusterSession
@@ -83,28 +90,27 @@ final class ServiceWork: Sendable {
         }
     }
 
-    /// Returns the commands of several changes, so that none is sent if another would be rejected.
-    @discardableResult
-    private func check(_ changes: [(Service, ServiceChange.Kind)]) async throws -> [ClusterCommand]
-    {
+    /// Checks several changes, so that none is sent if another would be rejected.
+    private func check(_ changes: [(Service, ServiceChange.Kind)]) async throws -> [CheckedChange] {
         let snapshot = await session.snapshot()
-        return try changes.compactMap { service, kind in
+        let admission = Admission(snapshot, accepting: accepted)
+        return try changes.map { service, kind in
             let change = ServiceChange(kind, of: service, by: .current(), in: snapshot)
             if let rejection = change.rejection { throw Failure("\(service.name): \(rejection)") }
-            return try change.command.map {
-                try Admission(snapshot, accepting: accepted).admit($0).command
-            }
+            return CheckedChange(
+                service: service,
+                command: try change.command.map { try admission.admit($0).command },
+                warnings: change.warnings.map { "\(service.name): \($0)" }
+            )
         }
     }
 
     /// Also rejects changes whose new tasks could start without their volumes.
     func checkWithVolumes(_ changes: [(Service, ServiceChange.Kind)]) async throws {
-        try await check(changes)
-        let exposed = changes.filter { service, _ in
-            service.spec.task.container.mounts.contains { $0.kind == .volume }
-                && !accepted.accepts(.data, service: service.name, node: "")
-        }
-        let commands = try await check(exposed)
+        let commands = try await check(changes).filter { change in
+            change.service.spec.task.container.mounts.contains { $0.kind == .volume }
+                && !accepted.accepts(.data, service: change.service.name, node: "")
+        }.compactMap(\.command)
         guard !commands.isEmpty else { return }
         let store = await session.snapshot().store
         let forecast = try await session.forecast(ForecastRequest(commands))
@@ -119,13 +125,16 @@ final class ServiceWork: Sendable {
 
     /// Prints what the changes would do.
     func preview(_ changes: [(Service, ServiceChange.Kind)]) async throws -> CommandEnd {
-        let snapshot = await session.snapshot()
-        for (service, kind) in changes {
-            for warning in ServiceChange(kind, of: service, in: snapshot).warnings {
-                progress.warn("\(service.name): \(warning)")
-            }
-        }
-        return await preview(commands: try await check(changes))
+        let checked = try await check(changes)
+        for warning in checked.flatMap(\.warnings) { progress.warn(warning) }
+        return await preview(commands: checked.compactMap(\.command))
+    }
+
+    /// In a console, shows what the changes would do and asks the user to confirm them.
+    func confirm(_ changes: [(Service, ServiceChange.Kind)], _ verb: String) async throws {
+        guard let console = HostingConsole.current, !changes.isEmpty else { return }
+        _ = try await preview(changes)
+        try await console.confirm("\(verb) \(changes.map(\.0.name).joined(separator: ", "))?")
     }
 
     /// Prints the fields that the commands would change, and their forecast.
@@ -186,20 +195,11 @@ final class ServiceWork: Sendable {
 
     private func forecast(_ command: ClusterCommand) async -> Forecast? {
         guard ContinuousClock.now < forecastDeadline else { return nil }
-        // A task group would wait for the phases of a forecast that cannot be canceled.
-        let (results, sink) = AsyncStream.makeStream(of: Forecast?.self)
-        let tasks = [
-            Task { [session] in
-                _ = sink.yield(try? await session.forecast(ForecastRequest([command])))
-            },
-            Task { [forecastDeadline] in
-                try? await Task.sleep(until: forecastDeadline)
-                sink.finish()
-            },
-        ]
-        defer { for task in tasks { task.cancel() } }
-        for await result in results { return result }
-        return nil
+        return await lastReport(until: forecastDeadline) { [session] report in
+            if let forecast = try? await session.forecast(ForecastRequest([command])) {
+                report(forecast)
+            }
+        }
     }
 
     /// Starts tracking the rollout of changed services.

@@ -23,6 +23,14 @@ struct HostingConsole: Sendable {
         }
     }
 
+    func show(_ status: SafeText, fraction: Double?) {
+        channel.report(.status(status, fraction: fraction))
+    }
+
+    func response(to question: String) async throws -> String {
+        try await channel.ask(SubcommandQuestion(.text, question))
+    }
+
     func report(_ plan: MaintenancePlan) { channel.report(.maintenance(plan)) }
 
     /// Reports the risks that have stopped the subcommand, so that the user can accept them.

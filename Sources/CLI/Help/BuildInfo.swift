@@ -2,6 +2,7 @@ import CProgram
 import Ciphers
 import Curses
 import Hosting
+import Machines
 import Theming
 import YAMLText
 
@@ -23,7 +24,8 @@ enum BuildInfo {
         let libraries = [
             "glibc \(String(cString: cportable_libc_version()))", "OpenSSL \(OpenSSL.version)",
             "SQLite \(SQLite.version)", "libyaml \(LibYAML.version)",
-            "toml++ \(TOMLLibrary.version)", CursesScreen.library,
+            "toml++ \(TOMLLibrary.version)", "zlib \(Gunzip.libraryVersion)",
+            CursesScreen.library,
         ]
         let title =
             cportable_is_static()

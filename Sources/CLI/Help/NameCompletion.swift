@@ -1,5 +1,6 @@
 import ClusterSession
 import EngineClient
+import StackDeployment
 import SwarmStore
 import Synchronization
 
@@ -38,22 +39,10 @@ struct NameCompletion: Sendable {
             value(of: "-H", "--host").map { .host($0) } ?? value(of: "--context").map {
                 .context($0)
             } ?? .usual
-        // A task group would wait for a connection that cannot be canceled.
-        let (results, sink) = AsyncStream.makeStream(of: Store?.self)
-        let tasks = [
-            Task {
-                let session = try? await choice.attach()
-                let store = await session?.snapshot().store
-                await session?.close()
-                sink.yield(store)
-            },
-            Task {
-                try? await Task.sleep(for: .seconds(2))
-                sink.finish()
-            },
-        ]
-        defer { for task in tasks { task.cancel() } }
-        for await store in results { return store }
-        return nil
+        return await lastReport(until: .now + .seconds(2)) { report in
+            guard let session = try? await choice.attach() else { return }
+            report(await session.snapshot().store)
+            await session.close()
+        }
     }
 }

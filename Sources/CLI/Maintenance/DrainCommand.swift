@@ -35,8 +35,8 @@ struct DrainCommand: AsyncParsableCommand {
 
     @OptionGroup var manner: DrainOptions
 
-    @Flag(name: .customLong("dry-run"), help: "Show the expected result without making changes.")
-    var isDryRun = false
+    @OptionGroup var dryRun: DryRunOption
+    private var isDryRun: Bool { dryRun.isSet }
 
     @OptionGroup var timeout: TimeoutOption
 

@@ -114,8 +114,8 @@ struct RoleOptions: ParsableArguments {
     )
     var names: [String]
 
-    @Flag(name: .customLong("dry-run"), help: "Show the expected result without making changes.")
-    var isDryRun = false
+    @OptionGroup var dryRun: DryRunOption
+    private var isDryRun: Bool { dryRun.isSet }
 
     @OptionGroup var timeout: TimeoutOption
 

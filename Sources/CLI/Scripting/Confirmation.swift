@@ -1,5 +1,3 @@
-import ConsoleLoop
-import Console
 import Basics
 import Cells
 
@@ -22,7 +20,7 @@ enum Confirmation {
     /// - Throws: An error if stdin is not a terminal.
     static func response(to question: String, flag: String) async throws -> String {
         if let console = HostingConsole.current {
-            return try await console.channel.ask(SubcommandQuestion(.text, question))
+            return try await console.response(to: question)
         }
         guard OutputTerminal.standardInput.isTerminal else {
             throw Failure(

@@ -1,5 +1,3 @@
-import Console
-import ConsoleLoop
 import Basics
 import Cells
 import Synchronization
@@ -63,7 +61,7 @@ final class ProgressLine: Sendable {
             state.status = text
             if isQuiet { return }
             if let console {
-                console.channel.report(.status(text, fraction: fraction))
+                console.show(text, fraction: fraction)
             } else if terminal.isCapable, state.collected == nil {
                 draw(&state)
             } else {
@@ -75,7 +73,7 @@ final class ProgressLine: Sendable {
     /// Shows `text` on a terminal, and otherwise prints the `changes` since the last call.
     func show(_ text: String, changes: [String]) {
         if terminal.isCapable, state.withLock({ $0.collected == nil }) { return show(text) }
-        console?.channel.report(.status(SafeText(sanitizing: text), fraction: nil))
+        console?.show(SafeText(sanitizing: text), fraction: nil)
         state.withLock { state in
             state.status = SafeText(sanitizing: text)
             if isQuiet { return }
@@ -130,7 +128,7 @@ final class ProgressLine: Sendable {
 
     private func write(_ line: SafeText, _ state: inout State, isWarning: Bool = false) {
         if let console {
-            console.channel.report(.line(line, isWarning: isWarning))
+            console.print(line.string, isWarning: isWarning)
         } else if state.collected?.append(line) == nil {
             StandardOutput.writeError(TerminalText(line) + "\n")
         }

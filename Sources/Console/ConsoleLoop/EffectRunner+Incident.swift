@@ -32,20 +32,10 @@ extension EffectRunner {
     }
 
     private func postMortem(of task: TaskID) async -> PostMortem? {
-        let (replies, sink) = AsyncStream.makeStream(of: PostMortem.self)
-        let tasks = [
-            Task {
-                await environment.ask(.postMortem(task)) {
-                    if case .postMortem(let reply) = $0 { sink.yield(reply) }
-                }
-                sink.finish()
-            },
-            Task {
-                try? await Task.sleep(for: Self.nodeTimeout)
-                sink.finish()
-            },
-        ]
-        defer { for task in tasks { task.cancel() } }
-        return await replies.reduce(nil) { $1 }
+        await lastReport(until: .now + Self.nodeTimeout) { report in
+            await environment.ask(.postMortem(task)) {
+                if case .postMortem(let reply) = $0 { report(reply) }
+            }
+        }
     }
 }

@@ -1,72 +1,42 @@
 import Basics
+import HeapModule
 
 /// The agents' timers, earliest first.
 ///
 /// Timers with equal times fire in insertion order.
 ///
-/// This is a heap like `DeadlineQueue`, but 4-ary and not generic. A generic heap from another
-/// target is three times slower, and every container step passes through this queue. Timers are
-/// never removed early. Stale timers are ignored when they fire.
+/// This is like `DeadlineQueue`, but not generic, because every container step passes through it.
+/// Timers are never removed early. Stale timers are ignored when they fire.
 struct TimerQueue: Sendable {
-    private struct Entry: Sendable {
+    private struct Entry: Comparable, Sendable {
         let moment: Moment
         let order: UInt64
         let wake: AgentTimer
 
-        func comesBefore(_ other: Entry) -> Bool {
-            moment == other.moment ? order < other.order : moment < other.moment
+        static func < (left: Entry, right: Entry) -> Bool {
+            left.moment == right.moment ? left.order < right.order : left.moment < right.moment
         }
+
+        static func == (left: Entry, right: Entry) -> Bool { left.order == right.order }
     }
 
-    /// The number of children per entry.
-    ///
-    /// Four children halve the depth of a binary heap.
-    private static let width = 4
-
-    private var heap: [Entry] = []
+    private var heap = Heap<Entry>()
     private var added: UInt64 = 0
 
     init() {}
 
     /// The time of the earliest timer, or `nil` if the queue is empty.
-    var next: Moment? { heap.first?.moment }
+    var next: Moment? { heap.min?.moment }
 
     mutating func add(_ wake: AgentTimer, at moment: Moment) {
-        let entry = Entry(moment: moment, order: added, wake: wake)
+        heap.insert(Entry(moment: moment, order: added, wake: wake))
         added += 1
-        heap.append(entry)
-        var child = heap.count - 1
-        while child > 0 {
-            let parent = (child - 1) / Self.width
-            guard entry.comesBefore(heap[parent]) else { break }
-            heap[child] = heap[parent]
-            child = parent
-        }
-        heap[child] = entry
     }
 
     /// Removes and returns the earliest timer if it is due by `now`.
     mutating func popDue(at now: Moment) -> (moment: Moment, wake: AgentTimer)? {
-        guard let first = heap.first, first.moment <= now else { return nil }
-        let last = heap.removeLast()
-        if !heap.isEmpty { sink(last) }
-        return (first.moment, first.wake)
-    }
-
-    /// Replaces the root with `entry` and sifts it down.
-    private mutating func sink(_ entry: Entry) {
-        var parent = 0
-        while case let first = parent * Self.width + 1, first < heap.count {
-            var least = first
-            for child in first + 1..<max(first + 1, min(first + Self.width, heap.count))
-            where heap[child].comesBefore(heap[least]) {
-                least = child
-            }
-            guard heap[least].comesBefore(entry) else { break }
-            heap[parent] = heap[least]
-            parent = least
-        }
-        heap[parent] = entry
+        guard let moment = next, moment <= now else { return nil }
+        return (moment, heap.removeMin().wake)
     }
 }
 
@@ -77,7 +47,7 @@ extension TimerQueue: Codable {
     }
 
     func encode(to encoder: any Encoder) throws {
-        try heap.sorted { $0.comesBefore($1) }
+        try heap.unordered.sorted()
             .map { DueTimer(moment: $0.moment, wake: $0.wake) }
             .encode(to: encoder)
     }

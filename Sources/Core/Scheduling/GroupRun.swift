@@ -1,4 +1,5 @@
 import Basics
+import HeapModule
 import SwarmModel
 import SwarmStore
 
@@ -122,13 +123,13 @@ extension NodeSet {
     func candidates(
         among positions: some Sequence<Int32>,
         for run: inout GroupRun
-    ) -> NodeHeap {
+    ) -> Heap<NodeRank> {
         var ranks: [NodeRank] = []
         ranks.reserveCapacity(positions.underestimatedCount)
         for position in positions where isCandidate(position, for: &run) {
             ranks.append(rank(position, for: run))
         }
-        return NodeHeap(ranks)
+        return Heap(ranks)
     }
 
     /// Returns up to `count` nodes with capacity, best first.
@@ -142,7 +143,7 @@ extension NodeSet {
         var heap = candidates(among: positions, for: &run)
         var chosen: [Int32] = []
         chosen.reserveCapacity(min(count, heap.count))
-        while chosen.count < count, let rank = heap.pop() {
+        while chosen.count < count, let rank = heap.popMin() {
             if roomRejection(of: run, by: rank.node) == nil { chosen.append(rank.node) }
         }
         return chosen
@@ -157,7 +158,7 @@ extension NodeSet {
 /// A node's load only increases within a pass. A stale rank is therefore a lower bound, and needs
 /// refreshing only when it reaches the top of the heap.
 struct LoadOrder: Sendable {
-    private var heap: NodeHeap
+    private var heap: Heap<NodeRank>
     private var lent: [Int32] = []
 
     init(for run: inout GroupRun, in nodes: NodeSet) {
@@ -166,7 +167,7 @@ struct LoadOrder: Sendable {
         for position in nodes.positionRange where nodes.isCandidate(position, for: &run) {
             ranks.append(Self.rank(position, in: nodes))
         }
-        heap = NodeHeap(ranks)
+        heap = Heap(ranks)
     }
 
     /// Removes and returns up to `count` nodes with capacity for a group, best first.
@@ -182,7 +183,7 @@ struct LoadOrder: Sendable {
             }
         }
         guard chosen.count < count, !used.isEmpty else { return chosen }
-        used.sort { $0.comesBefore($1) }
+        used.sort()
         for rank in used where chosen.count < count {
             if nodes.roomRejection(of: run, by: rank.node) == nil { chosen.append(rank.node) }
         }
@@ -191,19 +192,19 @@ struct LoadOrder: Sendable {
 
     /// Reinserts the nodes that `take` removed, ranked by their current number of tasks.
     mutating func giveBack(in nodes: NodeSet) {
-        for node in lent { heap.push(Self.rank(node, in: nodes)) }
+        for node in lent { heap.insert(Self.rank(node, in: nodes)) }
         lent.removeAll(keepingCapacity: true)
     }
 
     private mutating func takeLeastLoaded(in nodes: NodeSet) -> Int32? {
-        while let best = heap.best {
+        while let best = heap.min {
             let now = Self.rank(best.node, in: nodes)
             if now.minor == best.minor {
-                _ = heap.pop()
+                heap.removeMin()
                 lent.append(best.node)
                 return best.node
             }
-            heap.replaceBest(by: now)
+            heap.replaceMin(with: now)
         }
         return nil
     }

@@ -1,7 +1,7 @@
 /// How suitable a node is for a group of identical tasks, where lower is better.
 ///
 /// - Source: RNK-1. Fewer than five failures count as zero, so that the ordering is total.
-struct NodeRank: Sendable {
+struct NodeRank: Comparable, Sendable {
     /// The primary sort key: recent failures (if at least five) in the high 32 bits, and the
     /// service's active tasks on the node in the low 32 bits.
     let major: UInt64
@@ -23,65 +23,10 @@ struct NodeRank: Sendable {
         (major, minor >> 32) < (other.major, other.minor >> 32)
     }
 
-    /// Whether this node ranks better than `other`, or ranks the same and got a task less recently.
+    /// Whether a node ranks better than another, or ranks the same and got a task less recently.
     ///
-    /// The ordering is strict.
-    func comesBefore(_ other: NodeRank) -> Bool {
-        major == other.major ? minor < other.minor : major < other.major
-    }
-}
-
-/// A binary heap of nodes, with the best node at the top.
-struct NodeHeap: Sendable {
-    private var ranks: [NodeRank]
-
-    init(_ ranks: [NodeRank]) {
-        self.ranks = ranks
-        for position in stride(from: ranks.count / 2 - 1, through: 0, by: -1) { siftDown(position) }
-    }
-
-    var isEmpty: Bool { ranks.isEmpty }
-    var count: Int { ranks.count }
-    var best: NodeRank? { ranks.first }
-
-    mutating func push(_ rank: NodeRank) {
-        ranks.append(rank)
-        var child = ranks.count - 1
-        while child > 0 {
-            let parent = (child - 1) / 2
-            guard rank.comesBefore(ranks[parent]) else { break }
-            ranks[child] = ranks[parent]
-            child = parent
-        }
-        ranks[child] = rank
-    }
-
-    mutating func pop() -> NodeRank? {
-        guard let first = ranks.first, let last = ranks.popLast() else { return nil }
-        if !ranks.isEmpty {
-            ranks[0] = last
-            siftDown(0)
-        }
-        return first
-    }
-
-    /// Replaces the top element and sifts it down.
-    mutating func replaceBest(by rank: NodeRank) {
-        ranks[0] = rank
-        siftDown(0)
-    }
-
-    private mutating func siftDown(_ position: Int) {
-        let rank = ranks[position]
-        var parent = position
-        while true {
-            var child = 2 * parent + 1
-            guard child < ranks.count else { break }
-            if child + 1 < ranks.count, ranks[child + 1].comesBefore(ranks[child]) { child += 1 }
-            guard ranks[child].comesBefore(rank) else { break }
-            ranks[parent] = ranks[child]
-            parent = child
-        }
-        ranks[parent] = rank
+    /// No two nodes have the same turn, so the order does not depend on the heap.
+    static func < (left: NodeRank, right: NodeRank) -> Bool {
+        (left.major, left.minor) < (right.major, right.minor)
     }
 }

@@ -1,4 +1,5 @@
 import Basics
+import HeapModule
 import SwarmModel
 import SwarmStore
 
@@ -181,13 +182,13 @@ extension Scheduler {
     /// Ranks all nodes once, then re-ranks only the node that received a task.
     private mutating func placeOnBest(_ run: inout GroupRun, in store: inout Store) {
         var heap = nodes.candidates(among: nodes.positionRange, for: &run)
-        while run.count > 0, let best = heap.best {
+        while run.count > 0, let best = heap.min {
             guard nodes.roomRejection(of: run, by: best.node) == nil else {
-                _ = heap.pop()
+                heap.removeMin()
                 continue
             }
             if placeNext(of: &run, on: best.node, in: &store) {
-                heap.replaceBest(by: nodes.rank(best.node, for: run))
+                heap.replaceMin(with: nodes.rank(best.node, for: run))
             }
         }
     }

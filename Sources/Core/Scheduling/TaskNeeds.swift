@@ -90,7 +90,7 @@ extension FixedNeeds {
     func missingPlugins(on node: Node) -> [EnginePlugin] {
         let installed = node.description.plugins
         if installed.isEmpty { return [] }
-        return plugins.filter { plugin in
+        return plugins.uniqued().filter { plugin in
             !Self.has(plugin.type, plugin.name, in: installed)
                 && (plugin.type != "Log" || installed.contains { $0.type == "Log" })
         }

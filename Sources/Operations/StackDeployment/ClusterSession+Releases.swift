@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import ClusterSession
 import Operations
 package import SwarmModel
@@ -109,5 +109,14 @@ extension ClusterSession {
             return (write.map { [$0] } ?? []) + [command]
         }
         return try await forecast(recorded)
+    }
+}
+
+extension ClusterSession {
+    /// Asks the engine for a service's version, which the snapshot may not have yet.
+    package func currentVersion(of id: ServiceID) async -> UInt64? {
+        guard let text = await json(of: .service(id)) else { return nil }
+        let object = try? JSONValue(bytes: Array(text.utf8))
+        return object?["Version"]?["Index"]?.integer.map { UInt64(clamping: $0) }
     }
 }

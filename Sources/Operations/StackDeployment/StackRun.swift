@@ -139,8 +139,10 @@ struct StackRun: Sendable {
     /// Waits until the snapshot has the version that the engine has, and returns the command for it.
     private func retry(of command: ClusterCommand) async -> ClusterCommand? {
         guard case .updateService(let id, let version, _) = command else { return nil }
-        for _ in 0..<40 {
-            guard await session.snapshot().store.service(id)?.meta.version == version else { break }
+        // The snapshot of a large or distant swarm can be many seconds behind.
+        let isBehind = await session.currentVersion(of: id).map { $0 != version } == true
+        let deadline = ContinuousClock.now + .seconds(isBehind ? 120 : 2)
+        while await session.snapshot().store.service(id)?.meta.version == version, .now < deadline {
             guard (try? await Task.sleep(for: .milliseconds(50))) != nil else { return nil }
         }
         let next = await renewed(command)

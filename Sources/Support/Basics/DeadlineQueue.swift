@@ -1,11 +1,12 @@
+public import HeapModule
+
 /// A priority queue of deadlines, earliest first, with ties in insertion order.
 ///
-/// It is a binary heap of plain values. Cancellation is lazy: the owner ignores obsolete keys when
-/// they become due.
+/// Cancellation is lazy: the owner ignores obsolete keys when they become due.
 @usableFromInline
 package struct DeadlineQueue<Key: Sendable>: Sendable {
     @usableFromInline
-    struct Entry: Sendable {
+    struct Entry: Comparable, Sendable {
         @usableFromInline let moment: Moment
         @usableFromInline let order: UInt64
         @usableFromInline let key: Key
@@ -18,12 +19,15 @@ package struct DeadlineQueue<Key: Sendable>: Sendable {
         }
 
         @inlinable
-        func comesBefore(_ other: Entry) -> Bool {
-            moment == other.moment ? order < other.order : moment < other.moment
+        static func < (left: Entry, right: Entry) -> Bool {
+            left.moment == right.moment ? left.order < right.order : left.moment < right.moment
         }
+
+        @inlinable
+        static func == (left: Entry, right: Entry) -> Bool { left.order == right.order }
     }
 
-    @usableFromInline var heap: [Entry] = []
+    @usableFromInline var heap = Heap<Entry>()
     @usableFromInline var added: UInt64 = 0
 
     @inlinable package init() {}
@@ -32,52 +36,36 @@ package struct DeadlineQueue<Key: Sendable>: Sendable {
     @inlinable package var count: Int { heap.count }
 
     /// The earliest deadline, or `nil` if the queue is empty.
-    @inlinable package var next: Moment? { heap.first?.moment }
+    @inlinable package var next: Moment? { heap.min?.moment }
 
     /// All entries, in the order in which they become due.
     ///
     /// O(n log n).
     package var pending: [(moment: Moment, key: Key)] {
-        heap.sorted { $0.comesBefore($1) }.map { ($0.moment, $0.key) }
+        heap.unordered.sorted().map { ($0.moment, $0.key) }
     }
 
     /// Adds a key that is due at `moment`.
     ///
     /// O(log n).
     @inlinable package mutating func add(_ key: Key, at moment: Moment) {
-        heap.append(Entry(moment: moment, order: added, key: key))
+        heap.insert(Entry(moment: moment, order: added, key: key))
         added += 1
-        var child = heap.count - 1
-        while child > 0 {
-            let parent = (child - 1) / 2
-            guard heap[child].comesBefore(heap[parent]) else { break }
-            heap.swapAt(child, parent)
-            child = parent
-        }
     }
 
     /// Removes and returns the earliest entry if it is due at or before `now`.
     @inlinable package mutating func popDue(at now: Moment) -> (moment: Moment, key: Key)? {
-        guard let first = heap.first, first.moment <= now else { return nil }
-        let last = heap.removeLast()
-        if !heap.isEmpty {
-            heap[0] = last
-            siftDown()
-        }
-        return (first.moment, first.key)
+        guard let moment = next, moment <= now else { return nil }
+        return (moment, heap.removeMin().key)
     }
 
-    @inlinable mutating func siftDown() {
-        var parent = 0
-        while true {
-            var least = 2 * parent + 1
-            guard least < heap.count else { return }
-            if least + 1 < heap.count, heap[least + 1].comesBefore(heap[least]) { least += 1 }
-            guard heap[least].comesBefore(heap[parent]) else { return }
-            heap.swapAt(least, parent)
-            parent = least
-        }
+    /// The earliest entry, or `nil` if the queue is empty.
+    @inlinable package var first: (moment: Moment, key: Key)? {
+        heap.min.map { ($0.moment, $0.key) }
     }
+
+    /// Removes the earliest entry.
+    @inlinable package mutating func dropFirst() { _ = heap.popMin() }
 }
 
 extension DeadlineQueue: Codable where Key: Codable {

@@ -36,6 +36,14 @@ __attribute__((constructor)) static void prepare(void)
         __nss_configure_lookup(databases[index], "files");
 }
 
+/*
+ * A static program registers its unwind tables with libgcc (crtstuff.c), which sorts them when the
+ * first thread exits. That takes 100 ms in every command. Without the registration, libgcc uses
+ * the sorted table that the linker has written (unwind-dw2-fde-dip.c).
+ */
+void __wrap___register_frame_info(const void *tables, void *object) {}
+void *__wrap___deregister_frame_info(const void *tables) { return NULL; }
+
 #else
 
 bool cportable_is_static(void) { return false; }

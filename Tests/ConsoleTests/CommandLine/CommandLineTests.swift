@@ -393,4 +393,16 @@ struct CommandLineTests {
             one.dialog?.change == other.dialog?.change && one.model.surface == other.model.surface
         )
     }
+
+    @Test(arguments: ["restart --wait", "pause", "resume"])
+    func `a rollout verb runs its subcommand for a stack`(words: String) throws {
+        var driver = ConsoleDriver()
+        let verb = words.prefix { $0 != " " }
+        let effects = try driver.model.run(line: "rollout \(verb) shop")
+        let lines = effects.compactMap { effect -> String? in
+            guard case .runSubcommand(let call, _) = effect else { return nil }
+            return call.arguments.joined(separator: " ")
+        }
+        #expect(lines == ["rollout \(words) -- shop"])
+    }
 }

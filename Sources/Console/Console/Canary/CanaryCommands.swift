@@ -40,6 +40,8 @@ enum CanaryCommands {
             }
         switch call.arguments.count == 2 || call.word(0) == "undo" ? call.word(0) : "" {
         case "history", "undo": return try ReleaseCommands.run(call, on: subject, in: &model)
+        case "restart", "pause", "resume":
+            return try ReleaseCommands.run(call, onStack: name, in: &model)
         case "status":
             return subject.service.map { model.openRollout($0) } ?? model.openRollout(of: subject)
         case "promote":

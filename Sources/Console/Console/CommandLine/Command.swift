@@ -156,7 +156,11 @@ extension ConsoleModel {
     /// - Throws: The reason that the command was rejected.
     mutating func run(line: String) throws(CommandRejection) -> [ConsoleEffect] {
         let typed = CommandArguments.split(line)
-        let arguments = SharedName.resolved(typed)
+        // Only `:rollout` itself takes a stack.
+        let isForStack =
+            typed.count == 3 && typed[0] == "rollout"
+            && (try? resolver())?.stackIfAny(typed[2]) != nil
+        let arguments = isForStack ? typed : SharedName.resolved(typed)
         guard let first = arguments.first else { return [] }
         if let alias = settings.aliases.first(where: { $0.name == typed.first }) {
             return try run(

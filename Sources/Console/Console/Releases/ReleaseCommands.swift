@@ -60,6 +60,23 @@ enum ReleaseCommands {
         },
     ]
 
+    /// Runs `:rollout restart`, `pause` or `resume` for a stack.
+    static func run(_ call: Command.Call, onStack name: String, in model: inout ConsoleModel)
+        throws(CommandRejection) -> [ConsoleEffect]
+    {
+        if let reason = model.situation.standstill { throw CommandRejection(reason) }
+        let (options, title): ([String], LocalizedText) =
+            switch call.word(0) {
+            case "restart": (["--wait"], "Restart stack \(name)")
+            case "pause": ([], "Pause the updates of stack \(name)")
+            default: ([], "Resume the updates of stack \(name)")
+            }
+        return model.begin(
+            SubcommandCall(["rollout", call.word(0)] + options + ["--", name], title: title),
+            origin: (":" + call.line).safe
+        )
+    }
+
     /// Runs `:rollout history NAME` or `:rollout undo NAME [N]`.
     static func run(_ call: Command.Call, on subject: ObjectReference, in model: inout ConsoleModel)
         throws(CommandRejection) -> [ConsoleEffect]

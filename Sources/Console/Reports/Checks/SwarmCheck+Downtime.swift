@@ -39,8 +39,9 @@ extension SwarmCheck {
             reason: "Traefik polls the tasks every 15 seconds, so it can keep using a stopped task",
             fix: "route to the virtual IP"
         ) { context in
-            context.services.compactMap { service in
-                TraefikLabel(missingIn: service.userSpec).map { label in
+            let isOldProxy = context.services.contains { TraefikLabel.isOldProxy($0.spec) }
+            return context.services.compactMap { service in
+                TraefikLabel(missingIn: service.userSpec, isOldProxy: isOldProxy).map { label in
                     context.subject(
                         service,
                         command:

@@ -74,5 +74,11 @@ extension KoreanTexts {
             %@: %@ 실패로 롤백하는 중입니다
         %@: %@ failed and was rolled back
             %@: %@ 실패로 롤백되었습니다
+        Restart stack %@
+            스택 %@ 재시작
+        Pause the updates of stack %@
+            스택 %@ 업데이트 일시 중지
+        Resume the updates of stack %@
+            스택 %@ 업데이트 재개
         """#
 }
