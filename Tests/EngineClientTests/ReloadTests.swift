@@ -29,4 +29,20 @@ struct ReloadTests {
         for read in reads { schedule.wasRead(read, at: start, took: .seconds(1), differs: false) }
         #expect(schedule.due(at: later) == [.list(.services), .tasksOf([id])])
     }
+
+    @Test(arguments: [(1_000, true, 0), (1_000_000, false, 0), (1_000_000, true, 500)])
+    func `only a large list that keeps changing is read less often`(
+        bytes: Int,
+        hasChanged: Bool,
+        pause: Int
+    ) {
+        let (start, took) = (ContinuousClock.now, Duration.milliseconds(100))
+        var schedule = ReadSchedule(now: start)
+        if hasChanged { schedule.reload(.services, changedAt: start + took / 2) }
+        schedule.wasRead(.list(.services), at: start, took: took, differs: true)
+        schedule.rest(after: .list(.services), bytes: bytes, took: took, at: start + took)
+        let end = start + took + .milliseconds(pause)
+        #expect(schedule.due(at: end - .milliseconds(1)).isEmpty == (pause > 0))
+        #expect(schedule.due(at: end).contains(.list(.services)) == hasChanged)
+    }
 }

@@ -27,4 +27,16 @@ struct ConcurrentDeploymentTests {
         #expect(names.count == created)
         #expect(made.filter { $0.kind == .service }.map(\.name) == names)
     }
+
+    @Test func `a version conflict is retried when a slow snapshot catches up`() async throws {
+        let session = StubSession()
+        _ = try await session.deploy(stack("services: {a: {image: web}}"), as: "s")
+        // A retry reads 20 snapshots per second.
+        await session.freeze(snapshots: 70)
+        await session.edit { store in
+            for service in store.services { store.put(service) }
+        }
+        _ = try await session.deploy(stack("services: {a: {image: api}}"), as: "s")
+        #expect(await session.store.services.map(\.spec.task.container.image) == ["api:latest"])
+    }
 }

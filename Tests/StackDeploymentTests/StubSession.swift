@@ -22,6 +22,8 @@ actor StubSession: ClusterSession {
     /// The engine's networks other than the swarm's, by name.
     private var local: [String: FoundNetwork] = [:]
     private var lookups = 0
+    /// An earlier state, and the number of snapshots that still show it.
+    private var lag: (store: Store, snapshots: Int)?
     private var concurrentRequests = 1
     /// The highest number of concurrent registry lookups.
     private(set) var peakLookups = 0
@@ -93,12 +95,16 @@ actor StubSession: ClusterSession {
         change(&store)
     }
 
+    /// Makes the next snapshots show the current state, whatever changes.
+    func freeze(snapshots: Int) { lag = (store, snapshots) }
+
     /// Makes the session ask for concurrent requests, as it does over a slow link.
     func slowDown() { concurrentRequests = 8 }
 
     func snapshot() -> ClusterSnapshot {
+        lag?.snapshots -= 1
         var snapshot = ClusterSnapshot(
-            store: store,
+            store: lag.flatMap { $0.snapshots >= 0 ? $0.store : nil } ?? store,
             now: .zero,
             epoch: WallTime(nanoseconds: 0),
             source: .simulated(name: "stub"),
@@ -110,7 +116,10 @@ actor StubSession: ClusterSession {
 
     func snapshots() -> AsyncStream<ClusterSnapshot> { AsyncStream { $0.finish() } }
     func logs(_ request: LogRequest) -> AsyncStream<[LogLine]> { AsyncStream { $0.finish() } }
-    func json(of reference: ObjectReference) -> String? { nil }
+    func json(of reference: ObjectReference) -> String? {
+        guard case .service(let id) = reference, let service = store.service(id) else { return nil }
+        return #"{"Version": {"Index": \#(service.meta.version)}}"#
+    }
     func setClock(_ clock: ClockState) throws(EngineError) {}
     func close() {}
 

@@ -48,9 +48,17 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
             if dryRun.isSet {
                 return try await work.previewCanaries(of: name, .promote(isFull: full))
             }
-            var watch = try await work.watch(
-                try await work.changeCanaries(of: name, .promote(isFull: full))
-            )
+            let services = try await work.changeCanaries(of: name, .promote(isFull: full))
+            var watch = try await work.watch(services)
+            let store = await session.snapshot().store
+            // A global service gets its new release only at the last step.
+            for service in services
+            where service.spec.canary != nil && service.spec.mode.replicas != nil
+                && store.service(service.id)?.userSpec.task.container
+                    != service.userSpec.task.container
+            {
+                throw Failure("\(service.name): another client has aborted or replaced the canary")
+            }
             watch.stopsAtCanaryStep = !full
             return try await output.finish(watch, waits: true, wait)
         }
@@ -163,7 +171,7 @@ extension ServiceWork {
             }
             let admission = Admission(snapshot, accepting: accepted)
             let commands = try change.commands.map { try admission.admit($0).command }
-            pending = try await conflicts(sending: commands).compactMap {
+            pending = try await conflicts(sending: commands, for: kind).compactMap {
                 snapshot.store.service($0)
             }
             // The wait completes a promotion that any of the services has accepted.
@@ -184,11 +192,15 @@ extension ServiceWork {
     }
 
     /// Sends the commands, and returns the services whose version had changed.
-    private func conflicts(sending commands: [ClusterCommand]) async throws -> [ServiceID] {
+    private func conflicts(sending commands: [ClusterCommand], for kind: CanaryChange.Kind)
+        async throws
+        -> [ServiceID]
+    {
         var conflicts: [ServiceID] = []
         for command in commands {
             do throws(EngineError) {
                 _ = try await session.performRecorded(command)
+                if case .abort = kind { noteSent(command) }
             } catch {
                 // Another skep has removed the service.
                 if case .removeService = command, error.status == 404 { continue }

@@ -23,8 +23,8 @@ final class ServiceWork: Sendable {
     let progress: ProgressLine
     let accepted: [RiskAcceptance]
     private let options: RequestOptions
-    /// Forecasts delay the changes of one command by at most a second in total.
-    private let forecastDeadline = ContinuousClock.now + .seconds(1)
+    /// Forecasts delay the changes of one command by at most a second, from the first forecast on.
+    private let forecastDeadline = Mutex<ContinuousClock.Instant?>(nil)
     /// The specs that were sent, which the wait must find.
     private let sent = Mutex<[ServiceID: ServiceSpec]>([:])
 
@@ -88,6 +88,12 @@ final class ServiceWork: Sendable {
                 }
             }
         }
+    }
+
+    /// Makes ``watch(_:replicas:)`` report another client's later change as superseding this one.
+    func noteSent(_ command: ClusterCommand) {
+        guard let service = command.service else { return }
+        sent.withLock { $0[service] = command.spec }
     }
 
     /// Checks several changes, so that none is sent if another would be rejected.
@@ -194,8 +200,13 @@ final class ServiceWork: Sendable {
     }
 
     private func forecast(_ command: ClusterCommand) async -> Forecast? {
-        guard ContinuousClock.now < forecastDeadline else { return nil }
-        return await lastReport(until: forecastDeadline) { [session] report in
+        let deadline = forecastDeadline.withLock { deadline in
+            let time = deadline ?? .now + .seconds(1)
+            deadline = time
+            return time
+        }
+        guard .now < deadline else { return nil }
+        return await lastReport(until: deadline) { [session] report in
             if let forecast = try? await session.forecast(ForecastRequest([command])) {
                 report(forecast)
             }

@@ -46,9 +46,9 @@ extension EngineSession {
         let store = mirror.store
         return switch list {
         case .services: store.service(named: name).map { "\($0.id)" }
-        case .networks: store.networks.first { $0.name == name }.map { "\($0.id)" }
-        case .secrets: store.secrets.first { $0.spec.name == name }.map { "\($0.id)" }
-        case .configs: store.configs.first { $0.spec.name == name }.map { "\($0.id)" }
+        case .networks: store.network(named: name).map { "\($0.id)" }
+        case .secrets: store.secret(named: name).map { "\($0.id)" }
+        case .configs: store.config(named: name).map { "\($0.id)" }
         default: nil
         }
     }

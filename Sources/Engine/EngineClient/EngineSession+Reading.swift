@@ -52,12 +52,11 @@ extension EngineSession {
                     isVerified: batch != nil
                 )
                 guard generation == self.generation else { return }
-                record(
-                    difference,
-                    of: read,
-                    at: start,
-                    took: batch == nil ? .now - start : response.took
-                )
+                let took = batch == nil ? .now - start : response.took
+                record(difference, of: read, at: start, took: took)
+                if hasLoaded {
+                    schedule.rest(after: read, bytes: bytes.count, took: took, at: .now)
+                }
                 differs = differs || difference.isThere
             } catch {
                 guard generation == self.generation, !isClosed else { return }

@@ -27,6 +27,8 @@ struct ReadSchedule: Sendable {
     ///
     /// Beyond that, all tasks are listed.
     static let mostNamed = 50
+    /// In bytes, which is about 200 services.
+    static let largeList = 256 * 1_024
 
     private var marked = Set(EngineList.allCases)
     /// When each list last changed, because a read that began earlier may not show the change.
@@ -171,6 +173,16 @@ struct ReadSchedule: Sendable {
 
     /// Records the services that replace tasks quickly, with their task counts.
     mutating func watch(quick services: [ServiceID: Int]) { quick.services = services }
+
+    /// Pauses after a large list that has already changed again.
+    ///
+    /// Each write of a large deployment would otherwise make the engine send the whole list again.
+    mutating func rest(after read: EngineRead, bytes: Int, took: Duration, at now: Instant) {
+        guard bytes > Self.largeList, case .list(let kind) = read, marked.contains(kind) else {
+            return
+        }
+        pauseUntil = min(max(pauseUntil ?? now, now) + took * 5, now + Self.longestPause)
+    }
 
     /// Backs off after a failed read, up to five seconds.
     mutating func failed(at now: Instant) {

@@ -15,6 +15,8 @@ final class RunningStep {
     var before: (image: String, history: [String])?
     var hasReachedGoals = false
     var wasSuspended = false
+    /// Whether it may continue an operation for which the user has accepted data loss.
+    var inheritsRisks = false
     /// Whether another skep process ran at the same time.
     var hasRaced = false
 

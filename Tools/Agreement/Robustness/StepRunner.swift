@@ -30,9 +30,10 @@ final class StepRunner {
 
     /// How long a command may run before the test interrupts it, as a user would.
     ///
-    /// After an overlap, a command can wait forever for a good reason.
+    /// After an overlap, a command can wait forever for a good reason. On a real swarm, the limit
+    /// must exceed the time of ``RoundSetting/startSlowUpdate()``.
     private var timeLimit: Duration {
-        .seconds(judge.conditions.isUndisturbed ? 240 : isReal ? 90 : 20)
+        .seconds(judge.conditions.isUndisturbed ? 240 : isReal ? 180 : 20)
     }
 
     func killProcesses() {

@@ -4,7 +4,7 @@ package import SwarmStore
 
 /// The objects and settings of a swarm, which refer to each other by name.
 ///
-/// The format is described in `docs/backup.md`.
+/// The format is described in `docs/dev/stored-forms.md`.
 package struct SwarmBackup: Codable, Sendable {
     package struct Invalid: Error, Sendable, CustomStringConvertible {
         package let description: String

@@ -71,6 +71,7 @@ struct DataModel {
 
     private func isExcused(_ running: RunningStep) -> Bool {
         running.step.subcommand == nil || running.step.has(.acceptsDataLoss)
+            || running.inheritsRisks
             || !isPinned && running.hasWarned(about: database)
     }
 }

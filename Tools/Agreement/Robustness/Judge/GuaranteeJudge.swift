@@ -23,6 +23,7 @@ final class GuaranteeJudge {
         /// Whether only the first action and its preparation have run.
         var isUndisturbed = true
         var hasFault = false
+        var hasDrainAcceptedLoss = false
         var updatedByDocker: Set<ShopService> = []
         var hasCrashingRelease = false
         var lostNode: String?
@@ -57,6 +58,11 @@ final class GuaranteeJudge {
     /// Call this before a step starts, and again before it continues after a suspension.
     func begin(_ running: RunningStep, alongside others: [RunningStep]) {
         let step = running.step
+        // A drain that joins an unfinished one keeps the risks that were accepted for it.
+        running.inheritsRisks = step.subcommand == "drain" && conditions.hasDrainAcceptedLoss
+        if step.subcommand == "drain", step.has(.acceptsDataLoss) {
+            conditions.hasDrainAcceptedLoss = true
+        }
         active = others + [running]
         for fact in step.mayChange.union(step.goals.keys) { results[fact] = nil }
         let release = ClusterFact.release(conditions.subject)
@@ -140,6 +146,14 @@ final class GuaranteeJudge {
             let missed = step.goals.filter { !cluster.hasReached($0, $1) }.map { "\($0) = \($1)" }
             let detail =
                 "it exited with 0 before it reached \(missed.sorted().joined(separator: ", "))"
+            throw GuaranteeViolation(.falseSuccess, by: step, detail)
+        }
+        let model = releases.first { $0.service == conditions.subject }
+        if code == 0, step.subcommand == "rollout promote",
+            let promoted = running.before?.image.imageTag,
+            model?.abandoned.contains(promoted) == true
+        {
+            let detail = "it exited with 0, although release \(promoted) was aborted or replaced"
             throw GuaranteeViolation(.falseSuccess, by: step, detail)
         }
         // `plan` exits with 2 if it expects changes, and the other dry runs with 0 or 2.

@@ -8,7 +8,11 @@ struct ReleaseModel {
     private var good: [String] = []
     /// The releases that failed, were never promoted or were rolled back.
     private var bad: Set<String> = ["crash"]
+    /// The releases that were replaced while they were canaries.
+    private(set) var abandoned: Set<String> = []
     private var current = ""
+    /// The step that sent the current release.
+    private var sender: RunningStep?
     /// The step that started the current release, while that release is a canary.
     private var canary: RunningStep?
     /// Whether the canary has a gate that it cannot pass.
@@ -62,14 +66,18 @@ struct ReleaseModel {
     }
 
     private mutating func change(to release: String, during steps: [RunningStep]) {
-        if canary != nil { bad.insert(current) }
+        if canary != nil {
+            bad.insert(current)
+            abandoned.insert(current)
+        }
+        abandoned.remove(release)
         let senders = steps.filter { $0.step.file?[service.variable] == release }
         let isRequested = !senders.isEmpty || steps.contains { $0.step.subcommand == nil }
         if isRequested, release != "crash" { bad.remove(release) }
         // If a plain deployment sent the same release, there may never have been a canary.
         canary = senders.allSatisfy { $0.step.has(.startsCanary) } ? senders.first : nil
         isGated = canary?.step.has(.isGated) == true
-        current = release
+        (current, sender) = (release, senders.first)
         // Returning to an earlier release leaves the later ones in doubt, even if it does not finish.
         if let index = good.firstIndex(where: { $0.imageTag == release }) {
             good.removeSubrange((index + 1)...)
@@ -77,7 +85,10 @@ struct ReleaseModel {
     }
 
     /// Records the current release as good if it runs everywhere.
+    ///
+    /// A wave of an unfinished deployment stays in doubt, because an abort undoes all of its waves.
     mutating func recordIdle(_ cluster: ObservedCluster) {
+        if let sender, sender.step.command.contains("--ordered"), sender.exitCode != 0 { return }
         guard let observed = cluster[service], cluster.isConverged(service),
             observed.hasFinishedUpdating, !isBad(current),
             current != "errors", good.last != observed.image
