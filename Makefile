@@ -61,6 +61,7 @@ deps: ## install missing system packages with apt
 	[ -e /usr/include/sqlite3.h ] || missing="$$missing libsqlite3-dev"; \
 	[ -e /usr/include/yaml.h ] || missing="$$missing libyaml-dev"; \
 	[ -e /usr/include/zlib.h ] || missing="$$missing zlib1g-dev"; \
+	[ -e /usr/include/zstd.h ] || missing="$$missing libzstd-dev"; \
 	[ -e /usr/include/toml++/toml.h ] || missing="$$missing libtomlplusplus-dev"; \
 	[ -e /usr/include/openssl/evp.h ] || missing="$$missing libssl-dev"; \
 	has() { if [ $$1 = docker-py ]; then python3 -c 'import docker'; else PATH=$$PATH:/usr/sbin command -v $$1; fi; }; \

@@ -66,6 +66,8 @@ let linking: [LinkerSetting] =
         .unsafeFlags(["-static-executable", "-use-ld=lld"]),
         .unsafeFlags(["-Xlinker", "--wrap=__register_frame_info"]),
         .unsafeFlags(["-Xlinker", "--wrap=__deregister_frame_info"]),
+        // The static OpenSSL of newer Debian releases needs it.
+        .linkedLibrary("zstd"),
     ]
 
 // A layer may depend only on the layers before it. Console and Training depend on each other.

@@ -300,7 +300,7 @@ struct SuggestedFixTests {
             $0.check == "traefik-bypasses-vip"
         }
         #expect(
-            finding?.subjects.first?.command.text?.contains("traefik.\(prefix).lbswarm") == true
+            finding?.subjects.first?.command.text.contains("traefik.\(prefix).lbswarm") == true
         )
     }
 

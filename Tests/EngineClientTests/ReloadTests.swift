@@ -30,7 +30,7 @@ struct ReloadTests {
         #expect(schedule.due(at: later) == [.list(.services), .tasksOf([id])])
     }
 
-    @Test(arguments: [(1_000, true, 0), (1_000_000, false, 0), (1_000_000, true, 500)])
+    @Test(arguments: [(1_000, true, 0), (1_000_000, false, 0), (1_000_000, true, 1_000)])
     func `only a large list that keeps changing is read less often`(
         bytes: Int,
         hasChanged: Bool,

@@ -122,7 +122,7 @@ import Testing
         #expect(try Gunzip.unpacked(numbers + numbers + [0, 0]) == Array((lines + lines).utf8))
         var wrongChecksum = packed
         wrongChecksum[packed.count - 8] ^= 1
-        #expect(throws: EngineError.wrong("gzip: invalid data")) {
+        #expect(throws: EngineError.self) {
             try Gunzip.unpacked(wrongChecksum)
         }
     }

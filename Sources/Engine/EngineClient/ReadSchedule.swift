@@ -181,7 +181,7 @@ struct ReadSchedule: Sendable {
         guard bytes > Self.largeList, case .list(let kind) = read, marked.contains(kind) else {
             return
         }
-        pauseUntil = min(max(pauseUntil ?? now, now) + took * 5, now + Self.longestPause)
+        pauseUntil = min(max(pauseUntil ?? now, now) + took * 10, now + Self.longestPause)
     }
 
     /// Backs off after a failed read, up to five seconds.
