@@ -7,12 +7,13 @@ extension LabTests {
     /// Starts Traefik in the lab's network, and returns the servers of the route `site`.
     private func traefikServers() throws -> [String] {
         let script = """
-            traefik --api.insecure --global.checkNewVersion=false --providers.swarm.endpoint="$0" \\
+            "$1" --api.insecure --global.checkNewVersion=false --providers.swarm.endpoint="$0" \\
                 --providers.swarm.exposedByDefault=false >/dev/null 2>&1 &
             trap 'kill $!' EXIT
             until curl -sf 127.0.0.1:8080/api/http/services/site@swarm; do sleep 0.2; done
             """
-        let json = try lab.script("run", "timeout", "60", "sh", "-c", script, lab.socket("m1"))
+        let (socket, traefik) = (lab.socket("m1"), try #require(Installed.path(of: "traefik")))
+        let json = try lab.script("run", "timeout", "60", "sh", "-c", script, socket, traefik)
         return json.matches(of: #/"url":"http://([\d.]+):80"/#).map { String($0.1) }
     }
 
