@@ -65,8 +65,10 @@ extension TerminalSession {
     }
 
     /// Quits from the prompt and waits for a clean exit.
-    package func leave() throws {
-        try type(":q<enter>")
+    ///
+    /// With `isForced`, the console does not ask about operations in progress.
+    package func leave(isForced: Bool = false) throws {
+        try type(isForced ? ":q!<enter>" : ":q<enter>")
         let ending = try waitForEnd()
         guard ending == .exited(0) else {
             throw TerminalError.neverSeen(
