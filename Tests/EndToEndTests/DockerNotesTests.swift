@@ -245,7 +245,8 @@ extension EndToEndTests {
                 // Without a leader, the next commands would time out waiting for one.
                 if line.contains("swarm leave") { try skep.see("2 reachable", "leader node") }
             }
-            try skep.leave()
+            // The console may still be rolling back the failed update.
+            try skep.leave(isForced: true)
         }
 
         /// Confirms a plan, and plans again if Swarm rolled back a service in the meantime.
