@@ -63,6 +63,35 @@ struct CanaryTests {
         #expect(throws: CanaryPlan.Invalid.self) { try CanaryPlan(steps: steps) }
     }
 
+    /// Returns the commands that a state causes a minute from now.
+    private func commands(for store: Store, isReadAgain: Bool) -> [ClusterCommand] {
+        var snapshot = cluster.snapshot
+        (snapshot.store, snapshot.now) = (store, cluster.now + .seconds(60))
+        snapshot.readAt = isReadAgain ? snapshot.now : cluster.now
+        var supervisor = RolloutSupervisor()
+        for service in store.services { supervisor.add(service) }
+        return supervisor.step(snapshot)
+    }
+
+    @Test mutating func `a batch is repeated only after a later read has found no new task`() throws
+    {
+        try cluster.create(replicas: 4)
+        var withOldTasks = cluster.store
+        try start(["web": "plain:2.0"], CanaryPlan(steps: "1"))
+        withOldTasks.mirror(services: Array(cluster.store.services))
+        #expect(commands(for: withOldTasks, isReadAgain: false).isEmpty)
+        #expect(commands(for: withOldTasks, isReadAgain: true).count == 1)
+    }
+
+    @Test mutating func `the time since the last read does not count as bake time`() throws {
+        try cluster.create(replicas: 4)
+        try start(["web": "plain:2.0"], CanaryPlan(steps: "1,100%", bake: .seconds(50)))
+        try supervise(20)
+        #expect(newTasks == 1)
+        #expect(commands(for: cluster.store, isReadAgain: false).isEmpty)
+        #expect(commands(for: cluster.store, isReadAgain: true).count == 1)
+    }
+
     @Test mutating func `a large step keeps the parallelism, and an election then adds one task`()
         throws
     {

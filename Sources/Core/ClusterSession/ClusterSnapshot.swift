@@ -7,6 +7,10 @@ package struct ClusterSnapshot: Sendable {
     package var store: Store
     /// The cluster's time when the snapshot was taken.
     package var now: Moment
+    /// When the services and tasks were read from an engine, or `nil` for an embedded cluster.
+    ///
+    /// That can be long before ``now`` on a large swarm, or after the process was suspended.
+    package var readAt: Moment?
     /// The wall-clock time of ``Moment/zero``.
     package var epoch: WallTime
     package var source: ClusterSource

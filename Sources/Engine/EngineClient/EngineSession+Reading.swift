@@ -53,6 +53,7 @@ extension EngineSession {
                 )
                 guard generation == self.generation else { return }
                 let took = batch == nil ? .now - start : response.took
+                readTimes.record(read, at: response.engineTime, changed: difference.services)
                 record(difference, of: read, at: start, took: took)
                 if hasLoaded {
                     schedule.rest(after: read, bytes: bytes.count, took: took, at: .now)
@@ -80,6 +81,10 @@ extension EngineSession {
         if differs {
             schedule.settle(restless: mirror.restless, orphans: mirror.orphans)
             schedule.watch(quick: mirror.quick)
+        }
+        readTimes.keep(schedule.polled)
+        // A canary advances only when a later read has found no change.
+        if differs || listsNodes || reads.contains(where: \.isAboutTasks) {
             publisher.publish(current)
         }
     }
@@ -144,15 +149,16 @@ extension EngineSession {
 
     private struct Response: Sendable {
         let start: ContinuousClock.Instant
+        let engineTime: Moment
         let took: Duration
         var result: Result<[UInt8], EngineError>
     }
 
     private func response(to read: EngineRead) async -> Response {
-        let start = ContinuousClock.now
+        let (start, time) = (ContinuousClock.now, now)
         let result: Result<[UInt8], EngineError>
         do { result = .success(try await ask(read)) } catch { result = .failure(error) }
-        return Response(start: start, took: .now - start, result: result)
+        return Response(start: start, engineTime: time, took: .now - start, result: result)
     }
 
     /// Sends the requests together and then verifies the swarm once, or returns `nil` on a fast link.

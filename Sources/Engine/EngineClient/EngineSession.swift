@@ -22,6 +22,7 @@ package actor EngineSession: ClusterSession {
     var generation = 0
     var mirror = EngineMirror()
     var schedule: ReadSchedule
+    var readTimes = ReadTimes()
     var publisher = SnapshotFeed()
     var clock = EngineClock(showing: EngineSession.wallNow, at: .now)
     /// The time of the last response, by the local clock.
@@ -119,16 +120,18 @@ package actor EngineSession: ClusterSession {
         throw EngineError(status: 501, message: "the clock of a live cluster cannot be changed")
     }
 
+    var now: Moment { .zero + (clock.time(at: .now) - EngineMirror.epoch) }
+
     var current: ClusterSnapshot {
-        let now = clock.time(at: .now)
         let name = connection.target.name
         var snapshot = ClusterSnapshot(
             store: mirror.store,
-            now: .zero + (now - EngineMirror.epoch),
+            now: now,
             epoch: EngineMirror.epoch,
             source: isSimulated ? .served(context: name) : .live(context: name),
             managers: ManagersSummary(nodes: mirror.store.nodes)
         )
+        snapshot.readAt = readTimes.oldest
         snapshot.forecasts = .estimate
         snapshot.hasRealReplicas = hasRealReplicas
         snapshot.unreadable = mirror.unreadable

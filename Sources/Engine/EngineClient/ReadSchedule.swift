@@ -84,10 +84,10 @@ struct ReadSchedule: Sendable {
 
     private var isConverging: Bool { !restless.isEmpty || !warm.isEmpty || !orphans.isEmpty }
 
-    private var hasTooMany: Bool {
-        max(restless.union(touched).union(warm.keys).count, orphans.count, shaken.count)
-            > Self.mostNamed
-    }
+    /// The services whose tasks are polled, or must be read once more.
+    var polled: Set<ServiceID> { restless.union(touched).union(warm.keys) }
+
+    private var hasTooMany: Bool { max(polled.count, orphans.count, shaken.count) > Self.mostNamed }
 
     /// Returns the reads that are due, with services before their tasks.
     mutating func due(at now: Instant) -> [EngineRead] {
@@ -107,8 +107,7 @@ struct ReadSchedule: Sendable {
 
     private mutating func tasksDue(at now: Instant) -> [EngineRead] {
         guard !marked.contains(.tasks), !hasTooMany else { return [] }
-        let named = restless.union(touched).union(warm.keys).count
-        touched.formUnion(quick.due(at: now, atMost: Self.mostNamed - named))
+        touched.formUnion(quick.due(at: now, atMost: Self.mostNamed - polled.count))
         var services = touched
         var gone: Set<TaskID> = []
         if tasksDue <= now {

@@ -56,7 +56,8 @@ package struct RolloutSupervisor: ClusterOperation {
         nextCheck = now + Self.interval
         let marked = services.sorted().compactMap { store.service($0) }
             .filter(\.isSupervised)
-        canaries.check(marked, in: store, now: now)
+        // Time since the last read proves neither that a batch was lost nor that no task has failed.
+        canaries.check(marked, in: store, now: min(now, snapshot.readAt ?? now))
         services = Set(
             marked.map(\.id) + canaries.canaries.flatMap { $0.members.map(\.service.id) }
         )
