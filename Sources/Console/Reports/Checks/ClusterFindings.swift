@@ -230,7 +230,9 @@ extension ClusterFindings {
         switch diagnosis.update {
         case nil, .updating: return
         case .pausedByOperator: (message, reason) = ("update is PAUSED", fix.english)
-        case .canary: (message, reason) = (diagnosis.canaryText ?? "", fix.english)
+        case .canary:
+            let canary = Canary(of: diagnosis.service, in: diagnosis.store, now: diagnosis.now)
+            (message, reason) = (diagnosis.canaryText(of: canary) ?? "", fix.english)
         case .stalled:
             message = "\(word: isRollback ? "rollback" : "update") is stalled"
             reason = diagnosis.stallText ?? ""

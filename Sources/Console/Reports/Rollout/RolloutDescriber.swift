@@ -11,12 +11,12 @@ package struct RolloutDescriber: RolloutDescribing {
         diagnosis.updateCause
     }
 
-    package func obstacle(of diagnosis: ServiceDiagnosis) -> String? {
+    package func obstacle(of diagnosis: ServiceDiagnosis, in canary: Canary?) -> String? {
         if diagnosis.update == .pausedByOperator { return "the update is paused" }
         if let stall = diagnosis.stallText { return stall }
         let reasons = diagnosis.reasons.filter { !$0.isProgress && $0 != .notRestarted(.complete) }
         return reasons.isEmpty
-            ? diagnosis.canaryText?.english : diagnosis.text(of: reasons).withoutKeys
+            ? diagnosis.canaryText(of: canary)?.english : diagnosis.text(of: reasons).withoutKeys
     }
 
     package func message(_ failure: ServiceDiagnosis.Failure, of diagnosis: ServiceDiagnosis)

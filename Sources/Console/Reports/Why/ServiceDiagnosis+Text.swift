@@ -108,8 +108,8 @@ extension ServiceDiagnosis {
     }
 
     /// The step of the service's canary and its true share, or `nil` if there is no canary.
-    var canaryText: LocalizedText? {
-        guard let canary = Canary(of: service, in: store, now: now),
+    func canaryText(of canary: Canary?) -> LocalizedText? {
+        guard let canary,
             let member = canary.members.first(where: { $0.service.id == service.id })
         else { return nil }
         return "canary \(canary.statusText(countsDown: false)); \(canary.shareText(of: member))"

@@ -8,7 +8,7 @@ package protocol RolloutDescribing: Sendable {
     /// Why an update was paused or rolled back, such as the failed task's name and error.
     func cause(ofFailedUpdate diagnosis: ServiceDiagnosis) -> String
     /// Why a service has not converged yet, or `nil` if it is making normal progress.
-    func obstacle(of diagnosis: ServiceDiagnosis) -> String?
+    func obstacle(of diagnosis: ServiceDiagnosis, in canary: Canary?) -> String?
     /// Why a service cannot converge.
     func message(_ failure: ServiceDiagnosis.Failure, of diagnosis: ServiceDiagnosis) -> String
 }

@@ -92,7 +92,15 @@ package struct RolloutWatch: Sendable {
     ///
     /// - Returns: The changes since the previous snapshot.
     package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
-        services.indices.flatMap { services[$0].look(at: snapshot) }
+        // A canary reads all of its services, so they share one.
+        let current = services.compactMap { snapshot.store.service($0.id) }
+        var canaries: [ServiceID: Canary] = [:]
+        for canary in Canary.all(of: current, in: snapshot.store, now: snapshot.now) {
+            for member in canary.members { canaries[member.service.id] = canary }
+        }
+        return services.indices.flatMap {
+            services[$0].look(at: snapshot, canary: canaries[services[$0].id])
+        }
     }
 
     /// The result, or `nil` while the rollout is in progress.

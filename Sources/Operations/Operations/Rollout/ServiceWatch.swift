@@ -153,10 +153,12 @@ package struct ServiceWatch: Sendable {
     package var hasFailed: Bool { if case .failed = state { true } else { false } }
     var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
 
-    /// Processes a new snapshot.
+    /// Processes a new snapshot, in which the service may be part of a canary.
     ///
     /// - Returns: The changes since the previous snapshot.
-    package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
+    package mutating func look(at snapshot: ClusterSnapshot, canary: Canary? = nil)
+        -> [RolloutEvent]
+    {
         if state.isOver { return [] }
         var events: [RolloutEvent] = []
         let before = state
@@ -178,7 +180,7 @@ package struct ServiceWatch: Sendable {
             // Do not report events that happened before the wait began.
             if isFirst, occasion != .change { events = [] }
             (up, desired) = (slots.up + slots.complete, slots.desired)
-            state = state(diagnosis, slots, in: snapshot)
+            state = state(diagnosis, slots, canary, in: snapshot)
         } else {
             state = end(.superseded("its removal"))
         }
@@ -268,6 +270,7 @@ extension ServiceWatch {
     private mutating func state(
         _ diagnosis: ServiceDiagnosis,
         _ slots: ServiceSlots,
+        _ canary: Canary?,
         in snapshot: ClusterSnapshot
     ) -> State {
         let service = diagnosis.service
@@ -300,7 +303,8 @@ extension ServiceWatch {
         case .failed(let failure): return .failed(text?.message(failure, of: diagnosis) ?? "")
         case .pending:
             filledSince = nil
-            return .turning(up: up, desired: desired, obstacle: text?.obstacle(of: diagnosis))
+            let obstacle = text?.obstacle(of: diagnosis, in: canary)
+            return .turning(up: up, desired: desired, obstacle: obstacle)
         case .converged: break
         }
         // The diagnosis cannot know about an update that Swarm has not started yet.
