@@ -41,6 +41,18 @@ struct StackUndoTests {
         #expect(tags == ["1", "1"])
     }
 
+    @Test mutating func `does not return to an undone release whose history was lost`() throws {
+        try deploy(web: "1")
+        try deploy(web: "2")
+        try undoService()
+        let service = try cluster.service("s_web")
+        try cluster.docker(.removeService(service.id))
+        try cluster.docker(.createService(service.spec))
+        cluster.run(.seconds(60))
+        try cluster.undoStack()
+        #expect(tags == ["1", "1"])
+    }
+
     @Test mutating func `undoes the releases of another client one by one`() throws {
         try deploy(web: "1")
         try deploy(web: "2")

@@ -48,8 +48,15 @@ package struct StackHistory: Sendable {
         records.map { record in
             guard record.outcome == .unknown else { return record }
             var record = record
+            let before = record.number == records.last?.number ? records.dropLast().last : nil
+            let earlier = before?.specsByName ?? [:]
             let outcomes = (record.services ?? []).filter(releases.exists).map {
-                releases.release(of: $0, in: record)?.outcome ?? .unknown
+                spec -> ReleaseOutcome in
+                if let release = releases.release(of: spec, in: record) { return release.outcome }
+                // A service that was created again has lost its history. If it has the release from
+                // before the deployment, then someone has undone that deployment.
+                guard let before, let old = earlier[spec.name] else { return .unknown }
+                return releases.isCurrent(old, of: before) ? .incomplete : .unknown
             }
             let worstFirst: [ReleaseOutcome] = [.failed, .incomplete, .inProgress, .succeeded]
             record.outcome = worstFirst.first(where: outcomes.contains) ?? .unknown

@@ -31,18 +31,20 @@ struct StackReleases {
             )
     }
 
+    /// Whether a service has the release that it had in a deployment.
+    func isCurrent(_ spec: ServiceSpec, of record: StackRecord) -> Bool {
+        guard let (service, history) = services[spec.name] else { return false }
+        return spec.adapted(to: service, networks: record.networks, in: store)
+            .isSameRelease(as: history.current.spec)
+    }
+
     /// Whether a service that was added or given another release since the deployment could be undone.
     func hasChanged(since record: StackRecord, to specs: [ServiceSpec]) -> Bool {
         let recorded = record.specsByName
         return services.keys.contains { recorded[$0] == nil }
             || specs.contains { spec in
-                guard let (service, history) = services[spec.name], let old = recorded[spec.name]
-                else { return false }
-                return [old, spec].allSatisfy {
-                    !$0.adapted(to: service, networks: record.networks, in: store).isSameRelease(
-                        as: history.current.spec
-                    )
-                }
+                guard exists(spec), let old = recorded[spec.name] else { return false }
+                return !isCurrent(old, of: record) && !isCurrent(spec, of: record)
             }
     }
 
