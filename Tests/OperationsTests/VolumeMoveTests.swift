@@ -234,9 +234,42 @@ struct VolumeMoveTests {
         var move = try stopped()
         #expect(move.plan?.replaced == [])
         try complete(&move)
-        #expect(
-            try VolumeMovePlan(volume: "data", to: source, in: cluster.store).replaced == ["data"]
+        let back = try VolumeMovePlan(volume: "data", to: source, in: cluster.store)
+        #expect(back.replaced == ["data"] && back.otherCopiesWarning == nil)
+    }
+
+    @Test mutating func `a move changes nothing if the task has left the source since the plan`()
+        throws
+    {
+        var move = try newMove()
+        try cluster.docker(
+            try cluster.node(source.displayName).updating { $0.availability = .drain }
         )
+        cluster.run(.seconds(30))
+        let (spec, host) = (try cluster.service("db").spec, try cluster.home(of: "db"))
+        try complete(&move)
+        #expect(move.failure == "db has left \(source.displayName) for \(host.displayName)")
+        #expect(try cluster.service("db").spec == spec && record == nil)
+    }
+
+    @Test mutating func `a move names the node on which an update has left the data`() throws {
+        let target = target
+        #expect(try newMove().plan?.otherCopiesWarning == nil)
+        try cluster.docker(
+            try cluster.update("db") { $0.task.placement.constraints = ["node.id == \(target.id)"] }
+        )
+        cluster.run(.seconds(30))
+        let store = cluster.store
+        let warning =
+            "Earlier tasks of db used volume data on \(source.displayName). "
+            + "The copy on \(target.displayName) does not have their data."
+        let third = try #require(store.nodes.first { ![source.id, target.id].contains($0.id) })
+        let plan = try VolumeMovePlan(volume: "data", to: third, in: store)
+        #expect(plan.otherCopiesWarning == warning)
+        let error = #expect(throws: VolumeMovePlan.Rejection.self) {
+            try VolumeMovePlan(volume: "data", to: target, in: store)
+        }
+        #expect(error?.description == "db already runs on \(target.displayName). \(warning)")
     }
 
     @Test mutating func `a volume that two services mount is rejected`() throws {

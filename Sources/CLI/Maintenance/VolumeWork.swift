@@ -42,6 +42,7 @@ struct VolumeWork: Sendable {
         progress.note(
             "\(name): move \(plan.volumes.joined(separator: ", ")) (\(size)) from \(plan.source.displayName) to \(plan.target.displayName)"
         )
+        if let warning = plan.otherCopiesWarning { progress.warn(warning) }
         if !plan.replaced.isEmpty {
             progress.warn(
                 "The old copy of \(plan.replaced.joined(separator: ", ")) on \(plan.target.displayName) will be replaced."

@@ -215,6 +215,13 @@ package struct VolumeMove: ClusterOperation {
                 end("another client changed the service")
                 return nil
             }
+            // A drain or a crash changes no spec, and the source then lacks the newest writes.
+            let hosts = snapshot.store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
+                .compactMap { $0.nodeID.flatMap { snapshot.store.node($0) } }
+            if let other = hosts.first(where: { $0.id != plan.source.id }) {
+                end("\(name) has left \(plan.source.displayName) for \(other.displayName)")
+                return nil
+            }
             var marker = ServiceMarker(.volume, node: plan.source.id)
             marker.destination = plan.target.id
             return pinned(service.userSpec, by: marker, isStopped: true)

@@ -1,4 +1,5 @@
 package import Basics
+import Localization
 import Scheduling
 package import SwarmModel
 package import SwarmStore
@@ -21,6 +22,8 @@ package struct VolumeMovePlan: Sendable {
 
     /// The volumes of which the target has an older copy, which the move replaces.
     package let replaced: [String]
+    /// Names the nodes on which earlier tasks have left a copy, which may be the one with the data.
+    package let otherCopiesWarning: String?
 
     /// Whether an interrupted move has already switched the service to the target.
     package var isSwitched: Bool { source.id == target.id }
@@ -108,8 +111,15 @@ package struct VolumeMovePlan: Sendable {
             )
         }
         let source = try Self.source(of: service, from: from, in: store)
+        otherCopiesWarning = Self.warning(
+            aboutCopiesOf: volume,
+            service,
+            besides: source,
+            in: store
+        )
         guard source.id != target.id || marker != nil else {
-            throw Rejection("\(name) already runs on \(target.displayName)")
+            let warning = otherCopiesWarning.map { ". \($0)" } ?? ""
+            throw Rejection("\(name) already runs on \(target.displayName)\(warning)")
         }
         guard source.status.state == .ready else {
             throw Rejection(
@@ -150,6 +160,24 @@ package struct VolumeMovePlan: Sendable {
                 && record?.stale.contains { $0.id == target.id } == true
         }
         if !isSwitched { try checkScheduling(in: store) }
+    }
+
+    /// An update can start a service on another node, where it gets an empty volume of the same name.
+    private static func warning(
+        aboutCopiesOf volume: String,
+        _ service: Service,
+        besides source: Node,
+        in store: Store
+    ) -> String? {
+        let record = VolumeRecord(of: volume, in: store)
+        if record?.isMoved == true, record?.home?.id == source.id { return nil }
+        let hosts = store.tasks(of: service.id).filter { task in
+            task.nodeID != source.id && task.status.container != nil && task.state != .rejected
+                && task.spec.value.container.mounts.contains { $0.source == volume }
+        }.compactMap { $0.nodeID.flatMap { store.node($0) }?.displayName }
+        guard !hosts.isEmpty else { return nil }
+        return "Earlier tasks of \(service.name) used volume \(volume) on "
+            + "\(Amount.list(hosts.uniqued().sorted())). The copy on \(source.displayName) does not have their data."
     }
 
     /// Applies all of the scheduler's filters, because the current constraints hide the others.
