@@ -50,9 +50,7 @@ package struct UpgradePlan: Sendable {
         )
         updated = file?["updated"]?.text ?? ""
         let current = Set(store.nodes.map { DockerVersion($0.description.engineVersion) })
-        let socketUsers = store.services.filter { service in
-            service.spec.task.container.mounts.contains { $0.source.hasSuffix("/docker.sock") }
-        }
+        let socketUsers = store.services.filter(\.spec.task.container.mountsDockerSocket)
         let all = (file?["problems"]?.items ?? []).compactMap { item -> Problem? in
             let (from, before) = (
                 item["from"]?.text.flatMap { DockerVersion($0) },

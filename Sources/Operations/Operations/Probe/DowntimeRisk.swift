@@ -26,8 +26,6 @@ package enum DowntimeRisk: Sendable {
 
     /// Whether the container is a data store, or a controller that would do its work twice.
     private static func mustRunAlone(_ container: ContainerSpec) -> Bool {
-        let name = ImageReference(container.image)?.repository.split(separator: "/").last
-        return name.map(dataStores.contains) == true
-            || container.mounts.contains { $0.source.hasSuffix("/docker.sock") }
+        container.programName.map(dataStores.contains) == true || container.mountsDockerSocket
     }
 }

@@ -29,9 +29,9 @@ package enum TraefikLabel: String, Sendable {
 
     /// Whether the service is a Traefik from before 3.2.2, which ignores `traefik.swarm` labels.
     package static func isOldProxy(_ spec: ServiceSpec) -> Bool {
-        guard let image = ImageReference(spec.task.container.image),
-            image.repository.split(separator: "/").last == "traefik",
-            let digits = image.tag?.prefixMatch(of: /v?([\d.]+)/)?.1
+        let container = spec.task.container
+        guard container.programName == "traefik",
+            let digits = ImageReference(container.image)?.tag?.prefixMatch(of: /v?([\d.]+)/)?.1
         else { return false }
         // A tag such as 3.2 follows the latest patch release.
         let version = digits.split(separator: ".").compactMap { Int($0) } + [.max, .max]
