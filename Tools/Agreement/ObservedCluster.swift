@@ -119,6 +119,7 @@ extension ObservedCluster {
         let name: String
         let version: Int
         let spec: JSONValue
+        let previousSpec: JSONValue
         let update: String?
         let updateStart: String?
         let iteration: Int?
@@ -126,6 +127,7 @@ extension ObservedCluster {
         init(_ json: JSONValue) {
             id = json[path: "ID"].text ?? ""
             spec = json[path: "Spec"]
+            previousSpec = json[path: "PreviousSpec"]
             name = spec[path: "Name"].text ?? ""
             version = json[path: "Version.Index"].int ?? 0
             update = json[path: "UpdateStatus.State"].text
@@ -157,6 +159,7 @@ extension ObservedCluster {
         let state: String
         let desired: String
         let lacksResources: Bool
+        let isPinned: Bool
         let spec: JSONValue
         let iteration: Int?
         let created: WallTime
@@ -172,6 +175,7 @@ extension ObservedCluster {
             desired = json[path: "DesiredState"].text ?? ""
             lacksResources =
                 json[path: "Status.Err"].text?.contains("insufficient resources") == true
+            isPinned = json[path: "Spec"].selectsNode
             spec = json[path: "Spec.ContainerSpec"]
             iteration = json[path: "JobIteration.Index"].int
             created = json[path: "CreatedAt"].time
@@ -195,6 +199,11 @@ extension JSONValue {
     /// The value at a path such as `Spec.Name`, or `null` if a key is missing.
     subscript(path path: String) -> JSONValue {
         path.split(separator: ".").reduce(self) { $0[String($1)] ?? .null }
+    }
+
+    /// Whether this task template has a constraint with `==`.
+    var selectsNode: Bool {
+        self[path: "Placement.Constraints"].elements.contains { $0.text?.contains("==") == true }
     }
 
     var int: Int? { integer.map { Int($0) } }

@@ -34,7 +34,7 @@ final class RoundPlayer {
         for step in round.first.prepare(&setting) { try runner.run(pinning(step)) }
         aim(keepingNode: true)
         let overlap = round.overlap
-        let step = pinning(round.first.step(&setting))
+        let step = pinning(round.first.step(&setting), races: overlap == .race)
         let canPause = overlap.pauses && step.subcommand != nil
         let first = try runner.start(
             step,
@@ -80,7 +80,7 @@ final class RoundPlayer {
             return nil
         }
         aim(keepingNode: round.first.operation != "move")
-        let step = pinning(action.step(&setting))
+        let step = pinning(action.step(&setting), races: first?.wasSuspended == false)
         if let pair = round.pair { pairs.insert(pair) }
         guard let first else { return try runner.run(step) }
         let second = try runner.start(step, alongside: first.wasSuspended ? nil : first)
@@ -163,7 +163,7 @@ final class RoundPlayer {
         if isMoved, let node = cluster.location(of: .cache) {
             setting.file["CACHE_NODES"] = "== \(node)"
         }
-        judge.setPinned(false, ShopService.databases)
+        judge.setPin(.absent, of: ShopService.databases)
     }
 
     /// Chooses the nodes for the next action.
@@ -189,10 +189,13 @@ final class RoundPlayer {
         }
     }
 
-    private func pinning(_ step: ShellStep) -> ShellStep {
+    private func pinning(_ step: ShellStep, races: Bool = false) -> ShellStep {
         if step.has(.pinsData) {
             let isMove = step.goals[.location(setting.subject)] != nil
-            judge.setPinned(true, isMove ? [setting.subject] : setting.residents)
+            judge.setPin(
+                isMove && races ? .requested : .present,
+                of: isMove ? [setting.subject] : setting.residents
+            )
         }
         return step
     }

@@ -1,5 +1,12 @@
 /// Knows where a database's newest data is, and checks that each new task has it (G1).
 struct DataModel {
+    /// Whether skep has moved the data, or pinned the service to it.
+    enum Pin {
+        case absent, present
+        /// A move races another command. It protects nothing if the other command writes first.
+        case requested
+    }
+
     let database: ShopService
     /// The node with the newest data.
     private(set) var home: String?
@@ -9,10 +16,9 @@ struct DataModel {
     ///
     /// There is no single newest copy after that, so the checks end.
     private(set) var isAbandoned = false
-    /// Whether skep has moved the data, or pinned the service to it.
-    var isPinned = false
-    /// The steps that were running when each task got its node.
-    private var causes: [String: [RunningStep]] = [:]
+    var pin = Pin.absent
+    /// The steps that were running when each task got its node, and whether the data had a pin.
+    private var causes: [String: (steps: [RunningStep], isPinned: Bool)] = [:]
     private var verified: Set<String> = []
 
     init(_ database: ShopService) { self.database = database }
@@ -32,9 +38,13 @@ struct DataModel {
     ) throws(GuaranteeViolation) {
         if lostNode != nil, lostNode == home { isAbandoned = true }
         guard !isAbandoned else { return }
+        let service = cluster[database]
+        // A pin can come and go between two observations.
+        if pin == .requested, service?.hasLostPin == true { pin = .present }
         for task in cluster.tasks(of: database) where task.node != nil && causes[task.id] == nil {
-            causes[task.id] = steps
+            causes[task.id] = (steps, pin == .present || pin == .requested && task.isPinned)
         }
+        if pin == .requested, service?.isPinned == true { pin = .present }
         let live = cluster.liveTasks(of: database).filter { cluster.node(of: $0)?.name != lostNode }
         for task in live where !verified.contains(task.id) {
             guard let node = cluster.node(of: task)?.name else { continue }
@@ -63,13 +73,15 @@ struct DataModel {
         _ detail: String,
         on task: ObservedCluster.Task
     ) throws(GuaranteeViolation) {
-        let steps = causes[task.id] ?? []
+        let (steps, isPinned) = causes[task.id] ?? ([], false)
         isAbandoned = true
-        guard !steps.isEmpty, !steps.contains(where: isExcused) else { return }
+        guard !steps.isEmpty, !steps.contains(where: { isExcused($0, isPinned: isPinned) }) else {
+            return
+        }
         throw GuaranteeViolation(check, during: steps, detail)
     }
 
-    private func isExcused(_ running: RunningStep) -> Bool {
+    private func isExcused(_ running: RunningStep, isPinned: Bool) -> Bool {
         running.step.subcommand == nil || running.step.has(.acceptsDataLoss)
             || running.inheritsRisks
             || !isPinned && running.hasWarned(about: database)

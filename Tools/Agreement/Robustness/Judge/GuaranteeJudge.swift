@@ -23,7 +23,8 @@ final class GuaranteeJudge {
         /// Whether only the first action and its preparation have run.
         var isUndisturbed = true
         var hasFault = false
-        var hasDrainAcceptedLoss = false
+        /// The goals of the drains for which the user has accepted data loss.
+        var acceptedDrains: [[ClusterFact: String]] = []
         var updatedByDocker: Set<ShopService> = []
         var hasCrashingRelease = false
         var lostNode: String?
@@ -59,9 +60,9 @@ final class GuaranteeJudge {
     func begin(_ running: RunningStep, alongside others: [RunningStep]) {
         let step = running.step
         // A drain that joins an unfinished one keeps the risks that were accepted for it.
-        running.inheritsRisks = step.subcommand == "drain" && conditions.hasDrainAcceptedLoss
-        if step.subcommand == "drain", step.has(.acceptsDataLoss) {
-            conditions.hasDrainAcceptedLoss = true
+        if step.subcommand == "drain" {
+            running.inheritsRisks = conditions.acceptedDrains.contains(step.goals)
+            if step.has(.acceptsDataLoss) { conditions.acceptedDrains.append(step.goals) }
         }
         active = others + [running]
         for fact in step.mayChange.union(step.goals.keys) { results[fact] = nil }
@@ -89,10 +90,11 @@ final class GuaranteeJudge {
             running.before ?? (cluster[conditions.subject]?.image ?? "", model?.history ?? [])
     }
 
-    /// Marks the data of the databases on a node as protected by skep, or no longer so.
-    func setPinned(_ isPinned: Bool, _ services: [ShopService]) {
+    /// Records whether skep protects the data of the databases among the services.
+    func setPin(_ pin: DataModel.Pin, of services: [ShopService]) {
         for index in databases.indices where services.contains(databases[index].database) {
-            databases[index].isPinned = isPinned
+            if pin == .requested, databases[index].pin == .present { continue }
+            databases[index].pin = pin
         }
     }
 
