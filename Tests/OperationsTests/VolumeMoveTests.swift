@@ -81,6 +81,26 @@ struct VolumeMoveTests {
         #expect(try other.home(of: "db").displayName == (isCopied ? target : source).displayName)
     }
 
+    @Test(arguments: [false, true])
+    mutating func `a Docker rollback does not take a started service back to the source`(
+        isAborted: Bool
+    ) throws {
+        var move = try stopped()
+        move.finish(.copyVolumes, .succeeded, now: cluster.now)
+        // skep is killed as soon as it has started the service.
+        while try cluster.service("db").spec.mode.replicas == 0 {
+            for command in move.step(cluster.snapshot) { try cluster.skep(command) }
+        }
+        cluster.run(.seconds(30))
+        let service = try cluster.service("db")
+        try cluster.docker(.rollbackService(service.id, version: service.meta.version))
+        cluster.run(.seconds(30))
+        let abort = VolumeMove(aborting: try cluster.service("db"), owner: .named("b"))
+        var next = isAborted ? abort : try newMove(owner: "b")
+        try cluster.follow(&next) { $0.isOver || !$0.effects.isEmpty }
+        #expect(next.effects == [] && next.home == target.id && record?.home?.id == target.id)
+    }
+
     @Test mutating func `an abort after a crash restores the spec on the source`() throws {
         let spec = try cluster.service("db").spec
         _ = try stopped()

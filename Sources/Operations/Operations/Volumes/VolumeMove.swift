@@ -252,16 +252,14 @@ package struct VolumeMove: ClusterOperation {
             phase = .copying
             copiedVersion = service.meta.version
         } else if phase == .switching {
-            // Swarm rejects this update if the service has changed since the copy began. The marker
-            // stays for one more update, so that `docker service rollback` keeps the target.
+            // Swarm rejects this update if the service has changed since the copy began. Later
+            // updates start it and remove the marker, so `docker service rollback` keeps the target.
             var marker = ServiceMarker(.volume, node: plan.target.id)
-            marker.owner = owner.id
-            marker.startedBy = owner
             marker.source = plan.source.id
             marker.sourceConstraints = service.userSpec.task.placement.constraints
             marker.switchedAfter = store.tasks(of: service.id).map(\.meta.version).max() ?? 0
             unusedAt = snapshot.now
-            return marker.applied(to: plan.moved(service.userSpec)) { _ in }
+            return pinned(plan.moved(service.userSpec), by: marker, isStopped: true)
         }
         return nil
     }
@@ -269,7 +267,13 @@ package struct VolumeMove: ClusterOperation {
     private func pinned(_ spec: ServiceSpec, by old: ServiceMarker, isStopped: Bool) -> ServiceSpec
     {
         var marker = ServiceMarker(.volume, node: old.node)
-        marker.constraints = old.node.map { ["node.id == \($0)"] } ?? []
+        // After the switch, the service's own constraint selects the target.
+        if old.sourceConstraints == nil, let node = old.node {
+            marker.constraints = ["node.id == \(node)"]
+        }
+        (marker.sourceConstraints, marker.switchedAfter) = (
+            old.sourceConstraints, old.switchedAfter
+        )
         marker.owner = owner.id
         marker.startedBy = owner
         marker.source = old.source
@@ -302,6 +306,9 @@ extension VolumeMove {
                 task.isLive && !task.isDesired
                     && task.nodeID.flatMap { store.node($0) }?.status.state == .ready
             }
+            var marker = marker
+            // A rollback to 0 replicas removes the tasks that would show writes on the target.
+            if service.previousSpec?.marker?.source != nil { marker.sourceConstraints = nil }
             return isStopping ? nil : pinned(service.userSpec, by: marker, isStopped: false)
         }
         removePartialCopyIfNeeded()
