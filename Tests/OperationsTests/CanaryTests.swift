@@ -92,6 +92,16 @@ struct CanaryTests {
         #expect(commands(for: cluster.store, isReadAgain: true).count == 1)
     }
 
+    @Test mutating func `the update that starts a canary also stores that it needs a probe`() throws
+    {
+        try cluster.create(replicas: 4)
+        var options = RolloutOptions()
+        (options.steps, options.bake, options.hasProbe) = ("1,100%", .seconds(5), true)
+        try start(["web": "plain:2.0"], try #require(try options.canaryPlan(labels: [:])))
+        try supervise(60)
+        #expect(newTasks == 1 && canary?.conditions == [.probe])
+    }
+
     @Test mutating func `a large step keeps the parallelism, and an election then adds one task`()
         throws
     {

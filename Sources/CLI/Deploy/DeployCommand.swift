@@ -87,6 +87,7 @@ struct DeployCommand: AsyncParsableCommand {
         (request.rollout.gates, request.rollout.isAtomic, request.rollout.isForced) = (
             gates.gates, atomic, force
         )
+        request.rollout.hasProbe = probe.maxErrors != nil
         let ready = request
         if isDryRun {
             let run = ScriptRun(

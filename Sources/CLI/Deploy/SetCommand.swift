@@ -110,6 +110,7 @@ struct SetImageCommand: AsyncParsableCommand {
         let store = await session.snapshot().store
         var rollout = canary.rollout
         rollout.gates = gates.gates
+        rollout.hasProbe = probe.maxErrors != nil
         var releases: [(service: Service, image: String, plan: CanaryPlan?)] = []
         for request in try requests() {
             let service = try ServiceSelection.one(request.name, in: store)

@@ -67,6 +67,7 @@ package struct Canary: Sendable {
         var conditions =
             Self.keeper(among: members).map { CanaryCondition.added(to: $0, in: store) } ?? []
         if plan.hasGates { conditions.insert(.gates) }
+        if plan.hasProbe == true { conditions.insert(.probe) }
         if plan.isManual { conditions.insert(.promotion) }
         self.conditions = isFull ? [] : conditions
         isManual =

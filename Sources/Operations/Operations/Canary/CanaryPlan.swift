@@ -30,6 +30,10 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
     /// The gates are not stored, because skep never runs a command or requests a URL that it read
     /// from the cluster.
     package let hasGates: Bool
+    /// Whether a step needs a probe with an error limit.
+    ///
+    /// Earlier releases do not store this.
+    fileprivate(set) var hasProbe: Bool?
 
     package var bake: Duration { .milliseconds(bakeMilliseconds) }
     package var count: Int { partial.count + 1 }
@@ -125,6 +129,8 @@ package struct RolloutOptions: Hashable, Sendable {
     package var bake: Duration?
     /// Commands, URLs and ``manualGate``.
     package var gates: [String] = []
+    /// Whether a probe has an error limit.
+    package var hasProbe = false
     package var isOrdered = false
     package var isAtomic = false
     /// Whether to take over from another deployment of the stack that is still running.
@@ -154,12 +160,13 @@ package struct RolloutOptions: Hashable, Sendable {
                 )
             }
         }
-        let plan = try CanaryPlan(
+        var plan = try CanaryPlan(
             steps: steps,
             bake: bake,
             hasGates: !automaticGates.isEmpty,
             isManual: gates.contains(Self.manualGate)
         )
+        if hasProbe { plan.hasProbe = true }
         return plan.isEmpty ? nil : plan
     }
 }
