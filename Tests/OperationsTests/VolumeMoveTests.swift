@@ -41,6 +41,15 @@ struct VolumeMoveTests {
         }
     }
 
+    /// Runs a move until it has started the service, and then lets its lease expire.
+    private mutating func killAtStart(_ move: inout VolumeMove) throws {
+        for _ in 1...10 where try cluster.service("db").spec.mode.replicas == 0 {
+            for command in move.step(cluster.snapshot) { try cluster.skep(command) }
+        }
+        cluster.run(.seconds(90))
+        try #require(try cluster.home(of: "db").id == target.id)
+    }
+
     private var record: VolumeRecord? { VolumeRecord(of: "data", in: cluster.store) }
 
     @Test mutating func `only the placement changes, and a Docker rollback stays on the target`()
@@ -87,11 +96,7 @@ struct VolumeMoveTests {
     ) throws {
         var move = try stopped()
         move.finish(.copyVolumes, .succeeded, now: cluster.now)
-        // skep is killed as soon as it has started the service.
-        while try cluster.service("db").spec.mode.replicas == 0 {
-            for command in move.step(cluster.snapshot) { try cluster.skep(command) }
-        }
-        cluster.run(.seconds(30))
+        try killAtStart(&move)
         let service = try cluster.service("db")
         try cluster.docker(.rollbackService(service.id, version: service.meta.version))
         cluster.run(.seconds(30))
@@ -99,6 +104,17 @@ struct VolumeMoveTests {
         var next = isAborted ? abort : try newMove(owner: "b")
         try cluster.follow(&next) { $0.isOver || !$0.effects.isEmpty }
         #expect(next.effects == [] && next.home == target.id && record?.home?.id == target.id)
+    }
+
+    @Test mutating func `a service stays on the target even if skep is killed at its start`() throws
+    {
+        var move = try stopped()
+        move.finish(.copyVolumes, .succeeded, now: cluster.now)
+        try killAtStart(&move)
+        let onSource = "node.id == \(source.id)"
+        let update = try cluster.update("db") { $0.task.placement.constraints = [onSource] }
+        let refusal = Admission(cluster.snapshot, for: .deployment).decide(update).refusal
+        #expect(refusal?.message.contains("has a stale copy of volume data") == true)
     }
 
     @Test mutating func `an abort after a crash restores the spec on the source`() throws {

@@ -306,6 +306,8 @@ extension VolumeMove {
                 task.isLive && !task.isDesired
                     && task.nodeID.flatMap { store.node($0) }?.status.state == .ready
             }
+            // Once the service runs, only the records keep a deployment from taking it back.
+            if marker.source != nil, !recordUpdates(snapshot).isEmpty { return nil }
             var marker = marker
             // A rollback to 0 replicas removes the tasks that would show writes on the target.
             if service.previousSpec?.marker?.source != nil { marker.sourceConstraints = nil }
