@@ -137,6 +137,18 @@ struct ReleaseCommandTests {
         #expect(try await status() == "myapp:v1 4\n" && result.code == 1)
     }
 
+    @Test func `a promotion succeeds if a service gets its changes at the last step`() async throws
+    {
+        func db(on node: String) -> String {
+            "  db: {image: \"myapp:v1\", deploy: {placement: {constraints: [node.hostname==\(node)]}}}\n"
+        }
+        _ = try await deploy(web("v1") + db(on: "node1"), "--wait")
+        _ = try await deploy(web("v2") + db(on: "node2"), "--canary", "1")
+        let promotion = try await swarm.skep("rollout", "promote", "s", "--full")
+        #expect(promotion.code == 0, "\(promotion.errors)")
+        #expect(try await status() == "myapp:v1 1\nmyapp:v2 4\n")
+    }
+
     @Test func `a probe without a success never promotes`() async throws {
         _ = try await deploy(web("v1"), "--wait")
         let result = try await deploy(

@@ -213,8 +213,7 @@ struct VolumeMoveTests {
     @Test mutating func `an abort does not return a service that has run on the target`() throws {
         var move = try stopped()
         move.finish(.copyVolumes, .succeeded, now: cluster.now)
-        try cluster.follow(&move) { $0.phase == .starting }
-        cluster.run(.seconds(30))
+        try killAtStart(&move)
         try cluster.docker(.fault(.powerOff(target.id)))
         cluster.run(.seconds(60))
         var abort = VolumeMove(aborting: try cluster.service("db"), owner: .named("b"))

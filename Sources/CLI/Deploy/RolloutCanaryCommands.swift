@@ -51,17 +51,21 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
             let services = try await work.changeCanaries(of: name, .promote(isFull: full))
             var watch = try await work.watch(services)
             let store = await session.snapshot().store
-            // A global service gets its new release only at the last step.
-            for service in services
-            where service.spec.canary != nil && service.spec.mode.replicas != nil
-                && store.service(service.id)?.userSpec.task.container
-                    != service.userSpec.task.container
-            {
+            for service in services where Self.hasLostRelease(service, in: store) {
                 throw Failure("\(service.name): another client has aborted or replaced the canary")
             }
             watch.stopsAtCanaryStep = !full
             return try await output.finish(watch, waits: true, wait)
         }
+    }
+
+    /// An engine fills in defaults when it gets a deferred task template, so `==` would not do.
+    private static func hasLostRelease(_ canary: Service, in store: Store) -> Bool {
+        guard canary.spec.canary != nil else { return false }
+        guard let current = store.service(canary.id)?.userSpec else { return true }
+        var expected = current
+        expected.task.container = canary.userSpec.task.container
+        return !SpecDifference.between(current, expected) { $0.description }.isEmpty
     }
 }
 
