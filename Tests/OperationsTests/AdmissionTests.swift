@@ -70,6 +70,22 @@ struct AdmissionTests {
         try cluster.follow(&maintenance) { $0.effects == [.runCommand(node.id)] }
     }
 
+    @Test mutating func `a rebalance reports a node that a volume move holds as an obstacle`()
+        throws
+    {
+        try cluster.create("web", replicas: 3) {
+            $0.task.placement.constraints = ["node.id == \(home.id)"]
+        }
+        try cluster.docker(try cluster.update("web") { $0.task.placement.constraints = [] })
+        cluster.run(.seconds(30))
+        _ = try startMove()
+        let web = try cluster.service("web").id
+        var rebalance = Rebalance(RebalancePlan(cluster.store, only: web))
+        try cluster.follow(&rebalance)
+        let obstacle = "web: its node is in use by operation volume-move/db; see skep operations"
+        #expect(rebalance.obstacles == [obstacle, obstacle] && rebalance.phase == .done)
+    }
+
     @Test mutating func `a refusal names the operation, its owner, the remedies and the override`()
         throws
     {

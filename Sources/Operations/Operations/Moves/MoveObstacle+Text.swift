@@ -21,6 +21,7 @@ extension MoveObstacle {
         case .updateInProgress: "it is being updated"
         case .updateStalled: "its update is stalled"
         case .otherOperation: "another skep operation has a marker on it; see skep operations"
+        case .nodeInUse(let name): "its node is in use by operation \(name); see skep operations"
         case .changedMeanwhile: "it changed after the rebalance was planned"
         case .noRoom(.notReady, _): "no other node is available"
         case .noRoom(.unmetConstraints, _): "no other node meets its constraints"

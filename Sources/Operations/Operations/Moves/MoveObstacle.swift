@@ -17,6 +17,8 @@ package enum MoveObstacle: Hashable, Sendable {
     case canary, pausedByOperator, pausedByFailure, updateInProgress, updateStalled
     /// Another skep operation has made a temporary change to the service (``ServiceMarker``).
     case otherOperation
+    /// The operation with this name holds the node, so a rebalance cannot pause it.
+    case nodeInUse(String)
     case changedMeanwhile
     /// A stop-first move is not started if the replacement would not fit on any node.
     case noRoom(FilterRejection, port: UInt32? = nil)

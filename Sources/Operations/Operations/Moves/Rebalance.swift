@@ -178,11 +178,10 @@ package struct Rebalance: ClusterOperation {
         now: Moment
     ) -> MoveObstacle? {
         let running = store.tasks(of: service.id).filter { $0.state == .running && $0.isDesired }
-        let obstacle = RebalancePlan.obstacle(
-            to: service,
-            in: store,
-            allowsDowntime: move.stopsFirst
-        )
+        let holder = Admission(in: store, now: now, for: claim).refusal(ofUsing: source.id)?.claim
+        let obstacle =
+            holder.map { .nodeInUse($0.name) }
+            ?? RebalancePlan.obstacle(to: service, in: store, allowsDowntime: move.stopsFirst)
         let isAsPlanned =
             obstacle == nil && UInt64(running.count) == service.spec.mode.replicas
             && running.count { $0.nodeID == move.from } == move.sourceCount

@@ -130,5 +130,7 @@ extension KoreanTexts {
             실행 중인 작업이 있으며 드레인하면 중단됩니다
         Try again when %@ has exited
             %@{이} 끝난 뒤 다시 시도하세요
+        its node is in use by operation %@; see skep operations
+            작업 %@{이} 노드를 사용 중입니다. skep operations를 확인하세요
         """#
 }
