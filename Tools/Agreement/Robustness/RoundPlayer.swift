@@ -122,9 +122,10 @@ final class RoundPlayer {
             guard running.exitCode != 0 || isOpen || isRevived else { continue }
             for step in running.step.cancel { try runner.run(step) }
         }
-        // Docker's rollback can also bring back a canary that an earlier round has aborted.
-        if isRevived, judge.cluster[setting.subject]?.isHeld == true {
-            try runner.run(setting.abort)
+        // Docker's rollback can also bring back a canary or a pause that an earlier round has ended.
+        for step in [setting.abort, setting.resume]
+        where isRevived && judge.cluster[setting.subject]?.isHeld == true {
+            try runner.run(step)
         }
         // A preparation can leave the node paused.
         if judge.cluster.node(named: setting.node)?.availability != "active" {

@@ -13,6 +13,10 @@ final class RunningStep {
     var writeCount = 0
     /// The subject's image and its good releases when the step began.
     var before: (image: String, history: [String])?
+    /// The step's goals, without those that a later command has replaced.
+    var goals: [ClusterFact: String]
+    /// Whether the web service already had the step's replica count when the step began.
+    var keepsReplicas = false
     var hasReachedGoals = false
     var wasSuspended = false
     /// Whether it may continue an operation for which the user has accepted data loss.
@@ -21,7 +25,9 @@ final class RunningStep {
     var hasRaced = false
 
     /// `path` is the prefix of the files for its output.
-    init(_ step: ShellStep, path: String) { (self.step, self.path) = (step, path) }
+    init(_ step: ShellStep, path: String) {
+        (self.step, self.path, goals) = (step, path, step.goals)
+    }
 
     deinit {
         guard let process, code == nil else { return }

@@ -64,6 +64,10 @@ final class GuaranteeJudge {
             running.inheritsRisks = conditions.acceptedDrains.contains(step.goals)
             if step.has(.acceptsDataLoss) { conditions.acceptedDrains.append(step.goals) }
         }
+        // As with docker and kubectl, scaling a service does not fail its deployment.
+        let hasReplicas = step.goals[.replicas(.web)] == cluster.value(of: .replicas(.web))
+        if !running.wasSuspended { running.keepsReplicas = hasReplicas && step.file != nil }
+        if running.keepsReplicas, !hasReplicas { running.goals[.replicas(.web)] = nil }
         active = others + [running]
         for fact in step.mayChange.union(step.goals.keys) { results[fact] = nil }
         let release = ClusterFact.release(conditions.subject)
@@ -108,7 +112,7 @@ final class GuaranteeJudge {
         }
         cluster = latest
         for running in active where !running.hasReachedGoals {
-            running.hasReachedGoals = running.step.goals.allSatisfy(cluster.hasReached)
+            running.hasReachedGoals = running.goals.allSatisfy(cluster.hasReached)
         }
         let lostNode = conditions.lostNode
         for index in databases.indices {
@@ -145,7 +149,9 @@ final class GuaranteeJudge {
         }
         guard step.subcommand != nil, !running.hasRaced, !conditions.hasFault else { return }
         if code == 0, step.has(.waits), !running.hasReachedGoals {
-            let missed = step.goals.filter { !cluster.hasReached($0, $1) }.map { "\($0) = \($1)" }
+            let missed = running.goals.filter { !cluster.hasReached($0, $1) }.map {
+                "\($0) = \($1)"
+            }
             let detail =
                 "it exited with 0 before it reached \(missed.sorted().joined(separator: ", "))"
             throw GuaranteeViolation(.falseSuccess, by: step, detail)
