@@ -109,7 +109,7 @@ struct RebalanceCommand: AsyncParsableCommand {
         let short = forecast.services.filter {
             $0.lowest + (plan.downtimeWarning == nil ? 0 : 1) < min($0.before, $0.after)
         }
-        return forecast.rejections + forecast.obstacles
+        return (forecast.rejections + forecast.obstacles).uniqued()
             + short.map {
                 """
                 \($0.name): running replicas would temporarily drop from \($0.before) to \
