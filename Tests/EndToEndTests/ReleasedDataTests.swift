@@ -10,7 +10,7 @@ extension EndToEndTests {
     /// `Released/record.sh` describes the contents. The release was killed at the end, so
     /// the journal has commands after its last snapshot.
     @Suite struct ReleasedDataTests {
-        static let archives = ["4989208d/home.tar.gz", "6b996cd2/home.tar.gz"]
+        static let archives = ["4989208d", "6b996cd2", "7bd9de6f"].map { $0 + "/home.tar.gz" }
 
         @Test(arguments: archives)
         func `the Engine API returns every object as that release did`(archive: String) throws {

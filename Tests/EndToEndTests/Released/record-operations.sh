@@ -33,7 +33,7 @@ pause_update() {
     skep rollout pause shop_web
 }
 
-for operation in canary pause supervise rollback drain rebalance maintenance volume deployment; do
+for operation in canary pause supervise rollback drain rebalance maintenance volume moved deployment failed repaired; do
     mkdir -p "$work/operations/$operation"
     cd "$work/operations/$operation"
     export XDG_STATE_HOME=$PWD/state
@@ -60,6 +60,14 @@ for operation in canary pause supervise rollback drain rebalance maintenance vol
             has_label shop_db stoppedReplicas
             ;;
         deployment) TAG=1.2 kill_when "has_label shop_web web:1.2" deploy -c stack.yml shop --ordered --atomic ;;
+        moved) skep volume move shop_data --to node3 --force ;;
+        failed) TAG=crash skep deploy -c stack.yml shop --ordered || true ;;
+        repaired)
+            # The record of a first deployment has no spec to return to.
+            TAG=crash skep deploy -c stack.yml blog --ordered || true
+            docker stack deploy -d -c stack.yml blog
+            skep wait blog
+            ;;
     esac
     skep backup -o during.tar
     record_commands > commands.jsonl <<<"restore before.tar --rehearse"

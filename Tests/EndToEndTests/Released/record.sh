@@ -1,6 +1,6 @@
 #!/bin/bash
 # Records the interfaces and the stored data of a release, in a directory named after its commit.
-# Usage: record.sh CHECKOUT, where CHECKOUT is that commit after `swift build --product skep`.
+# Usage: record.sh CHECKOUT, where CHECKOUT is that commit after `make build`.
 #
 # Requires curl, docker, jq and tmux.
 set -euo pipefail
@@ -11,7 +11,7 @@ work=$(mktemp -d)
 screen() { tmux -S "$work/tmux" "$@"; }
 trap 'kill $(jobs -p) 2>/dev/null || true; screen kill-server 2>/dev/null || true; rm -rf "$work"' EXIT
 export HOME=$work XDG_STATE_HOME=$work/state XDG_CONFIG_HOME=$work/config LANG=C.UTF-8 GITHUB_ACTOR=ci
-export PATH=$checkout/.build/debug:$PATH DOCKER_HOST=unix://$work/engine.sock DOCKER_BUILDKIT=0
+export PATH=$checkout/.build/release:$PATH DOCKER_HOST=unix://$work/engine.sock DOCKER_BUILDKIT=0
 
 mkdir "$fixtures"
 cd "$fixtures"
