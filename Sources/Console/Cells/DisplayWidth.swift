@@ -46,14 +46,7 @@ package enum DisplayWidth {
 
     private static func isWide(_ value: UInt32) -> Bool {
         guard value >= 0x1100 else { return false }
-        var low = 0
-        var high = wideRanges.count
-        while low < high {
-            let middle = (low + high) / 2
-            let range = wideRanges[middle]
-            if range.contains(value) { return true }
-            if value < range.lowerBound { high = middle } else { low = middle + 1 }
-        }
-        return false
+        let index = wideRanges.partitioningIndex { $0.upperBound >= value }
+        return index < wideRanges.count && wideRanges[index].contains(value)
     }
 }

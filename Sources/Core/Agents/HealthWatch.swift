@@ -118,15 +118,10 @@ struct HealthWatch: Hashable, Codable, Sendable {
             let before = Self.background(requestsPerSecond, schedule.start(of: probe))
             return probe + before + extra > limit
         }
-        var low = from
         let farthest = Self.never / (schedule.interval + schedule.length)
-        var high = min(max(from, limit + 1), farthest)
+        let high = min(max(from, limit + 1), farthest)
         guard from <= high, isBeyond(high) else { return Self.never }
-        while low < high {
-            let middle = low + (high - low) / 2
-            if isBeyond(middle) { high = middle } else { low = middle + 1 }
-        }
-        return low
+        return (from..<high).partitioningIndex(where: isBeyond)
     }
 
     /// When the first successful probe ends, or ``never`` if the container becomes unhealthy first.

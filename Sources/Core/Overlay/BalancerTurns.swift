@@ -43,13 +43,8 @@ package struct BalancerTurns: Hashable, Sendable {
     func next(_ backends: [Backend], at key: Key) -> Int? {
         guard !backends.isEmpty else { return nil }
         guard let last = last[key] else { return 0 }
-        var low = 0
-        var high = backends.count
-        while low < high {
-            let middle = (low + high) / 2
-            if last < Turn(backends[middle].task) { high = middle } else { low = middle + 1 }
-        }
-        return low == backends.count ? 0 : low
+        let next = backends.partitioningIndex { last < Turn($0.task) }
+        return next == backends.count ? 0 : next
     }
 
     mutating func record(_ backend: Backend, at key: Key) { last[key] = Turn(backend.task) }

@@ -30,16 +30,6 @@ extension Store {
     ///
     /// O(log n).
     private func position(of name: String, on node: NodeID) -> Int {
-        var low = 0
-        var high = volumeList.count
-        while low < high {
-            let middle = (low + high) / 2
-            if (volumeList[middle].name, volumeList[middle].node) < (name, node) {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return low
+        volumeList.partitioningIndex { ($0.name, $0.node) >= (name, node) }
     }
 }

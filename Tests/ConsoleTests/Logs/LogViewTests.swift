@@ -236,6 +236,16 @@ struct LogViewTests {
         #expect(driver.text.contains("error 3"))
     }
 
+    @Test(arguments: 1...16)
+    func `a filtered log freezes with any number of matches`(count: Int) {
+        var (driver, stream) = open()
+        driver.send(.logLines(stream, lines((1...count).map { "error \($0)" }), ended: true))
+        driver.pass(.seconds(1))
+        driver.type("ferror<enter><space>")
+        #expect(driver.text.contains("FROZEN"))
+        #expect(driver.text.contains("error \(count)"))
+    }
+
     @Test func `o cycles the filter through the nodes`() {
         var (driver, stream) = open()
         driver.send(.logLines(stream, lines((1...12).map { "line \($0)" }), ended: true))

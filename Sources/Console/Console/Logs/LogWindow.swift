@@ -35,13 +35,8 @@ struct LogWindow {
         let end = view.until.map { buffer.end(of: all, at: $0) } ?? all.upperBound
         guard let paused = view.pausedAt else { return all.lowerBound..<end }
         // Use binary search because a filter can exclude any of up to a million newer lines.
-        var low = all.lowerBound
-        var high = end
-        while low < high {
-            let middle = (low + high) / 2
-            if buffer.number(at: middle) < paused { low = middle + 1 } else { high = middle }
-        }
-        return all.lowerBound..<low
+        let frozenEnd = (all.lowerBound..<end).partitioningIndex { buffer.number(at: $0) >= paused }
+        return all.lowerBound..<frozenEnd
     }
 
     /// The position at the top of the screen.
@@ -124,8 +119,8 @@ struct LogWindow {
         let matches = buffer.matches
         let indices = indices
         let from = view.found ?? (isForward ? start.index - 1 : indices.upperBound)
-        let index = matches.firstIndex { isForward ? $0 > from : $0 >= from }
-        let last = matches.firstIndex { $0 >= indices.upperBound } - 1
+        let index = matches.partitioningIndex { isForward ? $0 > from : $0 >= from }
+        let last = matches.partitioningIndex { $0 >= indices.upperBound } - 1
         guard last >= 0 else { return nil }
         let desired = isForward ? (index > last ? 0 : index) : (index == 0 ? last : index - 1)
         let found = matches[min(desired, last)]
@@ -180,13 +175,7 @@ extension LogBuffer {
     ///
     /// Lines are in time order, except for late lines, which are in arrival order.
     func end(of indices: Range<Int>, at moment: Moment) -> Int {
-        var low = indices.lowerBound
-        var high = indices.upperBound
-        while low < high {
-            let middle = (low + high) / 2
-            if entry(at: middle).line.moment > moment { high = middle } else { low = middle + 1 }
-        }
-        return low
+        indices.partitioningIndex { entry(at: $0).line.moment > moment }
     }
 }
 
@@ -213,21 +202,5 @@ struct LogPrefix: Hashable, Sendable {
 
     func width(_ times: LogTimes) -> Int {
         times.width + (nameWidth > 0 ? nameWidth + 1 : 0) + 1
-    }
-}
-
-extension Array where Element == Int {
-    /// Returns the index of the first matching element by binary search, or `endIndex` if none
-    /// matches.
-    ///
-    /// All later elements must also match.
-    func firstIndex(where holds: (Int) -> Bool) -> Int {
-        var low = startIndex
-        var high = endIndex
-        while low < high {
-            let middle = (low + high) / 2
-            if holds(self[middle]) { high = middle } else { low = middle + 1 }
-        }
-        return low
     }
 }

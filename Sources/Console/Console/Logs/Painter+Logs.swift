@@ -232,7 +232,7 @@ extension Painter {
     private func matchText(_ view: LogView, _ buffer: LogBuffer) -> String {
         let count = Amount.count(buffer.matches.count, "match", "matches")
         guard let found = view.found else { return count }
-        let index = buffer.matches.firstIndex { $0 >= found }
+        let index = buffer.matches.partitioningIndex { $0 >= found }
         guard buffer.matches.indices.contains(index) else { return count }
         return localized("\(index + 1) of \(count)")
     }

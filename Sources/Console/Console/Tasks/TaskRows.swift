@@ -75,17 +75,7 @@ extension TaskRows {
     private func index(of row: Int, of others: TaskRows, from start: Int, _ order: SortOrder?)
         -> Int
     {
-        var low = start
-        var high = count
-        while low < high {
-            let middle = (low + high) / 2
-            if comes(middle, before: row, of: others, order) {
-                low = middle + 1
-            } else {
-                high = middle
-            }
-        }
-        return low
+        (start..<count).partitioningIndex { !comes($0, before: row, of: others, order) }
     }
 
     /// Returns the indices of the rows in the given slots, whose ranks must be ascending.
@@ -97,11 +87,7 @@ extension TaskRows {
         var rows: [Int] = []
         var row = 0
         for index in indices {
-            var high = count
-            while row < high {
-                let middle = (row + high) / 2
-                if ranks[middle].index < index { row = middle + 1 } else { high = middle }
-            }
+            row = (row..<count).partitioningIndex { ranks[$0].index >= index }
             while row < count, ranks[row].index == index {
                 rows.append(row)
                 row += 1

@@ -23,12 +23,8 @@ struct FileNode: Hashable, Sendable {
 
     /// Returns the index of a name, or the index at which to insert it.
     private func index(of name: String) -> (index: Int, isThere: Bool) {
-        var (low, high) = (0, names.count)
-        while low < high {
-            let middle = (low + high) / 2
-            if names[middle] < name { low = middle + 1 } else { high = middle }
-        }
-        return (low, low < names.count && names[low] == name)
+        let index = names.partitioningIndex { $0 >= name }
+        return (index, index < names.count && names[index] == name)
     }
 
     func child(_ name: String) -> FileNode? {

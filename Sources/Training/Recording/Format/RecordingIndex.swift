@@ -206,12 +206,6 @@ package struct RecordingIndex: Sendable {
         upTo time: Duration,
         _ key: (Element) -> Duration
     ) -> Int {
-        var low = 0
-        var high = elements.count
-        while low < high {
-            let middle = (low + high) / 2
-            if key(elements[middle]) <= time { low = middle + 1 } else { high = middle }
-        }
-        return low
+        elements.partitioningIndex { key($0) > time }
     }
 }
