@@ -271,8 +271,15 @@ struct ConsoleRun {
                 starts[index] = recorded(starts[index], by: recorder)
             }
         }
-        await ConsoleLoop(screen: screen, finder: SystemClusterOpener(run: self, screen: screen))
-            .run(starts)
+        var loop = ConsoleLoop(
+            screen: screen,
+            finder: SystemClusterOpener(run: self, screen: screen)
+        )
+        // A signal ends the process only after the operations have restored service.
+        Termination.intercept()
+        loop.waitForSignal = { await Termination.wait() }
+        loop.didStopOperations = { Termination.release() }
+        await loop.run(starts)
     }
 
     /// Attaches a separate recorder to an additional tab if the run is being recorded.

@@ -43,10 +43,14 @@ struct ScriptRun {
     ) async throws {
         // The reader can close the pipe at any time.
         signal(SIGPIPE, SIG_IGN)
+        // A console handles signals itself, and cancels this task.
+        let handlesSignals = HostingConsole.current == nil
+        if Termination.isRequested { return try CommandEnd.interrupted.finish() }
+        if handlesSignals { Termination.intercept() }
+        defer { if handlesSignals, !Termination.isRequested { Termination.release() } }
         let outcome = try await withThrowingTaskGroup(of: Outcome?.self) { group in
             group.addTask { .ended(try await open(work)) }
-            // A console handles signals itself, and cancels this task.
-            if HostingConsole.current == nil {
+            if handlesSignals {
                 group.addTask {
                     await Termination.wait()
                     return Task.isCancelled ? nil : .interrupted

@@ -17,6 +17,14 @@ package struct ConsoleLoop: Sendable {
     /// The minimum interval between frames that are not triggered by a key.
     static let frameInterval = Duration.milliseconds(33)
 
+    /// The time for interrupted operations to clean up, such as restarting a stopped database.
+    private static let cleanupTime = Duration.seconds(30)
+
+    /// Returns when the process is asked to end, or when the task is canceled.
+    package var waitForSignal: (@Sendable () async -> Void)?
+    /// Runs after the operations have stopped, and before the screen closes.
+    package var didStopOperations: @Sendable () -> Void = {}
+
     private let screen: any Screen
     private let finder: any ClusterOpener
 
@@ -39,6 +47,12 @@ package struct ConsoleLoop: Sendable {
                 }
                 inbox.post(.input(.endOfInput))
             }
+            if let waitForSignal {
+                group.addTask {
+                    await waitForSignal()
+                    inbox.post(.input(.endOfInput))
+                }
+            }
             var sessions = TabSessions(
                 screen: screen,
                 finder: finder,
@@ -46,6 +60,8 @@ package struct ConsoleLoop: Sendable {
                 theme: starts.first?.settings.themeName ?? ""
             )
             await follow(&sessions, from: starts, in: &group)
+            await stopOperations(&sessions, in: &group)
+            didStopOperations()
             inbox.close()
             screen.close()
             group.cancelAll()
@@ -96,6 +112,28 @@ package struct ConsoleLoop: Sendable {
 }
 
 extension ConsoleLoop {
+    /// Interrupts the operations as Ctrl-C does in a shell, and shows them until they have ended.
+    private func stopOperations(_ sessions: inout TabSessions, in group: inout DiscardingTaskGroup)
+        async
+    {
+        sessions.interruptOperations(in: &group)
+        let deadline = ContinuousClock.now + Self.cleanupTime
+        var drawn = DrawingMemory()
+        while sessions.hasOperations, .now < deadline, !Task.isCancelled {
+            _ = sessions.handle(.time(.now), of: nil, in: &group)
+            show(sessions, nil, &drawn)
+            try? await Task.sleep(for: Self.frameInterval)
+            for item in sessions.inbox.takeWaiting() {
+                switch item {
+                case .message(.input, _), .found(.failure, _): break
+                case .message(let message, let tab):
+                    _ = sessions.handle(message, of: tab, in: &group)
+                case .found(.success(let start), _): await start.end()
+                }
+            }
+        }
+    }
+
     private func show(
         _ sessions: TabSessions,
         _ watcher: (any ConsoleWatcher)?,

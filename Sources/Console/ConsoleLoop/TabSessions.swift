@@ -23,6 +23,8 @@ struct TabSessions {
     private var locations: [TabID: Location] = [:]
     /// The tasks that are closing sessions.
     private var endings: [Task<Void, Never>] = []
+    /// The operations that were stopped, and may still be cleaning up.
+    private var stopped: [RunningOperation] = []
 
     init(screen: any Screen, finder: any ClusterOpener, inbox: Inbox, theme: String) {
         self.screen = screen
@@ -122,6 +124,7 @@ struct TabSessions {
         guard var location = locations.removeValue(forKey: id) else { return }
         location.pump.cancel()
         location.watch.cancel()
+        stopped += location.runner.works.values
         let rest = location.runner.stop()
         endings.append(
             Task { [start = location.start] in
@@ -130,6 +133,15 @@ struct TabSessions {
             }
         )
     }
+
+    mutating func interruptOperations(in group: inout DiscardingTaskGroup) {
+        stopped += locations.values.flatMap(\.runner.works.values)
+        for operation in stopped { operation.stop(awaitsStep: false) }
+        _ = carryOut(tabs.interruptOperations(), in: &group)
+    }
+
+    /// Whether an interrupted operation is still cleaning up.
+    var hasOperations: Bool { tabs.isCleaningUp || stopped.contains { !$0.request.hasEnded } }
 
     /// Closes all sessions and waits until they are closed.
     mutating func endAll() async {

@@ -15,6 +15,13 @@ extension ConsoleModel {
             + background.unfinished
     }
 
+    /// Whether an interrupted operation has steps left that the cluster can accept now.
+    var isCleaningUp: Bool {
+        guard changeableSnapshot != nil else { return false }
+        return !drains.unfinished.isEmpty || rebalances.last?.isOver == false
+            || background.isUndoing
+    }
+
     /// Quits, or asks first.
     ///
     /// Ctrl-C is not `isMeant`, because it also interrupts other programs.

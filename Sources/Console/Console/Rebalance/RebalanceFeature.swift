@@ -16,6 +16,7 @@ struct RebalanceFeature: ConsoleFeature {
         switch event {
         case .started(let cluster): model.reportInterruptedRebalance(in: cluster)
         case .rewound: model.leaveRebalance()
+        case .closing: model.rebalances.tracked?.runner.stop(.interrupted)
         case .handled(let message) where message.mayMoveDrains: return model.stepRebalance()
         default: break
         }

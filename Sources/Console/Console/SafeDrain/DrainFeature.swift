@@ -21,6 +21,10 @@ struct DrainFeature: ConsoleFeature {
         switch event {
         case .started(let cluster): model.reportInterruptedDrains(in: cluster)
         case .rewound: model.leaveDrains()
+        case .closing:
+            for node in model.drains.tracked.keys {
+                model.drains.tracked[node]?.runner.stop(.interrupted)
+            }
         case .handled(let message) where message.mayMoveDrains: return model.stepDrains()
         default: break
         }

@@ -74,6 +74,8 @@ extension KoreanTexts {
             작업을 찾을 수 없습니다: %@
         Operations depend on this console
             이 콘솔에 의존하는 작업이 있습니다
+        Stopping operations before skep exits
+            skep을 종료하기 전에 작업을 중지하는 중입니다
         They stop halfway if you quit. Any skep can resume or cancel them with :operations or skep operations.
             종료하면 작업이 도중에 멈춥니다. 어느 skep에서든 :operations나 skep operations로 재개하거나 취소할 수 있습니다.
         the last request is still in progress
