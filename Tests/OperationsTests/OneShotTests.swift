@@ -151,4 +151,44 @@ struct OneShotTests {
         #expect(cluster.tags() == "11")
         #expect(try tasks("s_task").count == 2)
     }
+
+    @Test(arguments: [
+        ("worker", "on-failure", 3), ("worker", "on-failure", 1), ("worker", "none", 3),
+        ("seed-worker", "on-failure", 3),
+    ])
+    mutating func `a server whose release exits with 0 stays paused, and can be undone`(
+        name: String,
+        condition: String,
+        replicas: Int
+    ) throws {
+        let settings = "deploy: {replicas: \(replicas), restart_policy: {condition: \(condition)}}"
+        for tag in ["1", "exit0"] {
+            try cluster.deploy("\(name): {image: \"plain:\(tag)\", \(settings)}")
+        }
+        #expect(try wait(for: "s_" + name) == .failed)
+        #expect(cluster.running("s_" + name).count == replicas - 1)
+        try cluster.undoStack()
+        #expect(cluster.tags(name) == String(repeating: "1", count: replicas))
+    }
+
+    @Test mutating func `a server stays a server after two bad releases and a fix`() throws {
+        try cluster.create(replicas: 1) { $0.task.restart = RestartPolicy(condition: .onFailure) }
+        cluster.run(.seconds(60))
+        for image in ["plain:exit0", "other:exit0", "plain:2"] {
+            try cluster.docker(try cluster.update { $0.task.container.image = image })
+            cluster.run(.seconds(30))
+            #expect(try diagnosis("web").workload.kind == .server)
+        }
+        try cluster.rollBack()
+        #expect(cluster.images() == ["plain:1.0"])
+    }
+
+    @Test mutating func `the fix of a migration in a crash loop is one-shot`() throws {
+        try cluster.create("task", replicas: 1) {
+            $0.task.restart = RestartPolicy(condition: .onFailure)
+            $0.task.container.args = ["false"]
+        }
+        try cluster.docker(try cluster.update("task") { $0.task.container.args = ["true"] })
+        #expect(try wait(for: "task") == .done)
+    }
 }

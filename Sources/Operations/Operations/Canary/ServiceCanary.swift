@@ -47,9 +47,9 @@ package struct ServiceCanary: Sendable {
             hasOverlap = hasOverlap || hasOld && hasNew
         }
         starts.sort()
-        failures = new.filter(\.hasFailed).map { TaskFailure($0, in: store) }.sorted {
-            $0.moment < $1.moment
-        }
+        // Only servers have canaries, so an exit with code 0 is a failure too.
+        failures = new.filter { $0.hasFailed || $0.state == .complete }
+            .map { TaskFailure($0, in: store) }.sorted { $0.moment < $1.moment }
     }
 
     /// The canaries that an election or a replaced task would give more new tasks.

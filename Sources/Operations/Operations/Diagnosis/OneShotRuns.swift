@@ -13,6 +13,8 @@ package struct OneShotRuns: Sendable {
     package private(set) var isInProgress = false
     /// The tasks of the current spec that failed.
     private(set) var failures: [SwarmTask] = []
+    /// Whether the service may be a server whose remaining tasks a resume would stop.
+    private var mayStillServe = false
     private let service: Service
 
     /// Returns `nil` for a server or a job.
@@ -30,6 +32,7 @@ package struct OneShotRuns: Sendable {
             isInProgress = isInProgress || last.isLive && last.isDesired
             if dirtiness.isDirty(last, on: last.nodeID.flatMap { store.node($0) }) {
                 hasOutdatedSlots = true
+                if workload.isGuess, last.state == .running { mayStillServe = true }
             } else {
                 failures += tasks.filter { $0.hasError && $0.spec == last.spec }
             }
@@ -48,7 +51,7 @@ package struct OneShotRuns: Sendable {
     /// Whether a successful exit has paused the update before it reached every slot.
     var needsResume: Bool {
         service.updateStatus?.state.isPaused == true && hasOutdatedSlots && failures.isEmpty
-            && !service.spec.isPausedByOperator
+            && !service.spec.isPausedByOperator && !mayStillServe
     }
 }
 

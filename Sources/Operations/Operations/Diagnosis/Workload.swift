@@ -19,7 +19,7 @@ package struct Workload: Hashable, Sendable {
 
     package enum Evidence: Hashable, Sendable {
         case mode, alwaysRestarts, label, cronLabel, traffic, name, healthCheck, neverRestarts
-        case completedRun, longRun
+        case completedRun, longRun, replacedRun
         /// The service has `on-failure`, and nothing else is known.
         case none
     }
@@ -35,30 +35,45 @@ package struct Workload: Hashable, Sendable {
     /// How long a task may outlast the last completed one before it counts as a server's.
     private static let longestOverrun = Duration.seconds(600)
 
-    package let kind: Kind
-    package let evidence: Evidence
+    package private(set) var kind: Kind
+    package private(set) var evidence: Evidence
 
     /// Classifies a spec that has not run yet.
-    package init(of spec: ServiceSpec) { self.init(of: spec, tasks: [], now: .zero) }
+    package init(of spec: ServiceSpec) { self.init(of: spec, service: nil, tasks: [], now: .zero) }
 
     /// Classifies a service, in O(1) if its restart condition is `any`.
     package init(of service: Service, in store: Store, now: Moment) {
-        self.init(of: service.spec, tasks: store.tasks(of: service.id), now: now)
+        self.init(of: service.spec, service: service, tasks: store.tasks(of: service.id), now: now)
     }
 
     /// Classifies a new spec with the tasks of the service that has its name.
     package init(of spec: ServiceSpec, in store: Store, now: Moment) {
+        let service = store.service(named: spec.name)
         self.init(
             of: spec,
-            tasks: store.service(named: spec.name).map { store.tasks(of: $0.id) } ?? [],
+            service: service,
+            tasks: service.map { store.tasks(of: $0.id) } ?? [],
             now: now
         )
     }
 
-    private init(of spec: ServiceSpec, tasks: @autoclosure () -> [SwarmTask], now: Moment) {
+    private init(
+        of spec: ServiceSpec,
+        service: Service?,
+        tasks: @autoclosure () -> [SwarmTask],
+        now: Moment
+    ) {
         (kind, evidence) = Self.declared(by: spec) ?? Self.observed(in: tasks(), of: spec, now: now)
+        guard kind == .oneShot, isGuess, let service else { return }
+        let earlier = EarlierRuns(of: service, among: tasks())
+        // A migration that hangs is replaced too, so that alone does not outweigh its name.
+        let isServer =
+            evidence == .name ? earlier.outlastNewRun : earlier.ranUntilReplaced(now: now)
+        if isServer { (kind, evidence) = (.server, .replacedRun) }
     }
 
+    /// Whether neither the mode, the restart condition `any` nor a label has decided the kind.
+    package var isGuess: Bool { ![.mode, .alwaysRestarts, .label, .cronLabel].contains(evidence) }
     package var exits: Bool { kind != .server }
     /// Whether the service exits although Swarm does not know it as a job.
     package var isOrdinaryJob: Bool { kind == .oneShot || kind == .scheduled }
@@ -121,6 +136,7 @@ extension Workload {
             case .neverRestarts: "its restart condition is none"
             case .completedRun: "its last run completed"
             case .longRun: "a task has run for a long time"
+            case .replacedRun: "an earlier release ran until it was replaced"
             case .none: "no task has completed yet"
             }
         return reason.map { "\(word: kind.rawValue), because \($0)" }
@@ -128,11 +144,9 @@ extension Workload {
 
     /// How to correct the classification, or `nil` if the user has declared it.
     package var override: LocalizedText? {
-        switch evidence {
-        case .mode, .alwaysRestarts, .label, .cronLabel: nil
-        case _ where exits: "if it is a server, add the label \(Self.label)=server"
-        default: "if it is meant to exit, add the label \(Self.label)=one-shot"
-        }
+        guard isGuess else { return nil }
+        if exits { return "if it is a server, add the label \(Self.label)=server" }
+        return "if it is meant to exit, add the label \(Self.label)=one-shot"
     }
 }
 

@@ -5,7 +5,7 @@ import SwarmStore
 /// The health of one release, derived from the tasks that Swarm still lists.
 struct ReleaseHealth {
     /// A task must run this long to disprove a crash loop.
-    private static let stableUptime = Duration.seconds(60)
+    static let stableUptime = Duration.seconds(60)
     /// The minimum lifetime that disproves a crash loop, for an ended task whose start time the
     /// Engine API no longer returns.
     ///
@@ -21,6 +21,7 @@ struct ReleaseHealth {
     private(set) var hasOtherTasks = false
     /// Whether a slot still had an older task when the next release began.
     private(set) var hasMissedSlot = false
+    private let workload: Workload
 
     var isHealthy: Bool { stableSlots > failingSlots }
     var isFailing: Bool { failingSlots > 0 && !isHealthy }
@@ -32,9 +33,11 @@ struct ReleaseHealth {
         of release: Release,
         until end: Moment? = nil,
         _ service: Service,
+        _ workload: Workload,
         in store: Store,
         now: Moment
     ) {
+        self.workload = workload
         let template = release.spec.task
         let constraints = template.placement.parsedConstraints
         var comparison = TemplateComparison(template)
@@ -78,32 +81,37 @@ struct ReleaseHealth {
     }
 
     private mutating func count(_ tasks: [SwarmTask], monitor: Duration, now: Moment) {
-        let failures = tasks.count(where: \.hasFailed)
+        let failures = tasks.count(where: isFailure)
         slots += 1
         hasRunningTask = hasRunningTask || tasks.contains { $0.state == .running }
-        if tasks.contains(where: { Self.isStable($0, failures, monitor: monitor, now: now) }) {
+        if tasks.contains(where: { isStable($0, failures, monitor: monitor, now: now) }) {
             stableSlots += 1
         } else if failures > 0 {
             failingSlots += 1
         }
     }
 
-    private static func isStable(
+    private func isFailure(_ task: SwarmTask) -> Bool {
+        task.hasFailed || task.state == .complete && !workload.exits
+    }
+
+    private func isStable(
         _ task: SwarmTask,
         _ failures: Int,
         monitor: Duration,
         now: Moment
     ) -> Bool {
         guard task.isLive || task.status.container != nil else { return false }
-        if task.state == .complete, !task.hasFailed { return true }
+        if task.state == .complete, !isFailure(task) { return true }
         let end = task.isDead ? task.status.timestamp : now
         guard let start = task.milestones.running else {
             let isClean = task.state == .shutdown && failures == 0
-            return task.isDead && end - task.meta.createdAt >= (isClean ? monitor : stableLifetime)
+            return task.isDead
+                && end - task.meta.createdAt >= (isClean ? monitor : Self.stableLifetime)
         }
         if task.state == .shutdown, failures == 0, end - start >= .seconds(1) { return true }
-        let isSuspect = task.hasFailed || failures > 1
-        return end - start >= (isSuspect ? max(monitor, stableUptime) : monitor)
+        let isSuspect = isFailure(task) || failures > 1
+        return end - start >= (isSuspect ? max(monitor, Self.stableUptime) : monitor)
     }
 }
 

@@ -29,7 +29,8 @@ package struct ReleaseHistory: Sendable {
         var timeline = ReleaseTimeline(of: service, in: store)
         current = timeline.finish()
         (earlier, networks) = (timeline.releases, timeline.record?.networks ?? [:])
-        currentHealth = ReleaseHealth(of: current, service, in: store, now: now)
+        let workload = Workload(of: service, in: store, now: now)
+        currentHealth = ReleaseHealth(of: current, service, workload, in: store, now: now)
         isUnfinished = currentHealth.hasOtherTasks || service.spec.hasUnpromotedRelease
         skipsFailedReleases = store.flaw != .rollsBackToFailedRelease
         let ends = releases.dropFirst().map(\.startedAt)
@@ -39,6 +40,7 @@ package struct ReleaseHistory: Sendable {
                     of: release,
                     until: ends[index],
                     service,
+                    workload,
                     in: store,
                     now: now
                 )
@@ -47,10 +49,7 @@ package struct ReleaseHistory: Sendable {
             earlier[index].spec = release.spec.adapted(to: service, networks: networks, in: store)
         }
         if current.outcome != .succeeded {
-            current.outcome = currentOutcome(
-                of: service,
-                Workload(of: service, in: store, now: now)
-            )
+            current.outcome = currentOutcome(of: service, workload)
         }
     }
 

@@ -234,6 +234,8 @@ extension KoreanTexts {
             헬스 체크가 있음
         its restart condition is none
             재시작 조건이 none임
+        an earlier release ran until it was replaced
+            이전 릴리스가 교체될 때까지 실행됨
         its last run completed
             마지막 실행이 완료됨
         a task has run for a long time

@@ -1,0 +1,59 @@
+import Basics
+import SwarmModel
+
+/// The evidence that a service is a server, although a new release exits with code 0.
+struct EarlierRuns {
+    /// All tasks of the service, oldest first.
+    private let tasks: [SwarmTask]
+    /// The tasks of earlier releases, oldest first.
+    private let outdated: [SwarmTask]
+
+    init(of service: Service, among tasks: [SwarmTask]) {
+        var current = TemplateComparison(service.spec.task)
+        self.tasks = tasks.sorted { $0.meta.createdAt < $1.meta.createdAt }
+        outdated = self.tasks.filter { !current.matches($0) }
+    }
+
+    /// Whether a task of an earlier release is running, and Swarm is not stopping it.
+    var areRunning: Bool { outdated.contains { $0.state == .running && $0.isDesired } }
+
+    /// Whether an earlier release still runs although the newest task has completed.
+    var outlastNewRun: Bool { areRunning && tasks.last?.state == .complete }
+
+    /// Whether the last release ran until it was replaced.
+    ///
+    /// An older release counts if it outlasted the last completed run, so that a server stays a
+    /// server after a second bad release or a rollback.
+    func ranUntilReplaced(now: Moment) -> Bool {
+        guard let lastRelease = outdated.last?.spec.value else { return false }
+        if areRunning { return true }
+        let lastRun = tasks.last { $0.state == .complete }?.lifetime ?? .zero
+        for slot in Dictionary(grouping: tasks, by: \.slotKey).values {
+            for (task, next) in zip(slot, slot.dropFirst())
+            where task.state == .shutdown || task.state == .running {
+                let release = task.spec.value
+                guard !release.runsSame(as: next.spec.value),
+                    release.runsSame(as: lastRelease) || task.lifetime > lastRun
+                else { continue }
+                // Swarm also shuts down a task that only waits for its restart delay.
+                let failures = slot.count { $0.hasError && $0.spec == task.spec }
+                if failures == 0 ? task.status.container != nil : task.hasLasted(now: now) {
+                    return true
+                }
+            }
+        }
+        return false
+    }
+}
+
+extension SwarmTask {
+    /// The time from the creation to the latest state.
+    fileprivate var lifetime: Duration { status.timestamp - meta.createdAt }
+
+    /// Whether the task has lasted longer than one in a crash loop.
+    fileprivate func hasLasted(now: Moment) -> Bool {
+        let end = isDead ? status.timestamp : now
+        return end - meta.createdAt - ReleaseHealth.stableUptime >= spec.value.restart?.delay
+            ?? .zero
+    }
+}
