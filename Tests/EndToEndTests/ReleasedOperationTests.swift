@@ -2,30 +2,34 @@ import ProgramKit
 import SwarmModel
 import Testing
 
-/// Finishes the operations and restores the backups that release `6b996cd2` left behind.
+/// Finishes the operations and restores the backups that earlier releases left behind.
 ///
 /// `Released/record-operations.sh` describes each cluster.
 struct ReleasedOperationTests {
-    private static let archive = "6b996cd2/operations.tar.gz"
+    private static let older = "6b996cd2/operations.tar.gz"
+    private static let newer = "7bd9de6f/operations.tar.gz"
 
-    @Test(arguments: [
-        ("canary", "skep rollout abort shop", "1.1"),
-        ("canary", "skep rollout promote shop --full", "1.2"),
-        ("pause", "skep rollout resume shop_web", "1.2"),
-        ("supervise", "skep wait shop", "1.3"),
-        ("rollback", "skep wait shop", "1.1"),
-        ("drain", "skep drain node2 --safe", "1.1"),
-        ("rebalance", "skep rebalance", "1.1"),
-        ("maintenance", "touch repaired && skep maintenance --resume --steady 1s", "1.1"),
-        ("volume", "skep volume move shop_data --abort", "1.1"),
-        ("deployment", "skep rollout abort shop", "1.1"),
-    ])
+    @Test(
+        arguments: [older, newer],
+        [
+            ("canary", "skep rollout abort shop", "1.1"),
+            ("canary", "skep rollout promote shop --full", "1.2"),
+            ("pause", "skep rollout resume shop_web", "1.2"),
+            ("supervise", "skep wait shop", "1.3"),
+            ("rollback", "skep wait shop", "1.1"),
+            ("drain", "skep drain node2 --safe", "1.1"),
+            ("rebalance", "skep rebalance", "1.1"),
+            ("maintenance", "touch repaired && skep maintenance --resume --steady 1s", "1.1"),
+            ("volume", "skep volume move shop_data --abort", "1.1"),
+            ("deployment", "skep rollout abort shop", "1.1"),
+        ]
+    )
     func `an unfinished operation ends with the specs of the stack file`(
-        operation: String,
-        command: String,
-        tag: String
+        archive: String,
+        scenario: (String, String, String)
     ) throws {
-        let pipeline = try ReleasedHome(Self.archive, directory: operation).serve(speed: 30)
+        let (operation, command, tag) = scenario
+        let pipeline = try ReleasedHome(archive, directory: operation).serve(speed: 30)
         try pipeline.output(of: "skep backup -o new.tar && \(command) && skep wait shop")
         try pipeline.output(of: "TAG=\(tag) skep plan -c stack.yml shop")
         let tasks = try JSONValue(bytes: Array(try pipeline.get("/tasks").utf8)).elements
@@ -37,8 +41,44 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    @Test func `commands keep their exit codes and JSON during a canary`() throws {
-        let release = try ReleasedHome(Self.archive, directory: "canary")
+    @Test(arguments: [
+        ("failed", "skep rollout abort shop", "1.1"),
+        ("deployment", "skep operations wait; skep operations resume deployment/shop", "1.2"),
+    ])
+    func `a deployment record still applies`(operation: String, command: String, tag: String) throws
+    {
+        let pipeline = try ReleasedHome(Self.newer, directory: operation).serve(speed: 30)
+        try pipeline.output(of: command)
+        #expect(try spec(of: "shop_web", pipeline).contains("web:\(tag)"))
+        #expect(try !pipeline.get("/configs").contains("skep-deploying"))
+        try pipeline.end()
+    }
+
+    @Test func `a volume record keeps its service away from the stale copy`() throws {
+        let pipeline = try ReleasedHome(Self.newer, directory: "moved").serve()
+        let result = try pipeline.run("skep deploy -c stack.yml shop")
+        #expect(result.code == 1 && result.errors.contains("node3"), "\(result.errors)")
+        try pipeline.end()
+    }
+
+    @Test func `the record of a failed deployment does not remove a repaired stack`() throws {
+        let pipeline = try ReleasedHome(Self.newer, directory: "repaired").serve(speed: 30)
+        try #require(try pipeline.get("/configs").contains("skep-deploying.blog"))
+        try pipeline.output(of: "skep wait blog")
+        #expect(try !pipeline.output(of: "skep status").contains("deployment"))
+        for command in [
+            "rollout undo blog", "rollout abort blog", "deploy -c stack.yml blog --atomic",
+        ] {
+            #expect(try pipeline.run("TAG=exit1 skep \(command)").code == 1)
+            #expect(try spec(of: "blog_db", pipeline).contains("postgres:16"))
+            #expect(try spec(of: "blog_web", pipeline).contains("web:1.1"))
+        }
+        try pipeline.end()
+    }
+
+    @Test(arguments: [older, newer])
+    func `commands keep their exit codes and JSON during a canary`(archive: String) throws {
+        let release = try ReleasedHome(archive, directory: "canary")
         let pipeline = try release.serve(speed: 30)
         try Wait.blocking(for: "the canary's first step") {
             try pipeline.run("skep rollout status shop").output.contains("waiting for promotion")
@@ -48,17 +88,19 @@ struct ReleasedOperationTests {
     }
 
     @Test(arguments: [
-        ("canary", "before", "1.1", ""), ("canary", "during", "1.2", "its release history"),
-        ("drain", "during", "1.1", "its stack's last deployment"),
-        ("volume", "during", "1.1", "its stack's last deployment"),
+        (older, "canary", "before", "1.1", ""), (newer, "drain", "during", "1.1", ""),
+        (older, "canary", "during", "1.2", "its release history"),
+        (older, "drain", "during", "1.1", "its stack's last deployment"),
+        (older, "volume", "during", "1.1", "its stack's last deployment"),
     ])
     func `a backup restores the stack, even if it lacks a spec`(
+        archive: String,
         operation: String,
         file: String,
         tag: String,
         source: String
     ) throws {
-        let pipeline = try newSwarm(besides: operation)
+        let pipeline = try newSwarm(besides: operation, in: archive)
         let report = try pipeline.output(of: "skep restore \(file).tar 2>&1")
         #expect(report.contains("recovered from \(source)") == !source.isEmpty, "\(report)")
         try pipeline.output(of: "TAG=\(tag) skep plan -c stack.yml shop")
@@ -66,7 +108,7 @@ struct ReleasedOperationTests {
     }
 
     @Test func `a restore reports a lost service and restores the others`() throws {
-        let pipeline = try newSwarm(besides: "volume")
+        let pipeline = try newSwarm(besides: "volume", in: Self.older)
         try pipeline.output(of: "tar -xOf during.tar | sed s/skep.deploy/other/ > lost.json")
         for flag in ["--rehearse", "--dry-run", ""] {
             let result = try pipeline.run("skep restore lost.json \(flag)")
@@ -79,8 +121,12 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    private func newSwarm(besides operation: String) throws -> Pipeline {
-        let home = try ReleasedHome(Self.archive, directory: operation).home
+    private func spec(of service: String, _ pipeline: Pipeline) throws -> Substring {
+        try pipeline.get("/services/" + service).split(separator: "PreviousSpec")[0]
+    }
+
+    private func newSwarm(besides operation: String, in archive: String) throws -> Pipeline {
+        let home = try ReleasedHome(archive, directory: operation).home
         return try Pipeline(in: home, options: ["--state", "new", "--nodes", "4"])
     }
 }

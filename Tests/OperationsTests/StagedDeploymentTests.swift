@@ -15,6 +15,9 @@ struct StagedDeploymentTests {
     }
 
     private var record: DeploymentRecord? { DeploymentRecord(of: "s", in: cluster.store) }
+    private var unfinished: UnfinishedDeployment? {
+        UnfinishedDeployment(of: "s", in: cluster.store, now: cluster.now)
+    }
     private func undo(by name: String) -> StagedDeployment {
         StagedDeployment(undoing: "s", owner: .named(name), describedBy: nil)
     }
@@ -90,7 +93,7 @@ struct StagedDeploymentTests {
     {
         run(deployment(), crashAfter: commands)
         cluster.run(.seconds(61))
-        let plan = try #require(record?.plan(in: cluster.store))
+        let plan = try #require(unfinished?.plan)
         let resumed = run(StagedDeployment(of: "s", plan, owner: .named("b"), describedBy: nil))
         #expect(plan.isAtomic && resumed.outcome == .done)
         #expect(images == ["plain:2.0"] && migrations == 1 && record == nil)
@@ -101,7 +104,7 @@ struct StagedDeploymentTests {
         let item = DeploymentPlan.Item(name: "foreign", spec: try cluster.service("foreign").spec)
         let plan = DeploymentPlan(waves: [[item]])
         run(StagedDeployment(of: "s", plan, owner: .named("a"), describedBy: nil), crashAfter: 1)
-        #expect(try #require(record).plan(in: cluster.store) == nil)
+        #expect(try #require(unfinished).plan == nil)
     }
 
     @Test(arguments: [false, true])
@@ -225,5 +228,60 @@ struct StagedDeploymentTests {
         cluster.run(.seconds(120))
         #expect(run(deployment.operation).outcome == .failed)
         #expect(cluster.store.tasks(of: try cluster.service("setup").id).count == 1)
+    }
+
+    // MARK: - Records that later releases have outdated
+
+    private mutating func release(_ name: String, _ change: (inout ContainerSpec) -> Void) throws {
+        try cluster.docker(try cluster.update(name) { change(&$0.task.container) })
+        cluster.run(.seconds(90))
+    }
+
+    @Test(arguments: ["plain:1.0", "plain:3.0"])
+    mutating func `an atomic deployment returns to the stack that docker has repaired`(web: String)
+        throws
+    {
+        run(deployment(web: "plain:crash", isAtomic: false))
+        try release("web") { $0.image = web }
+        #expect(run(deployment(web: "plain:exit1", by: "b")).isUndone)
+        #expect(cluster.images("web") == [web, web])
+        #expect(cluster.images("db") == ["plain:2.0", "plain:2.0"])
+        #expect(cluster.images("extra") == ["plain:2.0"])
+    }
+
+    @Test mutating func `a repair ends the operation`() throws {
+        run(deployment(web: "plain:crash", isAtomic: false))
+        cluster.run(.seconds(300))
+        #expect(unfinished?.baselines.map(\.name) == ["db", "extra", "web"])
+        try release("web") { $0.image = "plain:3.0" }
+        #expect(Claim.all(in: cluster.store, now: cluster.now).isEmpty)
+        #expect(run(undo(by: "b")).keptServices == ["db", "extra", "web"])
+        #expect(images == ["plain:2.0", "plain:3.0"])
+    }
+
+    @Test mutating func `an undo keeps a later release that has the same image`() throws {
+        run(deployment(web: "plain:crash", isAtomic: false))
+        try release("db") { $0.hostname = "fixed" }
+        #expect(run(undo(by: "b")).keptServices == ["db", "extra"])
+        #expect(try cluster.service("db").spec.task.container.hostname == "fixed")
+        #expect(cluster.images("web") == ["plain:1.0", "plain:1.0"])
+    }
+
+    @Test(arguments: ["db", "web"])
+    mutating func `a resumed deployment keeps a later release`(name: String) throws {
+        run(deployment(), crashAfter: 3)
+        cluster.run(.seconds(10))
+        try release(name) { $0.image = "plain:9.0" }
+        let plan = try #require(unfinished?.plan)
+        run(StagedDeployment(of: "s", plan, owner: .named("b"), describedBy: nil))
+        #expect(cluster.images(name) == ["plain:9.0", "plain:9.0"])
+        #expect(cluster.images("extra") == ["plain:2.0"])
+    }
+
+    @Test mutating func `a failed fix removes no working service of an earlier deployment`() {
+        run(deployment(web: "plain:crash", isAtomic: false))
+        run(deployment(web: "plain:exit1", by: "b"))
+        #expect(cluster.images("extra") == ["plain:2.0"])
+        #expect(cluster.images("db") == ["plain:1.0", "plain:1.0"])
     }
 }

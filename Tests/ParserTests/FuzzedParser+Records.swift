@@ -50,7 +50,7 @@ extension FuzzedParser {
             managers: ManagersSummary(nodes: store.nodes)
         )
         _ = (Claim.all(in: store, now: now), VolumeRecord.all(in: store))
-        _ = DeploymentRecord.all(in: store).map { $0.plan(in: store) }
+        _ = UnfinishedDeployment.all(in: store, now: store.now + Lease.timeout).map(\.plan)
         _ = SwarmChecks(snapshot, at: epoch).page(width: 80)
         _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)
         _ = try? SwarmBackup(store, now: now, time: epoch)

@@ -100,10 +100,15 @@ struct RolloutAbortCommand: AsyncParsableCommand {
     func run() async throws {
         let progress = output.progress
         try await waiting.run(on: target, progress, probe) { session, wait in
-            if let record = DeploymentRecord(of: name, in: await session.snapshot().store) {
-                if dryRun.isSet { return record.previewUndo(of: name, progress) }
+            let snapshot = await session.snapshot()
+            if let deployment = UnfinishedDeployment(
+                of: name,
+                in: snapshot.store,
+                now: snapshot.now
+            ) {
+                if dryRun.isSet { return deployment.previewUndo(in: snapshot.store, progress) }
                 let result = try await StackWork(session: session, progress: progress).undo(
-                    record,
+                    deployment.record,
                     accepting: risks.accept,
                     wait
                 )

@@ -61,16 +61,16 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             let history = StackHistory(of: name, in: store)
             let wait = waiting.wait(in: session, progress)
             // An unfinished deployment is not in the history yet, so an undo would go back too far.
-            if to == nil, let record = DeploymentRecord(of: name, in: store) {
+            if to == nil, let deployment = try unfinishedDeployment(in: snapshot) {
                 let admission = Admission(snapshot, accepting: risks.accept)
                 if let refusal = admission.refusal(ofDeploying: name) { throw refusal }
-                if dryRun.isSet { return record.previewUndo(of: name, progress) }
+                if dryRun.isSet { return deployment.previewUndo(in: store, progress) }
                 try await HostingConsole.current?.confirm(
                     "Undo the unfinished deployment of stack \(name)?"
                 )
                 return try output.finish(
                     try await StackWork(session: session, progress: progress).undo(
-                        record,
+                        deployment.record,
                         accepting: risks.accept,
                         wait
                     ),
@@ -116,6 +116,33 @@ struct RolloutUndoCommand: AsyncParsableCommand {
             let mustWait = await wait.needsSupervision(RolloutWatch(outcome.services))
             return try await output.finish(outcome, of: name, waits: self.wait || mustWait, wait)
         }
+    }
+
+    /// Returns the stack's unfinished deployment, if it is also the stack's latest release.
+    ///
+    /// - Throws: An error after a later release, because the history has neither of the two.
+    private func unfinishedDeployment(in snapshot: ClusterSnapshot) throws -> UnfinishedDeployment?
+    {
+        let store = snapshot.store
+        guard let record = DeploymentRecord(of: name, in: store) else { return nil }
+        let released = record.releasedServices(in: store, now: snapshot.now)
+        guard released.isEmpty else {
+            throw Failure(
+                """
+                cannot roll back stack \(name): \(Amount.list(released)) changed after its \
+                unfinished deployment, so the previous state of the stack is unclear. Roll back \
+                one service with skep rollout undo SERVICE.
+                """
+            )
+        }
+        let deployment = UnfinishedDeployment(of: name, in: store, now: snapshot.now)
+        if deployment?.removesWorkingStack == true {
+            throw Failure(
+                "cannot roll back stack \(name): it has no earlier release, and its services work. "
+                    + "Deploy it again to finish its first deployment."
+            )
+        }
+        return deployment
     }
 
     /// Names the services that do not get the release of the deployment, or get one without a digest.
@@ -173,12 +200,15 @@ struct RolloutUndoCommand: AsyncParsableCommand {
     }
 }
 
-extension DeploymentRecord {
+extension UnfinishedDeployment {
     /// Prints what undoing this unfinished deployment would do.
-    func previewUndo(of stack: String, _ progress: ProgressLine) -> CommandEnd {
+    func previewUndo(in store: Store, _ progress: ProgressLine) -> CommandEnd {
         progress.note(
-            "would return the services of stack \(stack) to their releases before its unfinished deployment"
+            "would return the services of stack \(record.stack) to their releases before its unfinished deployment"
         )
+        for baseline in baselines where baseline.undo(in: store) != nil {
+            progress.note(baseline.undoText.english)
+        }
         return .done
     }
 }

@@ -117,14 +117,17 @@ extension StackWork {
         result.isRolledBack = deployment.isUndone
         if let failure = deployment.failure { result.notes.append("skep: \(failure)") }
         if deployment.isUndone {
-            result.notes.append("Stack \(stack) is back at its last good release.")
+            result.notes.append(deployment.undoneText.english)
             if !deployment.progress.jobs.isEmpty {
                 result.notes.append(deployment.progress.jobsText.english)
             }
         } else if deployment.outcome != .done, deployment.progress.wave > 0,
-            DeploymentRecord(of: stack, in: result.snapshot.store)?.isActive(
-                at: result.snapshot.now
-            ) == false
+            let left = UnfinishedDeployment(
+                of: stack,
+                in: result.snapshot.store,
+                now: result.snapshot.now
+            ),
+            !left.record.isActive(at: result.snapshot.now)
         {
             result.notes.append(choices)
         }

@@ -37,8 +37,9 @@ struct ClaimWork: Sendable {
     private var serviceName: [String] { [service?.name ?? claim.subject] }
     private var node: Node? { claim.nodes.first.flatMap { store.node($0) } }
 
-    private var deployment: DeploymentRecord? {
-        DeploymentRecord.all(in: store).first { Claim(of: $0, now: snapshot.now) == claim }
+    private var deployment: UnfinishedDeployment? {
+        UnfinishedDeployment.all(in: store, now: snapshot.now)
+            .first { Claim(of: $0.record, now: snapshot.now) == claim }
     }
 
     func resume(gates: [String], command: [String]) async throws -> Next {
@@ -86,7 +87,8 @@ struct ClaimWork: Sendable {
             progress.note("\(claim.name) is canceled")
             return .end(.done)
         case .volumeMove: return Next(["volume", "move", "--abort"], localVolume)
-        case .deployment: return Next(["rollout", "abort"], [deployment?.stack ?? claim.subject])
+        case .deployment:
+            return Next(["rollout", "abort"], [deployment?.record.stack ?? claim.subject])
         case .canary: return Next(["rollout", "abort"], serviceName)
         // A rollback is already the way back, so canceling it can only complete it.
         case .rollout where service?.spec.marker?.kind == .rollback:
@@ -110,7 +112,8 @@ struct ClaimWork: Sendable {
     }
 
     private func resumeDeployment(gates: [String]) async throws -> Next {
-        guard let record = deployment else { throw Failure("\(claim.name) has ended") }
+        guard let deployment else { throw Failure("\(claim.name) has ended") }
+        let record = deployment.record
         guard claim.state != .running else {
             throw Failure(
                 "\(claim.description) is still running. \(claim.remedy) "
@@ -118,12 +121,15 @@ struct ClaimWork: Sendable {
             )
         }
         if record.progress.isUndoing == true { return Next(["rollout", "abort"], [record.stack]) }
-        guard let plan = record.plan(in: store) else {
+        guard let plan = deployment.plan else {
             throw Failure(
                 "the specs of \(claim.name) are not stored in the swarm. Run its skep deploy command again."
             )
         }
         try requireGates(gates, isNeeded: plan.hasGates)
+        for name in deployment.released {
+            progress.note("Keeping service \(name), which was changed after this deployment")
+        }
         var wait = RolloutWait(session: nodes.session, progress: progress)
         wait.gates = gates
         let (result, _) = try await StackWork(session: nodes.session, progress: progress)

@@ -75,9 +75,10 @@ package struct StackDeployer: Sendable {
         try await run.carryOut(services, before: [], isStopped, report)
         // The stack no longer has the state that an unfinished deployment could be undone from.
         if let record = DeploymentRecord(of: request.name.text, in: steps.store) {
-            report(
-                .warning("this deployment replaces the unfinished one of \(record.progress.author)")
-            )
+            if UnfinishedDeployment(of: record.stack, in: steps.store, now: steps.now) != nil {
+                let author = record.progress.author
+                report(.warning("this deployment replaces the unfinished one of \(author)"))
+            }
             _ = try? await session.performUnlessCalledOff(record.removal)
         }
         await forgetAbandonedVolumes(steps)

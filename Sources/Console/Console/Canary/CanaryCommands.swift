@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import Cells
 import Localization
@@ -136,8 +137,11 @@ enum CanaryCommands {
 extension ActionContext {
     /// Whether the selected service or stack has a canary or an unfinished deployment.
     var hasUnfinishedRelease: Bool {
-        guard let selection, let store = cluster?.store else { return false }
-        if case .stack(let name) = selection, DeploymentRecord(of: name, in: store) != nil {
+        guard let selection, let cluster else { return false }
+        let store = cluster.store
+        if case .stack(let name) = selection,
+            UnfinishedDeployment(of: name, in: store, now: cluster.snapshot.now) != nil
+        {
             return true
         }
         return !store.canaries(of: selection).isEmpty

@@ -87,8 +87,10 @@ extension DialogBuilder {
     }
 
     func abortContents(_ subject: ObjectReference) -> DialogContent {
-        if case .stack(let name) = subject, let record = DeploymentRecord(of: name, in: store) {
-            return undoContents(record)
+        if case .stack(let name) = subject,
+            let deployment = UnfinishedDeployment(of: name, in: store, now: cluster.snapshot.now)
+        {
+            return undoContents(deployment)
         }
         let title: LocalizedText = "Abort the canary of \(cluster.name(of: subject))"
         return contents(
@@ -117,7 +119,8 @@ extension DialogBuilder {
         return contents
     }
 
-    private func undoContents(_ record: DeploymentRecord) -> DialogContent {
+    private func undoContents(_ deployment: UnfinishedDeployment) -> DialogContent {
+        let record = deployment.record
         var contents = DialogContent(
             title: "Undo the unfinished deployment of stack \(record.stack)",
             docker: "skep rollout abort \(record.stack)",
@@ -131,11 +134,11 @@ extension DialogBuilder {
         if record.isActive(at: cluster.snapshot.now) {
             contents.warn("The deployment is still running, and will be stopped.")
         }
-        for baseline in progress.baselines where baseline.undo(in: store) != nil {
-            if let image = baseline.spec?.task.container.image {
-                contents.addLine("\(baseline.name) returns to \(ImageMessages.short(image)).")
+        for baseline in deployment.baselines where baseline.undo(in: store) != nil {
+            if baseline.spec == nil {
+                contents.warn(baseline.undoText)
             } else {
-                contents.warn("\(baseline.name) is removed, because the deployment created it.")
+                contents.addLine(baseline.undoText)
             }
         }
         if !progress.jobs.isEmpty { contents.warn(progress.jobsText) }

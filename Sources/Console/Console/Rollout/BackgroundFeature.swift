@@ -15,6 +15,7 @@ struct BackgroundFeature: ConsoleFeature {
     fileprivate var undo: TrackedOperation<StagedDeployment>?
 
     var isActive: Bool { !supervisor.runner.isOver || cleanup != nil || undo != nil }
+    var isUndoing: Bool { undo != nil }
 
     var unfinished: [LocalizedText] {
         var work: [LocalizedText] = []
@@ -33,6 +34,7 @@ struct BackgroundFeature: ConsoleFeature {
             model.background.supervise(cluster.store.services)
         case .changed(let differences):
             model.background.supervise(differences.services.compactMap(\.after))
+        case .closing: model.background.undo?.runner.stop(.interrupted)
         case .handled(let message) where message.mayMoveDrains:
             return model.stepBackgroundOperations()
         default: break
@@ -131,7 +133,7 @@ extension ConsoleModel {
         if undo.isOver, let failure = undo.failure {
             toast("cannot undo the deployment of \(undo.stack): \(failure)", .failure)
         } else if undo.isOver {
-            toast("Stack \(undo.stack) is back at its last good release.", .success)
+            toast(undo.undoneText, undo.keptServices.isEmpty ? .success : .warning)
         }
         return effects
     }

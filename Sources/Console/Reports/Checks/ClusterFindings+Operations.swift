@@ -144,7 +144,8 @@ extension ClusterFinding {
 
     /// Reports the deployments with `--ordered` or `--atomic` that have not finished.
     static func aboutDeployments(in store: Store, now: Moment) -> [ClusterFinding] {
-        DeploymentRecord.all(in: store).map { record in
+        UnfinishedDeployment.all(in: store, now: now).map { deployment in
+            let record = deployment.record
             let (progress, isActive) = (record.progress, record.isActive(at: now))
             return ClusterFinding(
                 .deployment,
@@ -154,11 +155,17 @@ extension ClusterFinding {
                 message: isActive
                     ? "\(progress.author) is deploying wave \(progress.wave) of \(progress.waves)"
                     : "the deployment by \(progress.author) stopped in wave \(progress.wave) of \(progress.waves)",
-                reason: isActive
-                    ? ""
-                    : "deploy again to resume it, or run skep rollout abort \(QuotedCommand.quoted(record.stack)) to undo it"
+                reason: isActive ? "" : advice(for: deployment)
             )
         }
+    }
+
+    private static func advice(for deployment: UnfinishedDeployment) -> String {
+        guard deployment.released.isEmpty, deployment.workingAdditions.isEmpty else {
+            return "deploy again to finish it"
+        }
+        let stack = QuotedCommand.quoted(deployment.record.stack)
+        return "deploy again to resume it, or run skep rollout abort \(stack) to undo it"
     }
 }
 

@@ -47,7 +47,9 @@ package struct Claim: Hashable, Sendable {
     package static func all(in store: Store, now: Moment) -> [Claim] {
         var claims = [Claim(ofMaintenanceIn: store, now: now)].compactMap(\.self)
         claims += store.nodes.compactMap { Claim(of: $0, in: store, now: now) }
-        claims += DeploymentRecord.all(in: store).map { Claim(of: $0, now: now) }
+        claims += UnfinishedDeployment.all(in: store, now: now).map {
+            Claim(of: $0.record, now: now)
+        }
         claims += store.services.compactMap { Claim(of: $0, in: store, now: now) }
         // The services of a drain, a rebalance or a maintenance run repeat its claim.
         return claims.uniqued()

@@ -34,10 +34,16 @@ package struct DeploymentPlan: Codable, Sendable {
 
     package init(waves: [[Item]]) { self.waves = waves }
 
+    var specs: [ServiceSpec] { waves.joined().compactMap(\.spec) }
+
+    package func spec(of name: String) -> ServiceSpec? {
+        waves.joined().first { $0.name == name }?.spec?.withoutMarker
+    }
+
     /// Returns the plan without the specs that were already sent, so that no job runs twice.
     ///
     /// Any client can edit the record, so the result is `nil` if it changes another stack.
-    func remainder(of stack: String, in store: Store) -> DeploymentPlan? {
+    func remainder(of stack: String, keeping kept: [String], in store: Store) -> DeploymentPlan? {
         for item in waves.joined() {
             let isOwnService = store.service(named: item.name).map { $0.stack == stack } ?? true
             let isOwnSpec = item.spec.map {
@@ -46,9 +52,11 @@ package struct DeploymentPlan: Codable, Sendable {
             guard isOwnService, isOwnSpec != false else { return nil }
         }
         var plan = self
-        plan.pruned = pruned.filter { store.service($0)?.stack == stack }
+        plan.pruned = pruned.compactMap { store.service($0) }
+            .filter { $0.stack == stack && !kept.contains($0.name) }.map(\.id)
         plan.waves = waves.map { wave in
             wave.map { item in
+                if kept.contains(item.name) { return Item(name: item.name, spec: nil) }
                 guard let spec = item.spec, let service = store.service(named: item.name),
                     service.userSpec.hasNoDifferences(from: spec.withoutMarker)
                 else { return item }

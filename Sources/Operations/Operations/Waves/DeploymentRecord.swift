@@ -5,7 +5,8 @@ package import SwarmStore
 /// The progress of a ``StagedDeployment``, stored in the labels of a config of the stack.
 ///
 /// It locks the stack while the deployment runs. It remains after a failure or an interruption, so
-/// that any skep can resume or undo the deployment.
+/// that any skep can resume or undo the deployment. The stack can change afterward, so read a
+/// record through ``UnfinishedDeployment`` before you act on it or show it.
 package struct DeploymentRecord: Sendable {
     /// A service's state before the deployment.
     package struct Baseline: Codable, Sendable {
@@ -13,9 +14,11 @@ package struct DeploymentRecord: Sendable {
         /// The last good spec, or `nil` if the deployment created the service.
         package internal(set) var spec: ServiceSpec?
         /// The images that the service had or was given.
-        ///
-        /// A service with any other image was deployed by another client, and is not undone.
         var images: [String]
+        /// The releases besides ``spec`` that the service had or was given.
+        ///
+        /// Large records and those of release 0.2.0 omit them.
+        var releases: [ServiceSpec]?
     }
 
     package struct Progress: Codable, Sendable {
@@ -35,7 +38,14 @@ package struct DeploymentRecord: Sendable {
             (self.author, self.startedAt) = (author, startedAt)
         }
 
-        var text: String { (try? OrderedJSON.compact(self)) ?? "" }
+        var text: String {
+            let whole = (try? OrderedJSON.compact(self)) ?? ""
+            // The plan needs the other half.
+            if whole.utf8.count <= DeploymentRecord.maximumBytes / 2 { return whole }
+            var short = self
+            for index in baselines.indices { short.baselines[index].releases = nil }
+            return (try? OrderedJSON.compact(short)) ?? ""
+        }
     }
 
     private static let currentVersion = 1
@@ -81,12 +91,9 @@ package struct DeploymentRecord: Sendable {
     /// Whether a skep is running the deployment now.
     package func isActive(at now: Moment) -> Bool { lease.isActive(at: now) }
 
-    /// The plan that resumes the deployment, or `nil` if it was too large or was not recorded.
-    package func plan(in store: Store) -> DeploymentPlan? {
-        guard let planText,
-            let plan = try? JSONValue(bytes: Array(planText.utf8)).decoded(DeploymentPlan.self)
-        else { return nil }
-        return plan.remainder(of: stack, in: store)
+    /// The plan as the deployment began, or `nil` if it was too large or was not recorded.
+    var plan: DeploymentPlan? {
+        planText.flatMap { try? JSONValue(bytes: Array($0.utf8)).decoded(DeploymentPlan.self) }
     }
 
     static func write(
@@ -105,67 +112,5 @@ package struct DeploymentRecord: Sendable {
 
     private static func name(of stack: String) -> String {
         RecordLabels.configName("skep-deploying", stack)
-    }
-}
-
-extension DeploymentRecord.Baseline {
-    init(before target: ServiceSpec, in store: Store, now: Moment) {
-        let service = store.service(named: target.name)
-        name = target.name
-        spec = service.map { service in
-            if let approved = service.approvedRelease(in: store, now: now) { return approved.spec }
-            let history = ReleaseHistory(of: service, in: store, now: now)
-            let stable = history.stable
-            return stable.number == history.current.number
-                ? service.userSpec : history.spec(restoring: stable)
-        }
-        let specs = [target, target.withoutMarker, spec, service?.spec]
-        images = specs.compactMap { $0?.task.container.image }
-    }
-
-    /// Whether another client has deployed the service since.
-    package func isSuperseded(in store: Store) -> Bool {
-        store.service(named: name).map { !images.contains($0.spec.task.container.image) } ?? false
-    }
-
-    /// Why the service cannot be restored, or `nil` if it can.
-    package func obstacle(in store: Store) -> RollbackObstacle? {
-        guard let service = store.service(named: name), let spec, undo(in: store) != nil else {
-            return nil
-        }
-        return RollbackObstacle(of: spec.adapted(to: service, in: store), for: service, in: store)
-    }
-
-    /// The command that restores the service, or `nil` if it needs none.
-    package func undo(in store: Store) -> ClusterCommand? {
-        guard let service = store.service(named: name), !isSuperseded(in: store) else { return nil }
-        guard let spec = spec?.adapted(to: service, in: store) else {
-            return .removeService(service.id)
-        }
-        var current = service.userSpec
-        current.task.forceUpdate = spec.task.forceUpdate
-        if service.spec.canary == nil, current.hasNoDifferences(from: spec) { return nil }
-        if spec.isSameRelease(as: current) { return service.updating(to: spec) }
-        let restored = spec.replacingPendingTasks(of: service, in: store)
-        return service.hasPreviousSpec(restored, in: store)
-            ? .rollbackService(service.id, version: service.meta.version)
-            : service.updating(to: restored.markedAsRollback)
-    }
-
-    /// The command that continues a paused rollback of the restored service.
-    ///
-    /// Any update does that.
-    func resumption(in store: Store) -> ClusterCommand? {
-        guard let service = store.service(named: name), !isSuperseded(in: store),
-            service.updateStatus?.state == .rollbackPaused
-        else { return nil }
-        return service.updating(to: service.spec)
-    }
-}
-
-extension ServiceSpec {
-    /// Compares two specs, ignoring the defaults that an engine fills in.
-    func hasNoDifferences(from other: ServiceSpec) -> Bool {
-        SpecDifference.between(self, other) { $0.description }.isEmpty
     }
 }

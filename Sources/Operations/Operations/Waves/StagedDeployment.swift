@@ -26,6 +26,8 @@ package struct StagedDeployment: RolloutFollowing {
     package private(set) var failure: String?
     /// Whether all services are back at their last good specs.
     package private(set) var isUndone = false
+    /// The services that the undo left alone because of a later release.
+    package private(set) var keptServices: [String] = []
     /// Whether the latest commands carry specs from the stack file.
     package private(set) var sendsStackSpecs = false
     /// The watch of the current wave or of the undo.
@@ -175,8 +177,7 @@ package struct StagedDeployment: RolloutFollowing {
                 end(.failed, keepsRecord: true)
                 return []
             }
-            (progress.baselines, progress.jobs) = (record.progress.baselines, record.progress.jobs)
-            progressText = progress.text
+            takeOver(record, snapshot)
         }
         hasLock = isOwn
         if let record, isOwn, record.text == progressText,
@@ -185,6 +186,25 @@ package struct StagedDeployment: RolloutFollowing {
             return nil
         }
         return [write(progressText, owner: owner.id, in: snapshot.store)]
+    }
+
+    private mutating func takeOver(_ record: DeploymentRecord, _ snapshot: ClusterSnapshot) {
+        let earlier = UnfinishedDeployment(record, in: snapshot.store, now: snapshot.now)
+        let isUndo = progress.isUndoing == true
+        let baselines = (isUndo ? earlier?.baselines : earlier?.baselines(for: plan)) ?? []
+        progress.jobs = earlier?.record.progress.jobs ?? []
+        progress.baselines = baselines.map { baseline in
+            var baseline = baseline
+            if let service = snapshot.store.service(named: baseline.name) {
+                baseline.add(service.userSpec)
+            }
+            return baseline
+        }
+        progressText = progress.text
+        if isUndo {
+            let undone = Set(baselines.map(\.name))
+            keptServices = record.progress.baselines.map(\.name).filter { !undone.contains($0) }
+        }
     }
 
     private func write(_ text: String, owner: String, in store: Store) -> ClusterCommand {
@@ -199,12 +219,14 @@ package struct StagedDeployment: RolloutFollowing {
         }
         progress.wave += 1
         for spec in specs {
-            if Workload(of: spec, in: store, now: snapshot.now).isAwaited, spec.mode.replicas != 0 {
+            let workload = Workload(of: spec, in: store, now: snapshot.now)
+            // Replacing a running task can show that the service is a server, which needs a baseline.
+            let running = store.service(named: spec.name).map { store.counts(of: $0.id).running }
+            let mayBeServer = workload.isGuess && running ?? 0 > 0
+            if workload.isAwaited, spec.mode.replicas != 0, !mayBeServer {
                 if !progress.jobs.contains(spec.name) { progress.jobs.append(spec.name) }
             } else if let index = progress.baselines.firstIndex(where: { $0.name == spec.name }) {
-                progress.baselines[index].images += [spec, spec.withoutMarker].map(
-                    \.task.container.image
-                )
+                progress.baselines[index].add(spec)
             } else {
                 progress.baselines.append(.init(before: spec, in: store, now: snapshot.now))
             }
@@ -295,9 +317,7 @@ package struct StagedDeployment: RolloutFollowing {
             return steps.map(\.1)
         }
         let superseded = progress.baselines.filter { $0.isSuperseded(in: store) }.map(\.name)
-        notes += superseded.map {
-            .note("Keeping service \($0): another client has deployed it since")
-        }
+        keptServices += superseded
         wait(
             for: progress.baselines.map(\.name).filter { !superseded.contains($0) },
             changed: Array(restored),

@@ -52,6 +52,8 @@ extension KoreanTexts {
             %@{이} %@에 시작했습니다.
         The deployment is still running, and will be stopped.
             배포가 아직 진행 중이며, 중지됩니다.
+        The deployment of stack %@ has ended. Not rolled back because of a later release: %@
+            스택 %@의 배포가 끝났습니다. 이후 릴리스가 있어 롤백하지 않은 서비스: %@
         %@ is removed, because the deployment created it.
             %@{은} 이 배포가 만든 서비스이므로 삭제됩니다.
         Jobs are not rerun, and their migrations are not undone: %@
