@@ -92,7 +92,7 @@ import Testing
         )
     }
 
-    @Test func `retries an update that a failure paused, as Docker does`() async throws {
+    @Test func `resumes a paused update that has no failing task`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
         await session.edit { store in

@@ -36,7 +36,7 @@ extension StackSteps {
             store.put(Service(id: id, spec: spec))
             return step
         }
-        return startingCanaries(steps).map(admitted)
+        return startingCanaries(keepingFailedUpdatesPaused(steps)).map(admitted)
     }
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.
