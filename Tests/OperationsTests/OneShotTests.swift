@@ -161,7 +161,10 @@ struct OneShotTests {
         condition: String,
         replicas: Int
     ) throws {
-        let settings = "deploy: {replicas: \(replicas), restart_policy: {condition: \(condition)}}"
+        let settings = """
+            deploy: {replicas: \(replicas), update_config: {delay: 10s}, \
+            restart_policy: {condition: \(condition)}}
+            """
         for tag in ["1", "exit0"] {
             try cluster.deploy("\(name): {image: \"plain:\(tag)\", \(settings)}")
         }

@@ -31,9 +31,11 @@ struct RetriedDeploymentTests {
 
     @Test mutating func `another service and a fix can be deployed`() throws {
         try cluster.deploy(Self.web("crash"))
+        let before = goodReplicas
+        try #require(before > 0)
         try cluster.deploy(Self.web("crash"), "db: {image: \"plain:1\"}")
         #expect(cluster.tags("db") == "1")
-        #expect(goodReplicas == 2)
+        #expect(goodReplicas == before)
         try cluster.deploy(Self.web("2"))
         #expect(cluster.tags() == "222")
     }

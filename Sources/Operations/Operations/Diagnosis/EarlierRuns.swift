@@ -17,9 +17,6 @@ struct EarlierRuns {
     /// Whether a task of an earlier release is running, and Swarm is not stopping it.
     var areRunning: Bool { outdated.contains { $0.state == .running && $0.isDesired } }
 
-    /// Whether an earlier release still runs although the newest task has completed.
-    var outlastNewRun: Bool { areRunning && tasks.last?.state == .complete }
-
     /// Whether the last release ran until it was replaced.
     ///
     /// An older release counts if it outlasted the last completed run, so that a server stays a

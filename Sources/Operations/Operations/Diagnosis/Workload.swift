@@ -65,11 +65,11 @@ package struct Workload: Hashable, Sendable {
     ) {
         (kind, evidence) = Self.declared(by: spec) ?? Self.observed(in: tasks(), of: spec, now: now)
         guard kind == .oneShot, isGuess, let service else { return }
-        let earlier = EarlierRuns(of: service, among: tasks())
-        // A migration that hangs is replaced too, so that alone does not outweigh its name.
-        let isServer =
-            evidence == .name ? earlier.outlastNewRun : earlier.ranUntilReplaced(now: now)
-        if isServer { (kind, evidence) = (.server, .replacedRun) }
+        // A migration that hangs is replaced too, so one replaced task does not outweigh its name.
+        if evidence == .name, spec.mode.replicas ?? .max <= 1 { return }
+        if EarlierRuns(of: service, among: tasks()).ranUntilReplaced(now: now) {
+            (kind, evidence) = (.server, .replacedRun)
+        }
     }
 
     /// Whether neither the mode, the restart condition `any` nor a label has decided the kind.
