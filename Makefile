@@ -1,6 +1,6 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
-.PHONY: fuzz-parsers test-build test-system test-long test-release test-sockets test-simulator test-real test-smoke
+.PHONY: fuzz-parsers build-tests build-all test-system test-long test-sockets test-simulator test-real test-smoke
 .PHONY: robustness robustness-cluster
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
@@ -9,10 +9,13 @@ BUILD_FLAGS ?= --no-color-diagnostics
 # The commit that --version prints, and its date, which the packages also use.
 COMMIT := $(shell git rev-parse --short=12 HEAD 2>/dev/null)$(shell git diff --quiet HEAD 2>/dev/null || echo +)
 DATE := $(shell git log -1 --format=%cs 2>/dev/null)
-# skep is linked statically, so that it runs on any Linux. A commit builds the same binary in any directory. All products
-# share one set of flags, because changing flags triggers a full rebuild.
-RELEASE := SKEP_STATIC=1 SKEP_COMMIT=$(COMMIT) SKEP_DATE=$(DATE) swift build -c release -debug-info-format none \
-    --static-swift-stdlib -Xcc -ffile-prefix-map=$(CURDIR)=.
+# Huge pages and a larger malloc cache make the compiler about a fifth faster.
+SWIFT := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4000:glibc.malloc.top_pad=67108864 swift
+# The program, the tests and the tools share this build, because changing flags triggers a full rebuild. skep is linked
+# statically, so that it runs on any Linux. A commit builds the same binary in any directory.
+BUILD := SKEP_STATIC=1 SKEP_COMMIT=$(COMMIT) SKEP_DATE=$(DATE) $(SWIFT) build -c release -debug-info-format none \
+    -Xcc -ffile-prefix-map=$(CURDIR)=. $(BUILD_FLAGS)
+SWIFT_PATHS := Sources Tests Tools Package.swift
 BUILT_SKEP := .build/release/skep
 SKEP := $(BUILT_SKEP)
 # Options for `make simulate`. SEEDS is a count or a range such as 100..199. SEED runs a single seed.
@@ -30,11 +33,16 @@ FUZZ_SECONDS ?= 600
 FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
 
-# These patterns divide the tests among the three test commands. `make test` runs every test that matches
-# none of REAL, SYSTEM, LONG and CLASSROOM, and also QUICK.
-REAL := ^LabTests|^ContractTests.(?!Normalizer|ContractScript|KnownDifferences)
-# Suites that use sockets, terminals, processes or the docker CLI.
-SYSTEM := ^(ConsoleLoop|Curses|EndToEnd|EngineClient|EngineServer|Hosting|Journey|LocalReplicas|NodeAccess|PortBalancing|Program|TLS|Terminal)
+# `make test` compiles every suite in Tests except these, which need sockets, terminals or an engine.
+SYSTEM_SUITES := ConsoleLoop Curses EngineClient EngineServer JourneyKit LocalReplicas NodeAccess PortBalancing \
+    ProgramKit TLS TerminalKit
+SUITES := $(filter-out $(SYSTEM_SUITES) Classroom Contract Lab,$(patsubst Tests/%Tests,%,$(wildcard Tests/*Tests)))
+
+# These patterns divide the tests among the three test commands. `make test` runs every test of SUITES that matches
+# neither SYSTEM nor LONG, and also QUICK.
+OFFLINE_CONTRACT := Normalizer|ContractScript|KnownDifferences
+REAL := ^LabTests|^ContractTests.(?!$(OFFLINE_CONTRACT))
+SYSTEM := ^($(shell echo $(SYSTEM_SUITES) | tr ' ' '|')|EndToEnd|Hosting)Tests|^ContractTests.($(OFFLINE_CONTRACT))
 SYSTEM := $(SYSTEM)|^CLITests.([A-Za-z]*Command|ReadOnly|Webhook)|^ComposeTests.DockerComparison
 # Tests that each need about a minute of CPU time or more.
 LONG := incrementally updated list|detects an injected bug|random keys, snapshots|idle rollout predicts|extreme value
@@ -77,9 +85,9 @@ deps: ## install missing system packages with apt
 	    echo "skep needs Swift 6.3: see https://www.swift.org/install/linux/"; exit 1; }
 
 build: deps ## build skep in release mode
-	$(RELEASE) --product skep $(BUILD_FLAGS)
+	@[ -e $(BUILT_SKEP) ] || echo "The first build takes 7 to 14 minutes on two cores."
+	@$(BUILD) --product skep
 
-# This does not share the debug build of `make test`, because that build misses the budget for key latency.
 run: build ## run the console on the simulated demo cluster
 	@$(SKEP) demo
 
@@ -90,64 +98,63 @@ lint: TOOLS := shellcheck
 test-system test-smoke robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS)
 test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
-test-build: deps
-	swift build --build-tests $(BUILD_FLAGS)
+build-tests: deps
+	@[ -e .build/release/skepPackageTests.xctest ] || \
+	    echo "The first make test takes 13 to 26 minutes on two cores, or half of that after make run."
+	@SKEP_TESTS='$(SUITES)' $(BUILD) --build-tests
 
-test: deps lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
-	Tests/run.sh --filter '$(QUICK)' $(FEW)
+build-all: deps
+	@$(BUILD) --build-tests
 
-test-system: test-build ## test the release build, sockets, terminals, the simulator, agreement and robustness (needs the docker CLI)
+test: build-tests lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
+	@Tests/run.sh --filter '$(QUICK)' $(FEW)
+
+test-system: build-all ## test sockets, terminals, the simulator, agreement and robustness (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
-	$(MAKE) -j2 test-long test-release
+	$(MAKE) test-long
 	$(MAKE) -j2 test-sockets test-simulator
 	$(MAKE) robustness SEEDS=1..4
 
 test-real: contract lab-test ## run the contract and lab tests on real engines (needs root and an idle machine)
 
-test-smoke: test-build ## run a short test on one real engine (needs root)
+test-smoke: build-all ## run a short test on one real engine (needs root)
 	Tests/run.sh --filter ^ContractTests.SmokeTests
 
-# The parts of test-system run in pairs. The second of each pair gets a low priority, so that the first meets its timeouts.
 test-long:
 	Tests/run.sh --filter '$(LONG)'
 	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
 
-# Code that compiles in debug mode can fail to optimize.
-test-release:
-	nice -n 19 env $(RELEASE) --product skep $(BUILD_FLAGS)
-	nice -n 19 env $(RELEASE) --product skep-simulate $(BUILD_FLAGS)
-
-# These tests run the binary that users get, which also needs much less CPU time than the debug build.
 test-sockets:
 	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)' $(FEW)
 
+# The low priority lets the socket tests beside it meet their timeouts.
 test-simulator:
 	nice -n 19 $(MAKE) simulate
 
 fuzz: simulate ## alias for simulate
 
 simulate: deps ## fuzz simulated clusters, then run agreement (SEEDS=200 or 100..199, SEED=123, STEPS=40)
-	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+	@$(BUILD) --product skep-simulate
 	@.build/release/skep-simulate --steps $(STEPS) \
 	    $(if $(SEED),--seed $(SEED) --trace,--seeds $(SEEDS))
 	$(if $(SEED),,$(MAKE) agreement)
 
 agreement: build ## compare dialogs, dry runs and exit codes with the outcomes (AGREEMENT_SEEDS=8, SEED=123)
-	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+	@$(BUILD) --product skep-simulate
 	@.build/release/skep-simulate --agreement $(SKEP) \
 	    $(if $(SEED),--seed $(SEED) --trace,--seeds $(AGREEMENT_SEEDS))
 
 robustness: build ## check the guarantees under overlapping operations (SEEDS=200, SEED=17, ENGINE=real, SKEP=path)
-	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+	@$(BUILD) --product skep-simulate
 	@$(ROBUSTNESS) --engine $(ENGINE) $(if $(EXPECTED),--expected $(EXPECTED)) $(if $(SEED),--seed $(SEED),--seeds $(SEEDS))
 
 robustness-cluster: build ## start the cluster of a robustness scenario, to reproduce a failure by hand (SCENARIO=text)
-	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+	@$(BUILD) --product skep-simulate
 	@$(ROBUSTNESS) --cluster
 
 simulate-flaws: deps ## plant known bugs and print the number of seeds needed to find each
-	$(RELEASE) --product skep-simulate $(BUILD_FLAGS)
+	@$(BUILD) --product skep-simulate
 	@.build/release/skep-simulate --steps $(STEPS) --seeds $(SEEDS) --flaws
 
 simulate-nightly: ## run simulate with 10,000 seeds
@@ -155,7 +162,7 @@ simulate-nightly: ## run simulate with 10,000 seeds
 
 fuzz-parsers: deps ## fuzz the parsers with libFuzzer (PARSERS="stack env", default all; FUZZ_SECONDS=600 for each)
 	SKEP_LIBFUZZER=1 swift build -c release --scratch-path .build-fuzz --product ParserFuzzer --sanitize fuzzer \
-	    -Xswiftc -enable-testing $(BUILD_FLAGS)
+	    $(BUILD_FLAGS)
 	@$(MAKE) --keep-going --no-print-directory $$(printf 'fuzz-parser-%s ' $(or $(PARSERS),$$($(FUZZER))))
 
 # Swift's own crash handler is disabled, because it would keep libFuzzer from saving the input.
@@ -166,49 +173,53 @@ fuzz-parser-%:
 	    -artifact_prefix=$(CORPUS)/$*- > $(CORPUS)/$*.log 2>&1 || { echo "$*: failed, see $(CORPUS)/$*.log"; exit 1; }
 	@echo "$*: $$(tail -n 1 $(CORPUS)/$*.log)"
 
-unit: deps ## run the in-process suites (SUITE=Scheduling for one suite, FILTER=regex for some tests)
+# One suite uses a debug build, which recompiles only the changed files.
+unit: $(if $(SUITE),deps,build-tests) ## run the in-process suites (SUITE=Scheduling for one suite, FILTER=regex for some tests)
 ifdef SUITE
-	SKEP_TESTS=$(SUITE) swift test $(if $(FILTER),--filter '$(FILTER)') $(FEW) $(BUILD_FLAGS)
+	SKEP_TESTS=$(SUITE) $(SWIFT) test $(if $(FILTER),--filter '$(FILTER)') $(FEW) $(BUILD_FLAGS)
 else
-	swift build --build-tests $(BUILD_FLAGS)
-	Tests/run.sh --skip '$(REAL)' --skip '$(SYSTEM)' --skip '$(LONG)' --skip '$(CLASSROOM)'
+	@Tests/run.sh --skip '$(SYSTEM)' --skip '$(LONG)' $(if $(FILTER),--filter '$(FILTER)')
 endif
 
-lab-test: test-build ## test the console and the operations on real five-node swarms (needs root)
+lab-test: build-all ## test the console and the operations on real five-node swarms (needs root)
 	Tests/run.sh --filter ^LabTests
 
-contract: test-build ## compare skep with a real dockerd (needs root)
+contract: build-all ## compare skep with a real dockerd (needs root)
 	Tests/run.sh --filter '$(SCRIPTS)'
 	Tests/run.sh --filter '$(REAL)' --skip '$(SCRIPTS)' --skip ^LabTests --no-parallel
 
 contract-fuzz: build ## fuzz the API server with requests from docs/dev/openapi.yaml (SEED=1; needs access to PyPI)
 	Tests/contract-fuzz.sh $(SKEP) 25 $(or $(SEED),1)
 
-lint: deps ## check the formatting of the Swift sources, and the lab's scripts
-	shellcheck --severity=warning --external-sources --check-sourced lab/lab.sh lab/fetch.sh
-	swift format lint --strict --recursive --parallel Sources Tests Tools Package.swift
+lint: deps .build/linted ## check the formatting of the Swift sources, and the lab's scripts
+	@shellcheck --severity=warning --external-sources --check-sourced lab/lab.sh lab/fetch.sh
+
+# Checks the files that have changed since the last clean run, or all of them if the rules have.
+.build/linted: .swift-format $(shell find $(SWIFT_PATHS) -name '*.swift') | deps
+	@$(SWIFT) format lint --strict --recursive --parallel $(if $(filter .swift-format,$?),$(SWIFT_PATHS),$?)
+	@mkdir -p .build && touch $@
 
 format: ## format the Swift sources
-	swift format --in-place --recursive --parallel Sources Tests Tools Package.swift
+	swift format --in-place --recursive --parallel $(SWIFT_PATHS)
 
 golden: deps ## regenerate the golden screens and theme cards, and list the changed files
-	SKEP_GOLDEN=write SKEP_WRITE_GOLDENS=1 swift test --filter 'ConsoleTests|ThemingTests' $(BUILD_FLAGS) || true
+	SKEP_GOLDEN=write SKEP_WRITE_GOLDENS=1 $(MAKE) unit SUITE=Console,Theming || true
 	git diff --stat -- Tests
 
 screens: deps ## compare the golden screens with the last commit, side by side in .build/screens.html
 	@swift run $(BUILD_FLAGS) ScreenReview
 
 bench: build ## run the benchmarks of docs/dev/performance.md and print "name value unit" lines
-	$(RELEASE) --product skep-bench $(BUILD_FLAGS)
+	@$(BUILD) --product skep-bench
 	@.build/release/skep-bench $(SKEP)
 
 casts: build ## play Journeys/*.journey and record them as asciicasts in .build/casts
-	swift build --product skep-casts $(BUILD_FLAGS)
-	@.build/debug/skep-casts --binary $(SKEP) Journeys/*.journey
+	@$(BUILD) --product skep-casts
+	@.build/release/skep-casts --binary $(SKEP) Journeys/*.journey
 
 screenshot: build ## regenerate the manual's pictures from the real program
-	swift build --product skep-casts $(BUILD_FLAGS)
-	@.build/debug/skep-casts --binary $(SKEP) --svg --output docs/images docs/images/*.journey
+	@$(BUILD) --product skep-casts
+	@.build/release/skep-casts --binary $(SKEP) --svg --output docs/images docs/images/*.journey
 
 lab: ## start a real five-node Docker Swarm (TCP=1 or TLS=1, APPS=1; needs root and dockerd, installs nothing)
 	@lab/lab.sh up $(if $(TLS),--tls,$(if $(TCP),--tcp)) $(if $(APPS),--apps)

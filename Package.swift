@@ -13,6 +13,8 @@ let house: [SwiftSetting] = [
         ["-Xfrontend", "-disable-concrete-type-metadata-mangled-name-accessors"],
         .when(configuration: .release)
     ),
+    // The tests use the same build as the program.
+    .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
 /// Places each target in `Sources/LAYER/TARGET`.
@@ -55,7 +57,7 @@ let origin = ["SKEP_COMMIT", "SKEP_DATE"].compactMap { name in
     Context.environment[name].map { CSetting.define(name, to: "\"\($0)\"") }
 }
 
-/// `make build` sets `SKEP_STATIC`, so that the program runs with any system's C library.
+/// The Makefile sets `SKEP_STATIC`, so that the program runs with any system's C library.
 ///
 /// GNU's linkers would warn about every name lookup function. `portable.c` makes those safe, and
 /// explains the wrapped functions.
@@ -66,6 +68,10 @@ let linking: [LinkerSetting] =
         .unsafeFlags(["-static-executable", "-use-ld=lld"]),
         .unsafeFlags(["-Xlinker", "--wrap=__register_frame_info"]),
         .unsafeFlags(["-Xlinker", "--wrap=__deregister_frame_info"]),
+        // The dependencies of Swift's static libraries. `--static-swift-stdlib` would add them, but
+        // the tests cannot compile with it.
+        .linkedLibrary("_FoundationCShims"), .linkedLibrary("_FoundationCollections"),
+        .linkedLibrary("swiftSynchronization"), .linkedLibrary("swift_RegexParser"),
         // The static OpenSSL of newer Debian releases needs it.
         .linkedLibrary("zstd"),
     ]
@@ -242,15 +248,6 @@ let program = [
     ),
 ]
 
-/// Large targets that release builds do not optimize, to keep the first build short.
-///
-/// Optimization makes a target compile four times as long. These only handle one command or file at
-/// a time.
-let unoptimized = ["CLI", "Compose", "DockerCommands", "StackDeployment"]
-for target in layers + program where unoptimized.contains(target.name) {
-    target.swiftSettings = house + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
-}
-
 let tools: [Target] = [
     .plugin(
         name: "EmbedFiles",
@@ -398,9 +395,35 @@ let package = Package(
     cxxLanguageStandard: .cxx17
 )
 
+/// The targets that release builds do not optimize, besides the test suites.
+///
+/// Optimization makes a target compile four times as long. None of these runs for each frame, task
+/// or request of a large cluster.
+let unoptimized: Set = [
+    "CLI", "Classroom", "Compose", "ConfigFile", "ContainerShell", "DockerCommands", "Lessons",
+    "Machines", "NodeAccess", "StackDeployment",
+    "Agreement", "CastCommand", "FuzzCommand", "JourneyKit", "ProgramKit", "ScreenReview",
+]
+/// The targets that get Swift's optimizations, but not LLVM's.
+///
+/// Almost half of their code copies large structs, which LLVM takes long to optimize.
+let partlyOptimized: Set = ["Console", "ConsoleLoop"]
+for target in package.targets where target.swiftSettings != nil {
+    // A separate job would check each declaration and expand each `@Test` a second time.
+    var flags = ["-no-emit-module-separately-wmo"]
+    // With cross-module optimization, editing a function recompiles every target that imports it.
+    if target.name != "Basics" { flags += ["-disable-cmo"] }
+    if target.isTest || unoptimized.contains(target.name) {
+        // Otherwise each file compiles its own copy of the helpers that the compiler generates.
+        flags += ["-Onone", "-Xfrontend", "-enable-single-module-llvm-emission"]
+    }
+    if partlyOptimized.contains(target.name) { flags += ["-Xfrontend", "-disable-llvm-optzns"] }
+    target.swiftSettings?.append(.unsafeFlags(flags, .when(configuration: .release)))
+}
+
 // `SKEP_TESTS=Compose,Tidy swift test` builds only those suites and the targets that they need.
 if let chosen = Context.environment["SKEP_TESTS"], !chosen.isEmpty {
-    var needed = Set(chosen.split(separator: ",").map { "\($0)Tests" })
+    var needed = Set(chosen.split(whereSeparator: ", ".contains).map { "\($0)Tests" })
     for name in needed where !suites.contains(where: { $0.name == name }) {
         fatalError("SKEP_TESTS: there is no directory Tests/\(name)")
     }
@@ -413,4 +436,9 @@ if let chosen = Context.environment["SKEP_TESTS"], !chosen.isEmpty {
     }
     package.targets.removeAll { !needed.contains($0.name) && $0.type != .plugin }
     package.products.removeAll { $0.name != "skep" || !needed.contains("skep") }
+}
+
+// The suites only run skep. As a dependency, it would pass its static linker flags on to them.
+for suite in suites where !linking.isEmpty {
+    suite.dependencies.removeAll { if case .byNameItem("skep", _) = $0 { true } else { false } }
 }

@@ -1,15 +1,19 @@
 #!/usr/bin/env bash
-# Runs the built tests that the arguments select. Fails if a test was skipped or none ran.
+# Runs the built tests that the arguments select, and prints the failures and a summary.
+# Fails if a test was skipped or none ran.
 #
 # This starts the test program directly, because `swift test` waits for any other build's lock on .build.
 # See Documentation/CommandlineDebugging.md in swiftlang/swift-testing.
 set -euo pipefail
-log=$(mktemp)
-trap 'rm -f "$log"' EXIT
+mkdir -p .build/test-logs
+log=$(mktemp .build/test-logs/XXXXXX)
+trap 'if [ $? = 0 ]; then rm "$log"; else echo "The whole output is in $log" >&2; fi' EXIT
 
+progress='^[^ ]+ +(Test|Suite) .*( started\.$| passed after )|^[^ ]+ +(Testing Library Version|Target Platform)'
 # The timeout makes a suite that hangs fail.
 timeout --foreground -k 10 5400 \
-    .build/debug/skepPackageTests.xctest --testing-library swift-testing "$@" 2>&1 | tee "$log"
+    .build/release/skepPackageTests.xctest --testing-library swift-testing "$@" 2>&1 | tee "$log" |
+    LC_ALL=C sed -uE "/Test run with/b; /$progress/d"
 
 if grep -aE '^[^ ]+ +(Test|Suite) .* skipped(\.$|: ")' "$log" >&2; then
     echo "The tests above were skipped. Install what they need, and run them again." >&2

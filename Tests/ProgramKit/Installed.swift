@@ -20,7 +20,7 @@ package enum Installed {
         let beside = products.appending(path: name).path
         if FileManager.default.isExecutableFile(atPath: beside) { return beside }
         return URL(filePath: #filePath).deletingLastPathComponent()
-            .appending(path: "../../.build/debug/\(name)").standardized.path
+            .appending(path: "../../.build/release/\(name)").standardized.path
     }
 
     /// Whether python3 can import docker-py.
