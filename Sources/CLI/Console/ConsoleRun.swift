@@ -277,7 +277,7 @@ struct ConsoleRun {
         )
         // A signal ends the process only after the operations have restored service.
         Termination.intercept()
-        loop.waitForSignal = { await Termination.wait() }
+        loop.waitForSignal = { await Termination.wait(endingAfter: ConsoleLoop.cleanupTime * 2) }
         loop.didStopOperations = { Termination.release() }
         await loop.run(starts)
     }

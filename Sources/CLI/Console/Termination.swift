@@ -65,6 +65,16 @@ enum Termination {
         source.cancel()
     }
 
+    /// Waits for a signal, which ends the process after a time even if the caller hangs.
+    static func wait(endingAfter limit: Duration) async {
+        await wait()
+        guard isRequested else { return }
+        Task.detached {
+            try? await Task.sleep(for: limit)
+            release()
+        }
+    }
+
     private static func record(_ number: Int32) {
         guard received.compareExchange(expected: 0, desired: number, ordering: .releasing).exchanged
         else { return }

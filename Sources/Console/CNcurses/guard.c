@@ -329,6 +329,8 @@ void cn_stop(void)
     if (atomic_load(&continuations) == begun) raise(SIGTSTP);
     pthread_sigmask(SIG_SETMASK, &mask, NULL);
     sigaction(SIGTSTP, &before, NULL);
+    /* `kill %1` continues the job in the background, where using the terminal would stop it again. */
+    for (pid_t owner; (owner = tcgetpgrp(STDIN_FILENO)) > 0 && owner != getpgrp();) usleep(50000);
 }
 
 /* ---- Threads ---- */

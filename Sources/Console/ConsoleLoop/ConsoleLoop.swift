@@ -18,7 +18,7 @@ package struct ConsoleLoop: Sendable {
     static let frameInterval = Duration.milliseconds(33)
 
     /// The time for interrupted operations to clean up, such as restarting a stopped database.
-    private static let cleanupTime = Duration.seconds(30)
+    package static let cleanupTime = Duration.seconds(30)
 
     /// Returns when the process is asked to end, or when the task is canceled.
     package var waitForSignal: (@Sendable () async -> Void)?
