@@ -284,4 +284,16 @@ struct StagedDeploymentTests {
         #expect(cluster.images("extra") == ["plain:2.0"])
         #expect(cluster.images("db") == ["plain:1.0", "plain:1.0"])
     }
+
+    @Test(arguments: [(61, false), (4_000, true)])
+    mutating func `a resumed atomic deployment removes its additions only while they are new`(
+        seconds: Int,
+        isKept: Bool
+    ) throws {
+        var first = deployment(web: "plain:crash")
+        try cluster.follow(&first) { $0.progress.wave == 4 }
+        cluster.run(.seconds(seconds))
+        #expect(run(deployment(web: "plain:crash", by: "b")).isUndone)
+        #expect(cluster.images("extra").isEmpty != isKept)
+    }
 }

@@ -101,11 +101,8 @@ struct RolloutAbortCommand: AsyncParsableCommand {
         let progress = output.progress
         try await waiting.run(on: target, progress, probe) { session, wait in
             let snapshot = await session.snapshot()
-            if let deployment = UnfinishedDeployment(
-                of: name,
-                in: snapshot.store,
-                now: snapshot.now
-            ) {
+            let deployment = UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)
+            if let deployment, !deployment.hasLaterCanary {
                 if dryRun.isSet { return deployment.previewUndo(in: snapshot.store, progress) }
                 let result = try await StackWork(session: session, progress: progress).undo(
                     deployment.record,

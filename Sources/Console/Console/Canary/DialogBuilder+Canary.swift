@@ -88,7 +88,8 @@ extension DialogBuilder {
 
     func abortContents(_ subject: ObjectReference) -> DialogContent {
         if case .stack(let name) = subject,
-            let deployment = UnfinishedDeployment(of: name, in: store, now: cluster.snapshot.now)
+            let deployment = UnfinishedDeployment(of: name, in: store, now: cluster.snapshot.now),
+            !deployment.hasLaterCanary
         {
             return undoContents(deployment)
         }

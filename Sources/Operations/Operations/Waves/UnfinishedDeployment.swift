@@ -7,6 +7,9 @@ package import SwarmStore
 /// A record does not apply to a service that someone has released since. Once such a release has
 /// repaired the stack, it depends on the other services as they are, so none is undone.
 package struct UnfinishedDeployment: Sendable {
+    /// After this time, others may depend on the services that the deployment has added.
+    private static let adoptionTime = Duration.seconds(3_600)
+
     package let record: DeploymentRecord
     /// The services that an undo restores or removes.
     package private(set) var baselines: [DeploymentRecord.Baseline]
@@ -53,6 +56,15 @@ package struct UnfinishedDeployment: Sendable {
             .map(\.name)
     }
 
+    /// Whether a canary has begun since, so that an abort of the stack means that canary.
+    package var hasLaterCanary: Bool {
+        let plan = record.plan
+        return released.contains { name in
+            let isOwn = plan?.specs.contains { $0.name == name && $0.canary != nil } == true
+            return !isOwn && store.service(named: name)?.spec.canary != nil
+        }
+    }
+
     /// Whether this was the stack's first deployment, and all of its services work now.
     package var removesWorkingStack: Bool {
         let additions = workingAdditions
@@ -69,7 +81,8 @@ package struct UnfinishedDeployment: Sendable {
         let isRepeated = next.specs.allSatisfy { spec in
             recorded?.spec(of: spec.name)?.hasRelease(of: spec.withoutMarker) == true
         }
-        if isRepeated, next.isAtomic == recorded?.isAtomic { return baselines }
+        let isOpen = now - record.lease.renewedAt < Self.adoptionTime && (hasStepsLeft || isFailing)
+        if isRepeated, isOpen, next.isAtomic == recorded?.isAtomic { return baselines }
         guard isRepeated || isFailing else { return [] }
         return baselines.filter { $0.spec != nil || isFailing($0) }
     }
