@@ -354,7 +354,7 @@ let suites: [Target] = [
     tests("Lessons", ["Lessons", "SwarmWorld"]),
     tests("Recording", ["Recording", "Hosting", "JourneyKit"], exclude: ["Fixtures"]),
 
-    tests("CLI", ["CLI", "skep", "Agreement", "ProgramKit", "FlawedServer"]),
+    tests("CLI", ["skep", "Agreement", "ProgramKit", "FlawedServer"]),
     tests("Contract", ["skep", "ProgramKit"], exclude: ["Scripts"]),
     tests("EndToEnd", ["skep", "JourneyKit"], exclude: ["Released"]),
     tests("Lab", ["skep", "Agreement"]),
@@ -438,7 +438,9 @@ if let chosen = Context.environment["SKEP_TESTS"], !chosen.isEmpty {
     package.products.removeAll { $0.name != "skep" || !needed.contains("skep") }
 }
 
-// The suites only run skep. As a dependency, it would pass its static linker flags on to them.
+// As a dependency, skep would pass its static linker flags on to the tests.
 for suite in suites where !linking.isEmpty {
-    suite.dependencies.removeAll { if case .byNameItem("skep", _) = $0 { true } else { false } }
+    suite.dependencies = suite.dependencies.map {
+        if case .byNameItem("skep", _) = $0 { "CLI" } else { $0 }
+    }
 }
