@@ -1,4 +1,5 @@
 import Foundation
+import JourneyKit
 import TerminalKit
 import Testing
 
@@ -137,7 +138,8 @@ struct LabTests {
         try skep.command("services")
         try skep.seeNo("app_site")
         #expect(lab.lines("m1", "stack", "ls", "--format", "{{.Name}}").isEmpty)
-        try skep.leave()
+        // The removal can still be waiting for the network, and `:q` would then ask.
+        try skep.terminal.leave(isForced: true)
     }
 
     @Test func `shows a dead engine and a cut link, and their recovery`() throws {
