@@ -408,10 +408,13 @@ let unoptimized: Set = [
 ///
 /// Almost half of their code copies large structs, which LLVM takes long to optimize.
 let partlyOptimized: Set = ["Console", "ConsoleLoop"]
+/// Large targets whose interface a separate job emits, so that editing a function keeps it the same.
+///
+/// The targets that import them then need no rebuild. The job checks each declaration again.
+let oftenEdited: Set = ["CLI", "Console", "Operations", "Reports", "StackDeployment"]
 for target in package.targets where target.swiftSettings != nil {
-    // A separate job would check each declaration and expand each `@Test` a second time.
-    var flags = ["-no-emit-module-separately-wmo"]
-    // With cross-module optimization, editing a function recompiles every target that imports it.
+    var flags = oftenEdited.contains(target.name) ? [] : ["-no-emit-module-separately-wmo"]
+    // Cross-module optimization prevents that job, and helps only the inlinable types of Basics.
     if target.name != "Basics" { flags += ["-disable-cmo"] }
     if target.isTest || unoptimized.contains(target.name) {
         // Otherwise each file compiles its own copy of the helpers that the compiler generates.
