@@ -85,7 +85,7 @@ deps: ## install missing system packages with apt
 	    echo "skep needs Swift 6.3: see https://www.swift.org/install/linux/"; exit 1; }
 
 build: deps ## build skep in release mode
-	@[ -e $(BUILT_SKEP) ] || echo "The first build takes 7 to 14 minutes on two cores."
+	@[ -e $(BUILT_SKEP) ] || echo "The first build takes 8 to 16 minutes on two cores."
 	@$(BUILD) --product skep
 
 run: build ## run the console on the simulated demo cluster
@@ -100,7 +100,7 @@ test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 build-tests: deps
 	@[ -e .build/release/skepPackageTests.xctest ] || \
-	    echo "The first make test takes 13 to 26 minutes on two cores, or half of that after make run."
+	    echo "The first make test takes 15 to 30 minutes on two cores, or half of that after make run."
 	@SKEP_TESTS='$(SUITES)' $(BUILD) --build-tests
 
 build-all: deps
