@@ -9,7 +9,7 @@ BUILD_FLAGS ?= --no-color-diagnostics
 # The commit that --version prints, and its date, which the packages also use.
 COMMIT := $(shell git rev-parse --short=12 HEAD 2>/dev/null)$(shell git diff --quiet HEAD 2>/dev/null || echo +)
 DATE := $(shell git log -1 --format=%cs 2>/dev/null)
-# Huge pages and a larger malloc cache make the compiler about a fifth faster.
+# Huge pages and a larger malloc cache make the compiler about a tenth faster.
 SWIFT := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4000:glibc.malloc.top_pad=67108864 swift
 # The program, the tests and the tools share this build, because changing flags triggers a full rebuild. skep is linked
 # statically, so that it runs on any Linux. A commit builds the same binary in any directory.
@@ -27,8 +27,10 @@ AGREEMENT_SEEDS ?= 8
 # Options for `make robustness`. The expected failures describe this commit, so they do not apply to another SKEP.
 ENGINE ?= simulated
 SCENARIO ?=
+HISTORIES ?=
 EXPECTED := $(if $(filter $(BUILT_SKEP),$(SKEP)),Tools/Agreement/Robustness/expected-failures.txt)
-ROBUSTNESS := exec .build/release/skep-simulate robustness $(SKEP) $(if $(SCENARIO),--scenario '$(SCENARIO)')
+ROBUSTNESS := exec .build/release/skep-simulate robustness $(SKEP) $(if $(HISTORIES),--histories) \
+    $(if $(SCENARIO),--scenario '$(SCENARIO)')
 FUZZ_SECONDS ?= 600
 FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
@@ -145,7 +147,7 @@ agreement: build ## compare dialogs, dry runs and exit codes with the outcomes (
 	@.build/release/skep-simulate --agreement $(SKEP) \
 	    $(if $(SEED),--seed $(SEED) --trace,--seeds $(AGREEMENT_SEEDS))
 
-robustness: build ## check the guarantees under overlapping operations (SEEDS=200, SEED=17, ENGINE=real, SKEP=path)
+robustness: build ## check the guarantees under overlapping operations (SEEDS=200, SEED=17, HISTORIES=1, ENGINE=real, SKEP=path)
 	@$(BUILD) --product skep-simulate
 	@$(ROBUSTNESS) --engine $(ENGINE) $(if $(EXPECTED),--expected $(EXPECTED)) $(if $(SEED),--seed $(SEED),--seeds $(SEEDS))
 

@@ -3,6 +3,16 @@ import Foundation
 import Testing
 
 struct ScenarioGenerationTests {
+    @Test func `a few histories have every action, and can be parsed again`() throws {
+        let scenarios = (1...20).map {
+            RobustnessScenario(seed: $0, isReal: false, isHistory: true)
+        }
+        #expect(Set(scenarios.flatMap(\.history)) == Set(HistoryAction.allCases))
+        for scenario in scenarios {
+            #expect(try RobustnessScenario("\(scenario)").history == scenario.history)
+        }
+    }
+
     private static func scenarios(_ seeds: ClosedRange<UInt64>) -> [RobustnessScenario] {
         seeds.map { RobustnessScenario(seed: $0, isReal: false) }
     }

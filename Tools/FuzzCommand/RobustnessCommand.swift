@@ -16,6 +16,9 @@ struct RobustnessCommand: ParsableCommand {
     @OptionGroup var selection: SeedOptions
     @Option(help: "Run the scenarios against `skep serve` or in the lab.")
     var engine = Engine.simulated
+    @Flag(help: "Generate long histories without any clean-up, instead of rounds.")
+    var histories = false
+
     @Option(help: "Run this scenario with its trace, instead of a seed.")
     var scenario: String?
     @Option(help: "File with the expected failures. (default: none)")
@@ -37,6 +40,7 @@ struct RobustnessCommand: ParsableCommand {
             binary: path,
             expected: try ExpectedFailure.list(in: text ?? ""),
             isReal: chosen?.isReal ?? (engine == .real),
+            isHistory: histories,
             isShrinking: !selection.noShrink
         )
         let hasPassed =

@@ -6,13 +6,14 @@ struct RobustnessRun {
     let binary: String
     let expected: [ExpectedFailure]
     let isReal: Bool
+    let isHistory: Bool
     let isShrinking: Bool
 
     /// A simulated scenario mostly waits, and there is only one lab.
     private var threads: Int { isReal ? 1 : 4 * ProcessInfo.processInfo.activeProcessorCount }
 
     func scenario(seed: UInt64) -> RobustnessScenario {
-        RobustnessScenario(seed: seed, isReal: isReal)
+        RobustnessScenario(seed: seed, isReal: isReal, isHistory: isHistory)
     }
 
     /// Prints everything that one scenario does, and returns whether it passed.
@@ -31,7 +32,20 @@ struct RobustnessRun {
         let results = seeds.map(threads: threads) { seed in
             let result = ScenarioResult(of: scenario(seed: seed), binary: binary)
             if RunInterruption.isRequested { return result }
-            let lines = result.findings.map(\.summary) + result.errors
+            var lines = result.findings.map(\.summary) + result.errors
+            // Timing can differ in a second run, so the trace of this one is kept.
+            let file = FileManager.default.temporaryDirectory.appending(
+                path: "skep-robustness-\(seed).txt"
+            )
+            if !lines.isEmpty,
+                (try? result.trace.joined(separator: "\n").write(
+                    to: file,
+                    atomically: true,
+                    encoding: .utf8
+                )) != nil
+            {
+                lines.append("Trace: \(file.path)")
+            }
             print(
                 "Seed \(seed): \(lines.isEmpty ? "no violation" : lines.joined(separator: "\n  "))"
             )
@@ -64,9 +78,13 @@ struct RobustnessRun {
             print("\(guarantee): violations: \(found.count), first with seed \(found[0].seed)")
         }
         let pairs = Set(results.flatMap(\.pairs))
+        let coverage =
+            isHistory
+            ? "played long histories"
+            : "covered \(pairs.count) of \(OperationPair.all.count) ordered pairs of operations"
         print(
-            "Robustness: \(seeds.count) seeds covered \(pairs.count) of \(OperationPair.all.count) "
-                + "ordered pairs of operations. Kinds of violation: \(Set(findings.map(\.finding.signature)).count), "
+            "Robustness: \(seeds.count) seeds \(coverage). "
+                + "Kinds of violation: \(Set(findings.map(\.finding.signature)).count), "
                 + "unexpected: \(unexpected.count)."
         )
         return unexpected.isEmpty && stale.isEmpty && errors.isEmpty

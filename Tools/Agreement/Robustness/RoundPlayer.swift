@@ -10,8 +10,9 @@ final class RoundPlayer {
     var judge: GuaranteeJudge { runner.judge }
     var testbed: any Testbed { runner.shell.testbed }
 
-    init(_ shell: TestShell) throws {
-        runner = try StepRunner(shell)
+    init(_ runner: StepRunner) {
+        self.runner = runner
+        let shell = runner.shell
         setting = RoundSetting(
             file: ShopFile(defaults: shell.environment),
             speed: shell.testbed.cluster.speed
@@ -116,16 +117,10 @@ final class RoundPlayer {
             }
             steps = [try runner.run(again)]
         }
-        let isRevived = second?.step.has(.restoresPreviousSpec) == true
         for running in (second.map { [$0] } ?? []) + steps {
             let isOpen = running.step.has(.staysOpen) || running.step.has(.startsCanary)
-            guard running.exitCode != 0 || isOpen || isRevived else { continue }
+            guard running.exitCode != 0 || isOpen else { continue }
             for step in running.step.cancel { try runner.run(step) }
-        }
-        // Docker's rollback can also bring back a canary or a pause that an earlier round has ended.
-        for step in [setting.abort, setting.resume]
-        where isRevived && judge.cluster[setting.subject]?.isHeld == true {
-            try runner.run(step)
         }
         // A preparation can leave the node paused.
         if judge.cluster.node(named: setting.node)?.availability != "active" {

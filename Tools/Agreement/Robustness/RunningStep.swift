@@ -19,8 +19,6 @@ final class RunningStep {
     var keepsReplicas = false
     var hasReachedGoals = false
     var wasSuspended = false
-    /// Whether it may continue an operation for which the user has accepted data loss.
-    var inheritsRisks = false
     /// Whether another skep process ran at the same time.
     var hasRaced = false
 
@@ -66,7 +64,9 @@ final class RunningStep {
     var lastError: String { String(text(".err").split(separator: "\n").last ?? "") }
 
     /// These commands run with `-q`, so their stderr has only warnings and errors.
-    func hasWarned(about service: ShopService) -> Bool {
-        step.has(.actsLikeDocker) && text(".err").contains(service.name)
+    func hasWarned(about service: ShopService, naming risks: String...) -> Bool {
+        let lines = text(".err").split(separator: "\n").filter { $0.contains(service.name) }
+        return step.has(.actsLikeDocker)
+            && lines.contains { line in risks.contains { line.contains($0) } }
     }
 }

@@ -25,6 +25,7 @@ package struct RobustnessFinding: Sendable {
     package var report: String {
         var header = scenario
         header.rounds = []
+        header.history = []
         return """
             \(signature): \(violation.detail)
               To see its trace, run: make robustness SCENARIO='\(scenario)'
@@ -47,6 +48,7 @@ package struct ScenarioResult: Sendable {
     /// A round that violates a guarantee or leaves the cluster unhealthy is the last on its cluster,
     /// and the next round starts a new one.
     package init(of scenario: RobustnessScenario, binary: String) {
+        if !scenario.history.isEmpty { playHistory(of: scenario, binary: binary) }
         var rounds = scenario.rounds[...]
         while !rounds.isEmpty, !RunInterruption.isRequested {
             play(&rounds, of: scenario, binary: binary)
@@ -58,14 +60,10 @@ package struct ScenarioResult: Sendable {
         of scenario: RobustnessScenario,
         binary: String
     ) {
-        var played = scenario
-        played.rounds = []
+        let count = rounds.count
         var player: RoundPlayer?
-        do {
-            let shell = try TestShell(for: scenario, binary: binary)
-            defer { shell.close() }
-            let current = try RoundPlayer(shell)
-            defer { current.runner.killProcesses() }
+        withCluster(of: scenario, binary: binary) { runner, played in
+            let current = RoundPlayer(runner)
             player = current
             var isReusable = try current.deployStack()
             while isReusable, let round = rounds.popFirst() {
@@ -73,19 +71,50 @@ package struct ScenarioResult: Sendable {
                 try current.play(round)
                 isReusable = current.isReusable
             }
+        }
+        // Without a stack, the round still counts as played, so that the scenario ends.
+        if rounds.count == count { rounds.removeFirst() }
+        pairs.formUnion(player?.pairs ?? [])
+    }
+
+    /// A history ends at its first violation, after which the judge's model is wrong.
+    private mutating func playHistory(of scenario: RobustnessScenario, binary: String) {
+        withCluster(of: scenario, binary: binary) { runner, played in
+            let player = HistoryPlayer(runner, seed: scenario.stackSeed)
+            for action in scenario.history where runner.violations.isEmpty {
+                played.history.append(action)
+                try player.play(action)
+            }
+        }
+    }
+
+    /// Starts a cluster for `body`, which adds what it plays to an empty scenario.
+    private mutating func withCluster(
+        of scenario: RobustnessScenario,
+        binary: String,
+        _ body: (StepRunner, inout RobustnessScenario) throws -> Void
+    ) {
+        var played = scenario
+        played.rounds = []
+        played.history = []
+        var runner: StepRunner?
+        do {
+            let shell = try TestShell(for: scenario, binary: binary)
+            defer { shell.close() }
+            let current = try StepRunner(shell)
+            defer { current.killProcesses() }
+            runner = current
+            try body(current, &played)
         } catch {
             errors.append("\(error), in '\(played)'")
         }
-        // Without a stack, the round still counts as played, so that the scenario ends.
-        if played.rounds.isEmpty { rounds.removeFirst() }
         var signatures: Set<String> = []
-        for (violation, script) in player?.runner.violations ?? []
+        for (violation, script) in runner?.violations ?? []
         where signatures.insert(violation.signature).inserted {
             findings.append(
                 RobustnessFinding(violation: violation, scenario: played, script: script)
             )
         }
-        pairs.formUnion(player?.pairs ?? [])
-        trace += ["# \(played)"] + (player?.runner.trace ?? [])
+        trace += ["# \(played)"] + (runner?.trace ?? [])
     }
 }

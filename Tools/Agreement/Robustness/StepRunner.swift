@@ -135,9 +135,12 @@ final class StepRunner {
     /// Runs a command that does not change the cluster's objects.
     @discardableResult
     func perform(_ command: String, isRecorded: Bool = true) throws -> RunningStep {
-        let running = try launch(command, isRecorded: isRecorded)
+        try wait(for: launch(command, isRecorded: isRecorded))
+    }
+
+    func wait(for running: RunningStep) throws -> RunningStep {
         guard try watch(for: .seconds(240), until: { running.exitCode != nil }) else {
-            throw ProgramError("the command did not end: \(command)")
+            throw ProgramError("the command did not end: \(running.step.command)")
         }
         note(running, running.exitCode ?? 0)
         return running

@@ -83,7 +83,6 @@ struct DataModel {
 
     private func isExcused(_ running: RunningStep, isPinned: Bool) -> Bool {
         running.step.subcommand == nil || running.step.has(.acceptsDataLoss)
-            || running.inheritsRisks
-            || !isPinned && running.hasWarned(about: database)
+            || !isPinned && running.hasWarned(about: database, naming: "volume", "data")
     }
 }

@@ -23,8 +23,6 @@ final class GuaranteeJudge {
         /// Whether only the first action and its preparation have run.
         var isUndisturbed = true
         var hasFault = false
-        /// The goals of the drains for which the user has accepted data loss.
-        var acceptedDrains: [[ClusterFact: String]] = []
         var updatedByDocker: Set<ShopService> = []
         var hasCrashingRelease = false
         var lostNode: String?
@@ -59,17 +57,12 @@ final class GuaranteeJudge {
     /// Call this before a step starts, and again before it continues after a suspension.
     func begin(_ running: RunningStep, alongside others: [RunningStep]) {
         let step = running.step
-        // A drain that joins an unfinished one keeps the risks that were accepted for it.
-        if step.subcommand == "drain" {
-            running.inheritsRisks = conditions.acceptedDrains.contains(step.goals)
-            if step.has(.acceptsDataLoss) { conditions.acceptedDrains.append(step.goals) }
-        }
-        // As with docker and kubectl, scaling a service does not fail its deployment.
         let hasReplicas = step.goals[.replicas(.web)] == cluster.value(of: .replicas(.web))
         if !running.wasSuspended { running.keepsReplicas = hasReplicas && step.file != nil }
-        if running.keepsReplicas, !hasReplicas { running.goals[.replicas(.web)] = nil }
         active = others + [running]
-        for fact in step.mayChange.union(step.goals.keys) { results[fact] = nil }
+        var requested = step.mayChange.union(step.goals.keys)
+        if running.keepsReplicas { requested.remove(.replicas(.web)) }
+        for fact in requested { results[fact] = nil }
         let release = ClusterFact.release(conditions.subject)
         if !running.wasSuspended, step.mayChange.contains(release) || step.goals[release] != nil {
             lastReleaser = running
@@ -112,6 +105,11 @@ final class GuaranteeJudge {
         }
         cluster = latest
         for running in active where !running.hasReachedGoals {
+            // As with docker and kubectl, scaling a service does not fail its deployment.
+            let count = cluster.value(of: .replicas(.web))
+            if running.keepsReplicas, running.goals[.replicas(.web)] != count {
+                running.goals[.replicas(.web)] = nil
+            }
             running.hasReachedGoals = running.goals.allSatisfy(cluster.hasReached)
         }
         let lostNode = conditions.lostNode
@@ -147,7 +145,7 @@ final class GuaranteeJudge {
                 results[fact] = (value, step)
             }
         }
-        guard step.subcommand != nil, !running.hasRaced, !conditions.hasFault else { return }
+        guard step.subcommand != nil else { return }
         if code == 0, step.has(.waits), !running.hasReachedGoals {
             let missed = running.goals.filter { !cluster.hasReached($0, $1) }.map {
                 "\($0) = \($1)"
@@ -164,6 +162,7 @@ final class GuaranteeJudge {
             let detail = "it exited with 0, although release \(promoted) was aborted or replaced"
             throw GuaranteeViolation(.falseSuccess, by: step, detail)
         }
+        guard !running.hasRaced, !conditions.hasFault else { return }
         // `plan` exits with 2 if it expects changes, and the other dry runs with 0 or 2.
         let wasExpectedToRun =
             running.dryRunCode == 2 || running.dryRunCode == 0 && step.file == nil

@@ -17,6 +17,8 @@ struct GuaranteeViolation: Error, Sendable {
         case leftoverChange = "leftover-change"
         case restoreFails = "restore-fails"
         case restoreDiffers = "restore-differs"
+        case removedService = "removed-service"
+        case revertedChange = "reverted-change"
 
         var guarantee: String {
             switch self {
@@ -27,6 +29,7 @@ struct GuaranteeViolation: Error, Sendable {
             case .disturbedJob: "G5"
             case .undoneChange, .brokenOperation, .serviceLeftDown, .leftoverChange: "G6"
             case .restoreFails, .restoreDiffers: "G7"
+            case .removedService, .revertedChange: "G9"
             }
         }
     }

@@ -52,7 +52,9 @@ struct JobModel {
         }
         running = Set(tasks.filter(\.isServing).map(\.id))
 
-        let isExcused = steps.contains { $0.step.subcommand == nil || $0.hasWarned(about: job) }
+        let isExcused = steps.contains {
+            $0.step.subcommand == nil || $0.hasWarned(about: job, naming: "run", "job")
+        }
         guard !steps.isEmpty, !isExcused, !hasLostNode else { return }
         if wasStopped, !isReplaced {
             throw GuaranteeViolation(

@@ -28,6 +28,7 @@ struct ReleaseModel {
     private func isBad(_ release: String) -> Bool { bad.contains(release) || isCanary(release) }
 
     mutating func begin(_ step: ShellStep, in cluster: ObservedCluster, isAlone: Bool) {
+        if step.has(.deletesHistory) { good = good.suffix(1) }
         if step.has(.approves) { isGated = false }
         let addsGate = step.has(.isGated) && !step.has(.startsCanary) && isAlone
         let isConverged = cluster.isConverged(service)

@@ -203,6 +203,9 @@ package struct RobustnessAction: Sendable {
             }
         },
         Self("cleanup", "all") { _ in ShellStep("skep cleanup", .mustSucceed).withDryRun },
+        Self("cleanup", "records") { _ in
+            ShellStep("skep cleanup --records history", .deletesHistory).withDryRun
+        },
     ]
 
     private static let nodeChanges: [Self] = [
@@ -309,7 +312,7 @@ package struct RobustnessAction: Sendable {
         },
         Self("docker-rollback", "service", after: { [$0.deployNewRelease()] }) { setting in
             setting.dockerService("rollback -d -q \(setting.service)")
-                .adding(.approves, .restoresPreviousSpec)
+                .adding(.approves)
                 .with { $0.mayChange = ClusterFact.specs(of: [setting.subject]) }
         },
         Self("docker-label", "nodes") {

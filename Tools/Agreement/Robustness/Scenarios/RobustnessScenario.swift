@@ -49,7 +49,7 @@ package struct OperationPair: Hashable, Sendable {
     }()
 }
 
-/// A stack, a swarm and a sequence of rounds.
+/// A stack, a swarm and either a sequence of rounds or a long history.
 package struct RobustnessScenario: Sendable {
     private static let roundCount = 4
     /// Every eighth seed has a swarm of one node.
@@ -59,15 +59,20 @@ package struct RobustnessScenario: Sendable {
     var nodeCount: Int
     var stackSeed: UInt64
     var rounds: [ScenarioRound] = []
+    var history: [HistoryAction] = []
 
     /// Generates a scenario.
     ///
     /// The seeds with five nodes take the pairs in turn, so consecutive seeds cover all of them.
-    package init(seed: UInt64, isReal: Bool) {
+    package init(seed: UInt64, isReal: Bool, isHistory: Bool = false) {
         self.isReal = isReal
         nodeCount = seed.isMultiple(of: Self.singleNodePeriod) ? 1 : 5
         stackSeed = seed
         var random = SeededGenerator(seed: seed)
+        if isHistory {
+            history = HistoryAction.history(using: &random)
+            return
+        }
         let pairs = OperationPair.all
         let turn = Int((seed - seed / Self.singleNodePeriod) % UInt64(pairs.count))
         for index in 0..<Self.roundCount {
@@ -132,6 +137,9 @@ extension RobustnessScenario: CustomStringConvertible {
             ].joined(separator: " ")
         }
         let header = "\(isReal ? "real" : "simulated") \(nodeCount) \(stackSeed)"
+        if !history.isEmpty {
+            return "\(header); history " + history.map(\.rawValue).joined(separator: " ")
+        }
         return ([header] + texts).joined(separator: "; ")
     }
 
@@ -141,6 +149,13 @@ extension RobustnessScenario: CustomStringConvertible {
             let seed = UInt64(header.3)
         else { throw ProgramError("a scenario must start like \"simulated 5 17\": \(text)") }
         (isReal, nodeCount, stackSeed) = (header.1 == "real", header.2 == "1" ? 1 : 5, seed)
+        if parts.count == 2, parts[1].hasPrefix("history ") {
+            history = try parts[1].split(separator: " ").dropFirst().map { name in
+                if let action = HistoryAction(rawValue: String(name)) { return action }
+                throw ProgramError("invalid action \"\(name)\". See docs/dev/robustness.md.")
+            }
+            return
+        }
         rounds = try parts.dropFirst().map { part in
             func action(_ name: Substring) -> RobustnessAction? {
                 RobustnessAction.all.first { $0.name == name }

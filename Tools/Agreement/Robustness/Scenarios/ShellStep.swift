@@ -50,6 +50,7 @@ struct ShellStep: Sendable {
         case acceptsDataLoss
         /// From now on, skep knows where the data of the round's databases is.
         case pinsData
+        case deletesHistory
         case rollsBack
         case rollsBackOnFailure
         case startsCanary
@@ -61,8 +62,6 @@ struct ShellStep: Sendable {
         case staysOpen
         /// The next step must start while the update is still in progress.
         case leavesUpdateRunning
-        /// It can bring back the temporary spec of an operation that has ended.
-        case restoresPreviousSpec
         /// The command that resumes it only waits, and so promises nothing.
         case resumesByWaiting
     }
