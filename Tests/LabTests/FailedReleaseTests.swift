@@ -46,4 +46,43 @@ extension LabTests {
         #expect(lab.skep(["rollout", "undo", "quits", "--wait"]).code == 0)
         #expect(running("quits_web") == ["lab/web:1", "lab/web:1", "lab/web:1"])
     }
+
+    @Test(arguments: [
+        (["rmi", "-f"], "no node has the image"), (["tag", "lab/web:2"], "another build"),
+    ])
+    func `an undo changes nothing if the old build is gone`(change: [String], reason: String) throws
+    {
+        let (name, image) = ("gone-" + change[0], "localhost:1/gone:" + change[0])
+        defer { _ = try? lab.docker("m1", "service", "rm", name) }
+        try lab.docker("m1", "tag", "lab/web:1", image)
+        try lab.docker(
+            "m1",
+            "service",
+            "create",
+            "-q",
+            "--no-resolve-image",
+            "--name",
+            name,
+            "--constraint",
+            "node.hostname==m1",
+            image
+        )
+        try lab.docker(
+            "m1",
+            "service",
+            "update",
+            "-q",
+            "--no-resolve-image",
+            "--image",
+            "lab/web:2",
+            name
+        )
+        try #require(lab.skep(["rollout", "undo", name, "--dry-run"]).code == 0)
+        try lab.docker("m1", change[0], change[1], image)
+        for option in ["--dry-run", "--wait"] {
+            let result = lab.skep(["rollout", "undo", name, option])
+            #expect(result.code == 1 && result.errors.contains(reason), "\(result.errors)")
+        }
+        #expect(running(name) == ["lab/web:2"])
+    }
 }

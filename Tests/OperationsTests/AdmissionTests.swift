@@ -203,7 +203,10 @@ struct AdmissionTests {
         #expect(try cluster.home(of: "db").id == node.id)
     }
 
-    @Test mutating func `an interrupted drain is listed, and keeps its options`() throws {
+    @Test
+    mutating func `an interrupted drain is listed, and a new drain does not inherit its consent`()
+        throws
+    {
         var options = SafeDrain.Options(parallelism: 3)
         options.accepted = [RiskAcceptance(.data, name: "db")]
         var drain = SafeDrain(home, options, owner: .named("ana@laptop"), in: cluster.store)
@@ -213,7 +216,9 @@ struct AdmissionTests {
         try cluster.follow(&drain)
         #expect(claims == ["drain/\(home.displayName) interrupted"])
         #expect(
-            SafeDrain.Options(for: try cluster.node(home.displayName), parallelism: nil) == options
+            SafeDrain.Options(for: try cluster.node(home.displayName), parallelism: nil)
+                == SafeDrain.Options(parallelism: 3)
         )
+        #expect(try cluster.node(home.displayName).marker?.run?.acceptances == options.accepted)
     }
 }

@@ -6,6 +6,25 @@ import Testing
 @testable import Operations
 
 struct BackupTests {
+    @Test func `restores the labels of the node that has replaced a dead one`() throws {
+        var store = try TestCluster().store
+        var nodes = store.nodes
+        for (index, label) in [(2, "dead"), (3, "new")] {
+            nodes[index].description.hostname = "node3"
+            nodes[index].spec.labels = ["disk": label]
+        }
+        for index in [0, 1] { nodes[index].description.hostname = "other\(index)" }
+        nodes[2].status.state = .down
+        store.mirror(nodes: nodes)
+        let backup = try SwarmBackup(store, now: store.now, time: WallTime(nanoseconds: 0))
+        let plan = try RestorePlan(backup, .init(), in: TestCluster(seed: 6).store, now: .zero)
+        #expect(
+            plan.items.filter { $0.kind == "node" && $0.action == .update }.map(\.note) == [
+                "disk=new"
+            ]
+        )
+    }
+
     @Test(
         arguments: [ServiceMarker.Kind.drain, .rebalance, .maintenance, .pause, .volume],
         [true, false]

@@ -43,7 +43,7 @@ struct EditedRecordTests {
 
     @Test mutating func `a deployment record cannot undo a service outside its stack`() throws {
         var progress = DeploymentRecord.Progress(author: "a", startedAt: WallTime(nanoseconds: 0))
-        progress.baselines = [.init(name: "web", spec: nil, images: ["plain:1.0"])]
+        progress.baselines = [.init(returning: try cluster.service("web"), to: nil)]
         try cluster.docker(
             DeploymentRecord.write(progress.text, plan: nil, owner: "", of: "s", in: cluster.store)
         )

@@ -194,4 +194,38 @@ struct OneShotTests {
         try cluster.docker(try cluster.update("task") { $0.task.container.args = ["true"] })
         #expect(try wait(for: "task") == .done)
     }
+
+    @Test
+    mutating func
+        `reports an exit that may be a stopped server, and waits for its next task as for one`()
+        throws
+    {
+        try cluster.create("db", replicas: 1) {
+            $0.task.restart = RestartPolicy(condition: .onFailure)
+            $0.task.container.args = ["sleep", "60"]
+        }
+        cluster.run(.seconds(60))
+        #expect(try diagnosis("db").health == .degraded)
+        try cluster.docker(try cluster.update("db") { $0.task.container.args = [] })
+        #expect(try wait(for: "db") == .done && cluster.running("db").count == 1)
+    }
+
+    @Test mutating func `a restore uses the classification from the time of the backup`() throws {
+        try create("db", script: "sleep 99999")
+        try cluster.create("task", replicas: 1) {
+            $0.task.restart = RestartPolicy(condition: .onFailure)
+            $0.task.container.args = ["true"]
+        }
+        let backup = try SwarmBackup(
+            cluster.store,
+            now: cluster.now + .seconds(7 * 3_600),
+            time: WallTime(nanoseconds: 0)
+        )
+        let plan = try RestorePlan(backup, .init(), in: TestCluster().store, now: .zero)
+        #expect(
+            plan.items.filter { $0.kind == "service" }.map { "\($0.name) \($0.action)" } == [
+                "db create", "task skip",
+            ]
+        )
+    }
 }

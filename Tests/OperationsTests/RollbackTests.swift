@@ -298,4 +298,26 @@ struct RollbackTests {
         try cluster.follow(&cleanup)
         #expect(try cluster.service().spec.update?.failureAction == .rollback)
     }
+
+    @Test mutating func `a finished restart has nothing to roll back to`() throws {
+        try cluster.create()
+        try cluster.docker(try cluster.update { $0.task.forceUpdate += 1 })
+        cluster.run(.seconds(90))
+        #expect(throws: Rollback.Rejection.onlyRestarted) { try cluster.rollBack() }
+    }
+
+    @Test mutating func `a cleanup ends a pause that docker's rollback has brought back`() throws {
+        try cluster.create { $0.update = UpdateConfig(delay: .seconds(5)) }
+        try deploy("plain:2.0", waiting: .seconds(2))
+        try pause()
+        try resume()
+        try cluster.supervise()
+        let finished = try cluster.service()
+        try cluster.docker(.rollbackService(finished.id, version: finished.meta.version))
+        cluster.run(.seconds(60))
+        try #require(try cluster.service().spec.isPausedByOperator)
+        var cleanup = MarkerCleanup(cluster.store)
+        try cluster.follow(&cleanup)
+        #expect(try cluster.service().spec == finished.spec)
+    }
 }

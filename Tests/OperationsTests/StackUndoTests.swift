@@ -49,8 +49,7 @@ struct StackUndoTests {
         try cluster.docker(.removeService(service.id))
         try cluster.docker(.createService(service.spec))
         cluster.run(.seconds(60))
-        try cluster.undoStack()
-        #expect(tags == ["1", "1"])
+        #expect(cluster.undoRejection == "its services have no earlier good release")
     }
 
     @Test mutating func `undoes the releases of another client one by one`() throws {
@@ -118,8 +117,7 @@ struct StackUndoTests {
         try cluster.superviseAll(60)
         let history = StackHistory(of: "s", in: cluster.store)
         #expect(history.evaluated(in: cluster.store, now: cluster.now).last?.outcome == .incomplete)
-        try cluster.undoStack()
-        #expect(cluster.tags() == "111")
+        #expect(cluster.undoRejection.contains("nothing to restore"))
     }
 
     @Test mutating func `does not promote a canary that an earlier deployment started`() throws {
@@ -130,5 +128,183 @@ struct StackUndoTests {
         #expect(cluster.tags() == "112")
         try cluster.undoStack()
         #expect(tags == ["111", ""])
+    }
+
+    private static func service(_ name: String, _ tag: String, _ deploy: String = "") -> String {
+        "\(name): {image: \"plain:\(tag)\", deploy: {\(deploy)}}"
+    }
+
+    private mutating func deployWithDocker(web: String, api: String, _ deploy: String = "") throws {
+        try cluster.deployWithDocker(Self.service("web", web, deploy), Self.service("api", api))
+    }
+
+    private mutating func scale(to count: UInt64) throws {
+        try cluster.docker(try cluster.update("s_web") { $0.mode = .replicated(replicas: count) })
+        cluster.run(.seconds(30))
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `restores a replica count only if nobody has scaled since`(isScaled: Bool) throws
+    {
+        try deploy(web: "1")
+        try cluster.deploy(Self.service("web", "2", "replicas: 2"))
+        if isScaled { try scale(to: 4) }
+        try cluster.undoStack()
+        #expect(cluster.tags() == (isScaled ? "1111" : "1"))
+    }
+
+    @Test mutating func `keeps a scale that the last deployment only confirmed`() throws {
+        try deploy(web: "1")
+        try scale(to: 3)
+        try cluster.deploy(Self.service("web", "2", "replicas: 3"))
+        try cluster.undoStack()
+        #expect(cluster.tags() == "111")
+    }
+
+    @Test mutating func `stops at a failed deployment that docker has repaired`() throws {
+        try deploy(web: "1")
+        try deploy(web: "crash", api: "2")
+        try updateWithDocker("2")
+        try deploy(web: "3", api: "2")
+        try cluster.undoStack()
+        #expect(tags == ["2", "2"])
+    }
+
+    @Test mutating func `does not create a service that someone has removed`() throws {
+        try deploy(web: "1")
+        try deploy(web: "2", api: "2")
+        try cluster.docker(.removeService(try cluster.service("s_api").id))
+        try cluster.undoStack()
+        #expect(tags == ["1", ""])
+    }
+
+    @Test mutating func `does not restore a release whose outcome was lost with its service`()
+        throws
+    {
+        try deploy(web: "1")
+        try deploy(web: "crash")
+        try cluster.docker(.removeService(try cluster.service("s_web").id))
+        try deploy(web: "3", api: "3")
+        try cluster.undoStack()
+        #expect(tags == ["3", "1"])
+    }
+
+    @Test mutating func `a deployment that Swarm rolls back before it is recorded has failed`()
+        throws
+    {
+        try deploy(web: "1")
+        let web = Self.service("web", "crash", "update_config: {failure_action: rollback}")
+        try cluster.deploy(
+            try cluster.request([web, Self.service("api", "2")]),
+            delay: .seconds(40)
+        )
+        #expect(
+            StackHistory(of: "s", in: cluster.store).evaluated(in: cluster.store, now: cluster.now)
+                .last?.outcome == .failed
+        )
+        try deploy(web: "3", api: "3")
+        try cluster.undoStack()
+        #expect(tags == ["1", "1"])
+    }
+
+    @Test mutating func `returns to the stack that ran before the first recorded deployment`()
+        throws
+    {
+        try deployWithDocker(web: "1", api: "1")
+        try cluster.deploy(Self.service("web", "crash"), Self.service("new", "1"), prune: true)
+        try cluster.undoStack()
+        #expect(tags + [cluster.tags("new")] == ["1", "1", ""])
+    }
+
+    @Test mutating func `undoes the deployments of docker one by one`() throws {
+        for (web, api) in [("1", "1"), ("2", "2"), ("3", "2")] {
+            try deployWithDocker(web: web, api: api)
+        }
+        try cluster.undoStack()
+        #expect(tags == ["2", "2"])
+        try cluster.undoStack()
+        #expect(tags == ["1", "1"])
+        #expect(cluster.undoRejection == "its services have no earlier good release")
+    }
+
+    @Test mutating func `keeps a service that docker added`() throws {
+        try cluster.deployWithDocker(Self.service("web", "1"))
+        try deployWithDocker(web: "2", api: "1")
+        try cluster.undoStack()
+        #expect(tags == ["1", "1"])
+    }
+
+    @Test mutating func `undoes a docker deployment that changed only a label`() throws {
+        try deployWithDocker(web: "1", api: "1")
+        try deployWithDocker(web: "1", api: "2")
+        cluster.run(.seconds(600))
+        try deployWithDocker(web: "1", api: "2", "labels: {route: wrong}")
+        try cluster.undoStack()
+        #expect(try cluster.service("s_web").spec.labels["route"] == nil && tags == ["1", "2"])
+    }
+
+    @Test(arguments: [("2", 0, "+s_web -s_api"), ("2", 600, ""), ("crash", 20, "+s_web -s_api")])
+    mutating func `asks if a recent or failing update may be meant too`(
+        api: String,
+        seconds: Int,
+        choices: String
+    ) throws {
+        try deployWithDocker(web: "1", api: "1")
+        try deployWithDocker(web: "1", api: api)
+        cluster.run(.seconds(seconds))
+        try updateWithDocker("2")
+        #expect(cluster.undoRejection == choices)
+    }
+
+    @Test mutating func `does not go further back after Swarm has undone a docker deployment`()
+        throws
+    {
+        try deploy(web: "1")
+        try deploy(web: "1", api: "2")
+        try deployWithDocker(web: "crash", api: "2", "update_config: {failure_action: rollback}")
+        #expect(cluster.undoRejection == "-s_api")
+    }
+
+    @Test(arguments: ["1", nil])
+    mutating func `a fix that crashes aborts the whole canary`(steps: String?) throws {
+        for (web, api, steps) in [("1", "1", nil), ("2", "2", "1"), ("crash", "2", steps)] {
+            try cluster.deploy(
+                Self.service("web", web, "replicas: 3"),
+                Self.service("api", api, "replicas: 3"),
+                steps: steps
+            )
+        }
+        #expect(tags == ["111", "111"])
+    }
+
+    @Test(arguments: RecordCleanup.Extent.allCases)
+    mutating func `a cleanup of the records leaves no old password`(extent: RecordCleanup.Extent)
+        throws
+    {
+        for password in ["rotated", "current"] {
+            try cluster.deploy("web: {image: plain, environment: {PASSWORD: \(password)}}")
+        }
+        func hasOldPassword() -> Bool {
+            cluster.store.configs.contains { $0.spec.data.contains(Array("rotated".utf8)) }
+        }
+        try #require(hasOldPassword())
+        for command in RecordCleanup(extent, in: cluster.snapshot).removals.flatMap(\.commands) {
+            try cluster.docker(command)
+        }
+        if extent == .history {
+            try deploy(web: "3")
+        } else {
+            #expect(cluster.store.configs.isEmpty)
+        }
+        #expect(!hasOldPassword())
+    }
+
+    @Test mutating func `does not plan without the records that a proxy hides`() throws {
+        for tag in ["1", "2"] { try deployWithDocker(web: tag, api: "1") }
+        var snapshot = cluster.snapshot
+        snapshot.deniedKinds = ["config"]
+        #expect(throws: StackRollbackRequest.Rejection.self) {
+            try StackRollbackRequest("s").plan(in: snapshot)
+        }
     }
 }

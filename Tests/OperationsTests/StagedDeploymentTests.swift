@@ -18,8 +18,8 @@ struct StagedDeploymentTests {
     private var unfinished: UnfinishedDeployment? {
         UnfinishedDeployment(of: "s", in: cluster.store, now: cluster.now)
     }
-    private func undo(by name: String) -> StagedDeployment {
-        StagedDeployment(undoing: "s", owner: .named(name), describedBy: nil)
+    private func undo(by name: String) -> StackRollback {
+        StackRollback(aborting: "s", owner: .named(name), describedBy: nil)
     }
 
     /// Plans one wave for each of db, migrate, extra and web.
@@ -46,7 +46,8 @@ struct StagedDeploymentTests {
             return [
                 DeploymentPlan.Item(
                     name: name,
-                    spec: stored?.task.container.image == image ? nil : spec
+                    spec: stored?.task.container.image == image ? nil : spec,
+                    replacing: cluster.store.service(named: name)
                 )
             ]
         }
@@ -63,11 +64,11 @@ struct StagedDeploymentTests {
     ///   - losesResponses: Whether each command takes effect but appears to have timed out.
     /// - Returns: The deployment's final state.
     @discardableResult
-    private mutating func run(
-        _ deployment: StagedDeployment,
+    private mutating func run<Work: RolloutFollowing>(
+        _ deployment: Work,
         crashAfter limit: Int = .max,
         losesResponses: Bool = false
-    ) -> StagedDeployment {
+    ) -> Work {
         var (deployment, sent) = (OperationRunner(deployment), 0)
         for _ in 0..<1_000 where deployment.outcome == nil {
             for command in deployment.step(cluster.snapshot) {
@@ -161,12 +162,8 @@ struct StagedDeploymentTests {
         try #require(run(deployment(), crashAfter: commands).outcome == nil)
         #expect(run(deployment(by: "b")).failure?.contains("(running, started by a ") == true)
         cluster.run(.seconds(60))
-        let result = run(
-            undoes
-                ? undo(by: "c")
-                : deployment(by: "c")
-        )
-        #expect(result.outcome == .done && record == nil && migrations <= 1)
+        let outcome = undoes ? run(undo(by: "c")).outcome : run(deployment(by: "c")).outcome
+        #expect(outcome == .done && record == nil && migrations <= 1)
         #expect(images == [undoes ? "plain:1.0" : "plain:2.0"])
     }
 
@@ -255,7 +252,8 @@ struct StagedDeploymentTests {
         #expect(unfinished?.baselines.map(\.name) == ["db", "extra", "web"])
         try release("web") { $0.image = "plain:3.0" }
         #expect(Claim.all(in: cluster.store, now: cluster.now).isEmpty)
-        #expect(run(undo(by: "b")).keptServices == ["db", "extra", "web"])
+        let abort = run(undo(by: "b"))
+        #expect(abort.keptServices == ["db", "extra", "web"] && abort.outcome == .superseded)
         #expect(images == ["plain:2.0", "plain:3.0"])
     }
 
@@ -295,5 +293,65 @@ struct StagedDeploymentTests {
         cluster.run(.seconds(seconds))
         #expect(run(deployment(web: "plain:crash", by: "b")).isUndone)
         #expect(cluster.images("extra").isEmpty != isKept)
+    }
+
+    @Test(arguments: ["plain:2.0", "plain:crash"], [false, true])
+    mutating func `later waves and the rollback keep a scale`(web: String, isResumed: Bool) throws {
+        var first = deployment(web: web)
+        try cluster.follow(&first) { !$0.services.isEmpty }
+        for name in ["db", "web"] {
+            try cluster.docker(try cluster.update(name) { $0.mode = .replicated(replicas: 3) })
+        }
+        if isResumed {
+            cluster.run(.seconds(61))
+            first = StagedDeployment(
+                of: "s",
+                try #require(unfinished?.plan),
+                owner: .named("b"),
+                describedBy: nil
+            )
+        }
+        run(first)
+        let expected = web == "plain:crash" ? "plain:1.0" : web
+        #expect(
+            cluster.images("db") + cluster.images("web") == Array(repeating: expected, count: 6)
+        )
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `a later wave stops at a release or removal by another client`(isRemoved: Bool)
+        throws
+    {
+        var first = deployment()
+        try cluster.follow(&first) { !$0.services.isEmpty }
+        try cluster.docker(
+            isRemoved
+                ? .removeService(cluster.service("web").id)
+                : cluster.update("web") { $0.task.container.image = "plain:9.0" }
+        )
+        #expect(run(first).outcome == .superseded)
+        #expect(
+            cluster.store.service(named: "web")?.spec.task.container.image
+                == (isRemoved ? nil : "plain:9.0")
+        )
+    }
+
+    @Test mutating func `an atomic rollback changes nothing if an old build is gone`() throws {
+        var first = deployment(web: "plain:crash")
+        first.checksImages = true
+        try cluster.follow(&first) { !$0.effects.isEmpty }
+        first.finish(try #require(first.effects.first), .failed("gone"), now: cluster.now)
+        #expect(run(first).failure?.hasSuffix("the rollback failed: gone") == true)
+        #expect(cluster.images("db") == ["plain:2.0", "plain:2.0"] && record != nil)
+    }
+}
+
+extension StagedDeployment {
+    fileprivate var isUndone: Bool { rollback?.isComplete == true }
+}
+
+extension StackRollback {
+    fileprivate var keptServices: [String] {
+        scope.kept.filter { $1 == .laterRelease }.keys.sorted()
     }
 }

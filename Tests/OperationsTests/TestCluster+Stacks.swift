@@ -1,3 +1,4 @@
+import Localization
 import Basics
 import ClusterSession
 import Compose
@@ -32,31 +33,69 @@ extension TestCluster {
         try deploy(try request(services, steps: steps, bake: bake, prune: prune))
     }
 
-    private mutating func deploy(_ request: StackRequest, message: String = "") throws {
-        var script = StackDryRun(request)
-        while let command = script.next(store, now: now).first {
-            let result = recorded(command, isRollback: request.record != nil)
-            script.receive(.success(try result.get()), now: now)
-        }
-        try #require(script.obstacles == [])
-        let number = StackHistory(of: "s", in: store).nextNumber
-        var record = StackRecord(
-            number: number,
-            moment: WallTime(nanoseconds: 0),
-            author: "test",
-            files: [],
-            message: message
-        )
-        record.services = StackHistory.services(of: "s", in: store)
-        try docker(.createConfig(record.configs(of: "s").record))
+    /// `delay` is the time until skep writes its record.
+    mutating func deploy(_ request: StackRequest, delay: Duration = .zero) throws {
+        let before = store
+        let sent = try send(request) { try $0.recorded($1).get() }
+        run(delay)
+        var record = StackRecord(moment: WallTime(nanoseconds: 0), author: "test", files: [])
+        record.deltas = request.deltas(sending: sent, to: before)
+        try add(record)
         try superviseAll(request.rollout.bake == nil ? 60 : 15)
     }
 
-    mutating func undoStack() throws {
-        let record = try #require(
-            StackHistory(of: "s", in: store).previousGood(in: store, now: now)
-        )
-        try deploy(try StackRequest(restoring: record, as: "s"), message: record.undoMessage)
+    /// Deploys as docker does, which keeps no history and also sends the unchanged specs.
+    mutating func deployWithDocker(_ services: String...) throws {
+        let sent = try send(request(services)) { try $0.send($1).get() }.map(\.name)
+        for service in store.services where !sent.contains(service.name) {
+            try docker(service.updating(to: service.spec))
+        }
+        run(.seconds(60))
+    }
+
+    private mutating func send(
+        _ request: StackRequest,
+        by client: (inout Self, ClusterCommand) throws -> CommandOutcome
+    ) throws -> [ServiceSpec] {
+        var script = StackDryRun(request)
+        var sent: [ServiceSpec] = []
+        while let command = script.next(store, now: now).first {
+            script.receive(.success(try client(&self, command)), now: now)
+            if let spec = command.spec { sent.append(spec) }
+        }
+        try #require(script.obstacles == [])
+        return sent
+    }
+
+    private mutating func add(_ record: StackRecord) throws {
+        var record = record
+        record.number = StackHistory(of: "s", in: store).nextNumber
+        record.services = StackHistory.services(of: "s", after: record.deltas ?? [], in: store)
+        try docker(.createConfig(record.configs(of: "s").record))
+    }
+
+    mutating func undoStack(to target: StackRollbackRequest.Target = .previous) throws {
+        let plan = try StackRollbackRequest("s", to: target).plan(in: snapshot)
+        var rollback = StackRollback(plan.scope)
+        try follow(&rollback)
+        try #require(rollback.outcome == .done)
+        if let record = plan.record(by: .named("test")) { try add(record) }
+        try superviseAll(60)
+    }
+
+    /// Why an undo is impossible, or the services to choose from with a plus for the selected ones.
+    var undoRejection: String {
+        do {
+            _ = try StackRollbackRequest("s").plan(in: snapshot)
+            return ""
+        } catch {
+            switch error {
+            case .impossible(let reason): return reason.english
+            case .unclear(_, let choices):
+                return choices.map { ($0.isSelected ? "+" : "-") + $0.name }.joined(separator: " ")
+            case .notAdmitted(let refusal): return refusal.message
+            }
+        }
     }
 
     /// Supervises all services for some seconds, as a console that has just started does.

@@ -88,7 +88,7 @@ struct TestCluster {
         }
     }
 
-    private mutating func send(_ command: ClusterCommand) -> Result<CommandOutcome, EngineError> {
+    mutating func send(_ command: ClusterCommand) -> Result<CommandOutcome, EngineError> {
         requests += 1
         var effects = world.apply(.request(requests, command), at: now)
         while true {

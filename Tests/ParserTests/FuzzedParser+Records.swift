@@ -55,7 +55,10 @@ extension FuzzedParser {
         _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)
         _ = try? SwarmBackup(store, now: now, time: epoch)
         let history = StackHistory(of: "shop", in: store)
-        _ = (history.previousGood(in: store, now: now), history.nextNumber)
+        _ = (
+            try? StackRollbackRequest(history.stack).plan(in: ClusterSnapshot(of: store, now: now)),
+            history.nextNumber
+        )
         for command in nextCommands(for: service, in: snapshot) {
             _ = ReleaseBookkeeping(around: command, in: store, now: now)
         }

@@ -1,3 +1,4 @@
+import Operations
 import ClusterSession
 import Compose
 import SwarmModel
@@ -25,7 +26,7 @@ struct ConcurrentDeploymentTests {
         }
         let names = await session.store.services.map(\.name)
         #expect(names.count == created)
-        #expect(made.filter { $0.kind == .service }.map(\.name) == names)
+        #expect(made.compactMap(\.delta?.name) == names)
     }
 
     @Test func `a version conflict is retried when a slow snapshot catches up`() async throws {

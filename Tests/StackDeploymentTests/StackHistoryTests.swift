@@ -1,10 +1,13 @@
+import Operations
+import Localization
 import Basics
 import ClusterSession
 import Compose
-import StackDeployment
 import SwarmModel
 import SwarmStore
 import Testing
+
+@testable import StackDeployment
 
 /// Tests the deployment history that the swarm stores for a stack, and rollbacks to a deployment.
 @Suite struct StackHistoryTests {
@@ -93,6 +96,22 @@ import Testing
         #expect(history.records.map(\.number) == Array(4...13))
     }
 
+    @Test func `keeps the last good record, however many deployments follow`() async throws {
+        let session = StubSession()
+        _ = try await session.deploy(demo(), as: "demo")
+        _ = try await note(session)
+        let first = try #require(await session.store.config(named: "demo_deploy.1"))
+        let labels = first.spec.labels.merging([StackRecord.outcomeLabel: "succeeded"]) { $1 }
+        _ = try await session.perform(
+            .updateConfig(first.id, version: first.meta.version, labels: labels)
+        )
+        for _ in 2...13 { _ = try await note(session) }
+        #expect(
+            StackHistory(of: "demo", in: await session.store).records.map(\.number) == [1]
+                + Array(4...13)
+        )
+    }
+
     @Test func `does not record a no-op deployment twice`() async throws {
         let session = StubSession()
         _ = try await session.deploy(demo(), as: "demo")
@@ -146,20 +165,12 @@ import Testing
         let later = try demo(("web:1.0", "web:2.0"), ("replicas: 2", "replicas: 5"))
         _ = try await session.deploy(later, as: "demo")
         _ = try await session.deploy(stack(extra), as: "demo")
-        let record = try #require(
-            StackHistory(of: "demo", in: await session.store).record(1)
-        )
-        let lines = Lines()
-        let request = try StackRequest(restoring: record, as: "demo")
-        try await StackDeployer(session: session).deploy(request) { lines.take($0) }
-        let web = try await service("demo_web", in: session)
         #expect(
-            lines.all == [
-                "Removing service demo_extra", "Service demo_tick is unchanged",
-                "Updating service demo_web (id: \(web.id))",
+            try await session.rollBack("demo", to: .deployment(1)) == [
+                "remove demo_extra", "restore demo_web",
             ]
         )
-        #expect(await session.store.services.map(\.spec) == before)
+        #expect(await session.store.services.map(\.userSpec) == before)
     }
 
     @Test func `a rollback finds recreated objects by name and reports missing objects`()
@@ -169,19 +180,25 @@ import Testing
         _ = try await session.deploy(demo(), as: "demo")
         let record = try #require(try await note(session))
         _ = try await session.remove("demo")
-        let request = try StackRequest(restoring: record, as: "demo")
-        let deployer = StackDeployer(session: session)
-        await #expect(throws: StackError.missingObject(.network, "demo_back", deploy: 1)) {
-            try await deployer.deploy(request) { _ in }
+        _ = try await session.perform(.createConfig(record.configs(of: "demo").record))
+        let error = await #expect(throws: StackRollbackRequest.Rejection.self) {
+            try await session.rollBack("demo", to: .deployment(1))
         }
+        guard case .impossible(let reason)? = error else { throw try #require(error) }
+        #expect(
+            reason.english == "demo_tick: network demo_back no longer exists. Create it again first"
+        )
         _ = try await session.deploy(demo(("replicas: 2", "replicas: 4")), as: "demo")
-        try await deployer.deploy(request) { _ in }
+        try await session.rollBack("demo", to: .deployment(1))
         let store = await session.store
         let web = try await service("demo_web", in: session)
         #expect(web.spec.mode.replicas == 2)
         #expect(web.spec.task.networks.map(\.target) == store.networks.map(\.id))
         #expect(web.spec.task.container.secrets.map(\.id) == store.secrets.map(\.id))
-        #expect(web.spec.task.container.configs.map(\.id) == store.configs.map(\.id))
+        #expect(
+            web.spec.task.container.configs.map(\.id)
+                == store.configs.filter { !$0.isInternal }.map(\.id)
+        )
     }
 
     // MARK: - Manual changes

@@ -1,3 +1,4 @@
+import Operations
 import ClusterSession
 import Compose
 import StackDeployment
@@ -8,7 +9,8 @@ import Testing
 /// Tests deployments that the cluster rejects partway through.
 @Suite struct StackUndoingTests {
     /// Returns the changes that a deployment made before a service creation was rejected.
-    private func made(_ session: StubSession, _ stack: ComposeStack) async throws -> [StackMade] {
+    private func made(_ session: StubSession, _ stack: ComposeStack) async throws -> [CompletedStep]
+    {
         let rejection = EngineError.rpc(.invalidArgument, "no")
         await session.refuse("createService", with: rejection)
         let error = await #expect(throws: StackError.self) {
@@ -34,11 +36,12 @@ import Testing
         #expect(
             made.map(\.line) == ["Creating network s_n", "Updating service s_a (id: \(id))"]
         )
-        let lines = Lines()
-        try await StackUndoing(session: session).takeBack(made, of: "s") { lines.take($0) }
-        #expect(lines.all == ["Restoring service s_a", "Removing network s_n"])
+        #expect(try await session.rollBack("s", to: .before(made)) == ["restore s_a"])
+        for command in made.objectCommands(in: await session.store) {
+            _ = try await session.perform(command)
+        }
         let after = await session.store
-        #expect(after.service(id)?.spec == before.service(id)?.spec)
+        #expect(after.service(id)?.userSpec == before.service(id)?.spec)
         #expect(after.networks == before.networks)
     }
 
@@ -48,5 +51,16 @@ import Testing
         _ = try await made(session, desired)
         await session.refuseNothing()
         #expect(try await session.deploy(desired, as: "s") == ["Creating service s_a"])
+    }
+}
+
+extension StubSession {
+    /// Sends the steps of a rollback, and returns their actions.
+    @discardableResult
+    func rollBack(_ stack: String, to target: StackRollbackRequest.Target) async throws -> [String]
+    {
+        let steps = try StackRollbackRequest(stack, to: target).plan(in: snapshot()).steps.all
+        for step in steps { _ = try await perform(step.command) }
+        return steps.map { "\($0.action) \($0.name)" }
     }
 }

@@ -26,7 +26,7 @@ struct RestoreRehearsal {
         )
         let session = HostSession(host)
         try await session.setClock(ClockState(isPaused: true))
-        let saved = backup.nodes.sorted {
+        let saved = backup.currentNodes.sorted {
             ($0.isManager ? 0 : 1, $0.hostname) < ($1.isManager ? 0 : 1, $1.hostname)
         }
         var hostnames: [String] = []

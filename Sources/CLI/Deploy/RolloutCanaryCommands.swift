@@ -59,13 +59,9 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
         }
     }
 
-    /// An engine fills in defaults when it gets a deferred task template, so `==` would not do.
     private static func hasLostRelease(_ canary: Service, in store: Store) -> Bool {
-        guard canary.spec.canary != nil else { return false }
-        guard let current = store.service(canary.id)?.userSpec else { return true }
-        var expected = current
-        expected.task.container = canary.userSpec.task.container
-        return !SpecDifference.between(current, expected) { $0.description }.isEmpty
+        canary.spec.canary != nil
+            && store.service(canary.id)?.userSpec.hasRelease(of: canary.userSpec) != true
     }
 }
 
@@ -103,14 +99,23 @@ struct RolloutAbortCommand: AsyncParsableCommand {
             let snapshot = await session.snapshot()
             let deployment = UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)
             if let deployment, !deployment.hasLaterCanary {
-                if dryRun.isSet { return deployment.previewUndo(in: snapshot.store, progress) }
-                let result = try await StackWork(session: session, progress: progress).undo(
-                    deployment.record,
-                    accepting: risks.accept,
-                    wait
+                let request = StackRollbackRequest(
+                    name,
+                    to: .beforeUnfinished,
+                    accepting: risks.accept
                 )
-                return try output.finish(result, after: progress)
+                let work = RollbackWork(request: request, wait: wait)
+                let plan = try await work.preview(withAllWarnings: dryRun.isSet)
+                return dryRun.isSet ? .done : try await work.run(plan, waits: true, output)
             }
+            if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
+            let specs = CanaryChange(
+                .abort,
+                of: ServiceWork.subject(name, in: snapshot.store),
+                in: snapshot
+            )
+            .commands.compactMap { $0.resultingSpec(in: snapshot.store) }
+            try await session.checkBuilds(of: specs, accepting: risks.accept, progress)
             let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
             if dryRun.isSet { return try await work.previewCanaries(of: name, .abort) }
             return try await output.finish(
@@ -123,7 +128,7 @@ struct RolloutAbortCommand: AsyncParsableCommand {
 }
 
 extension ServiceWork {
-    private static func subject(_ name: String, in store: Store) -> ObjectReference {
+    fileprivate static func subject(_ name: String, in store: Store) -> ObjectReference {
         (try? ServiceSelection.one(name, in: store)).map { .service($0.id) } ?? .stack(name)
     }
 

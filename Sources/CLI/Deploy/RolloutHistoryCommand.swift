@@ -1,3 +1,4 @@
+import Localization
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -29,6 +30,9 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
     )
     var name: String
 
+    @Flag(help: "Print the values that look like credentials, instead of masking them.")
+    var showCredentials = false
+
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -37,13 +41,19 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let store = snapshot.store
-            let records = StackHistory(of: name, in: store).evaluated(in: store, now: snapshot.now)
+            var records = StackHistory(of: name, in: store).evaluated(in: store, now: snapshot.now)
             if !records.isEmpty || store.services.contains(where: { $0.stack == name }) {
+                try snapshot.requireAccess(to: ["config"])
+                var mask = CredentialMask()
+                for index in records.indices where !showCredentials {
+                    records[index].changes = records[index].changes.map { mask.change($0) }
+                }
                 try output.print(
                     HistoryResponse(stack: name, records: records).response,
                     after: progress
                 )
             } else if let service = try? ServiceSelection.one(name, in: store) {
+                if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
                 try output.print(Self.response(of: service, in: snapshot), after: progress)
             } else {
                 throw Failure("nothing found in stack: \(name)")

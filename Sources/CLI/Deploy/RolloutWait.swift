@@ -22,6 +22,8 @@ struct RolloutWait: Sendable {
     /// The values of `--gate`.
     var gates: [String] = []
     var probe: ProbeRun?
+    /// The risks that the user has accepted for an automatic rollback.
+    var accepted: [RiskAcceptance] = []
     /// The options for requests that carry specs from a stack file.
     var stackOptions = RequestOptions()
 
@@ -64,7 +66,7 @@ struct RolloutWait: Sendable {
         var loop = OperationLoop<Rollout>(session: session, progress: progress)
         loop.interval = Self.interval
         loop.requestOptions = { $0.sendsStackSpecs ? stackOptions : RequestOptions() }
-        loop.perform = { effect, _ in await runGates(effect) }
+        loop.perform = { effect, _ in await perform(effect) }
         addConditions(to: &runner.operation.watch)
         loop.report = { runner, snapshot in
             // Each wave has a new watch.
@@ -102,6 +104,16 @@ struct RolloutWait: Sendable {
         watch.canaries.conditions =
             watch.stopsAtCanaryStep ? conditions.subtracting([.probe]) : conditions
         watch.canaries.checksEveryStep = probe != nil
+    }
+
+    private func perform(_ effect: OperationEffect) async -> OperationEffect.Result? {
+        guard case .checkImages(let specs) = effect else { return await runGates(effect) }
+        do {
+            try await session.checkBuilds(of: specs, accepting: accepted, progress)
+            return .succeeded
+        } catch {
+            return .failed("\(error)")
+        }
     }
 
     /// Checks a step, or returns `nil` if the canary needs gates or a probe that this command lacks.

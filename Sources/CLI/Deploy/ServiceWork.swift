@@ -114,7 +114,7 @@ final class ServiceWork: Sendable {
     /// Also rejects changes whose new tasks could start without their volumes.
     func checkWithVolumes(_ changes: [(Service, ServiceChange.Kind)]) async throws {
         let commands = try await check(changes).filter { change in
-            change.service.spec.task.container.mounts.contains { $0.kind == .volume }
+            change.service.spec.hasVolumes
                 && !accepted.accepts(.data, service: change.service.name, node: "")
         }.compactMap(\.command)
         guard !commands.isEmpty else { return }
@@ -158,7 +158,7 @@ final class ServiceWork: Sendable {
                 store.network($0)?.name ?? $0.short
             }
             for field in fields {
-                progress.note("\(service.name): \(field.field) \(field.oldText) → \(field.newText)")
+                progress.note("\(service.name): \(field.summary)")
             }
         }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
@@ -181,9 +181,8 @@ final class ServiceWork: Sendable {
         }
         var lines =
             [rollback.headline.english]
-            + changes.map { "  \($0.field) \($0.oldText) → \($0.newText)" }
+            + changes.map { "  \($0.summary)" }
         if !isChosen, let skipped = rollback.skippedText { lines.append(skipped.english) }
-        if let warning = rollback.unpinnedWarning { lines.append(warning.english) }
         for line in lines { progress.note("\(service.name): \(line)") }
     }
 

@@ -41,7 +41,7 @@ struct StackWork: Sendable {
     /// - Throws: the first error, or an error if the deployment was interrupted.
     func deploy(_ request: StackRequest, message: String) async throws -> Outcome {
         let before = await session.snapshot().store
-        let note = StackRecord(of: request, message, in: before)
+        var note = StackRecord(of: request, message, in: before)
         await warnOfVolumes(request, in: before)
         let sent = try await explainingFailure { () async throws(StackError) in
             try await StackDeployer(session: session).send(
@@ -50,6 +50,7 @@ struct StackWork: Sendable {
                 report: report
             )
         }
+        note.deltas = request.deltas(sending: sent.map(\.spec), to: before)
         let now = try await session.snapshot(
             showing: sent.map(\.id),
             without: request.pruned(in: before),
@@ -73,30 +74,13 @@ struct StackWork: Sendable {
     func warnOfVolumes(_ request: StackRequest, in store: Store) async {
         // Do not delay a deployment with a forecast unless the stack has volumes.
         let services = request.serviceNames.compactMap { store.service(named: $0) }
-        guard
-            services.contains(where: {
-                $0.spec.task.container.mounts.contains { $0.kind == .volume }
-            })
-        else { return }
-        for warning in await warnings(about: request, in: store)
-        where [.data, .unknown].contains(warning.kind) {
-            progress.warn(warning.message)
-        }
-    }
-
-    /// Prints the changes of a deployment, and the warnings from its forecast.
-    func preview(_ request: StackRequest, in store: Store) async {
-        for item in StackPlan(request, in: store).items where item.isRecorded {
-            progress.note(item.markedText)
-        }
-        for warning in await warnings(about: request, in: store) { progress.warn(warning.message) }
-    }
-
-    private func warnings(about request: StackRequest, in store: Store) async -> [ForecastWarning] {
+        guard services.contains(where: \.spec.hasVolumes) else { return }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
             try await session.rehearse(StackDryRun(request))
         }
-        return expected?.warnings ?? []
+        for warning in expected?.warnings ?? [] where [.data, .unknown].contains(warning.kind) {
+            progress.warn(warning.message)
+        }
     }
 
     @Sendable func report(_ event: StackEvent) {

@@ -45,68 +45,46 @@ extension StackWork {
         async throws -> (RolloutResult, Outcome)
     {
         let owner = OperationOwner.current()
-        let deployment = StagedDeployment(
+        var deployment = StagedDeployment(
             of: stack,
             plan,
             isForced: isForced,
             owner: owner,
             describedBy: RolloutDescriber()
         )
+        deployment.checksImages = true
         var wait = wait
         wait.stackOptions = RequestOptions(
             sendsRegistryAuth: plan.sendsRegistryAuth,
             replacesSpec: true
         )
-        let result = try await follow(
+        wait.accepted = plan.accepted.compactMap { RiskAcceptance($0) }
+        var runner = OperationRunner(
             deployment,
-            accepting: plan.accepted.compactMap { RiskAcceptance($0) },
-            wait
+            accepted: wait.accepted,
+            timeout: wait.timeout?.duration
         )
-        let note = StackRecord(
+        let result = try await follow(&runner, wait)
+        var note = StackRecord(
             moment: owner.startedAt,
             author: owner.author,
             files: plan.files,
             message: plan.message,
             changes: plan.changes
         )
+        note.deltas = runner.operation.deltas(in: result.snapshot.store)
         let number = result.outcome == .done ? await remember(note, of: stack) : nil
         let index = PlanIndex(of: stack, in: result.snapshot.store)
         return (result, Outcome(services: [], index: index, number: number))
     }
 
-    /// Undoes the unfinished deployment of a stack.
-    func undo(_ record: DeploymentRecord, accepting accepted: [RiskAcceptance], _ wait: RolloutWait)
-        async throws -> RolloutResult
-    {
-        let started = record.progress.startedAt.toTheSecond.rfc3339
-        progress.note(
-            "undoing the deployment of stack \(record.stack) that \(record.progress.author) started at \(started)"
-        )
-        let deployment = StagedDeployment(
-            undoing: record.stack,
-            allowsNoEligibleNode: wait.allowsNoEligibleNode,
-            owner: .current(),
-            describedBy: RolloutDescriber()
-        )
-        return try await follow(deployment, accepting: accepted, wait)
-    }
-
-    private func follow(
-        _ staged: StagedDeployment,
-        accepting accepted: [RiskAcceptance],
-        _ wait: RolloutWait
-    )
+    private func follow(_ deployment: inout OperationRunner<StagedDeployment>, _ wait: RolloutWait)
         async throws -> RolloutResult
     {
         try await session.writeGate.check()
-        let stack = staged.stack
+        let stack = deployment.stack
         let choices =
             "Run the same command again to resume the deployment, or skep rollout abort \(stack) to undo it."
-        var deployment = OperationRunner(
-            staged,
-            accepted: accepted,
-            timeout: wait.timeout?.duration
-        )
         var result: RolloutResult
         do {
             result = try await wait.follow(&deployment)
@@ -114,14 +92,8 @@ extension StackWork {
             progress.warn(choices)
             throw error
         }
-        result.isRolledBack = deployment.isUndone
-        if let failure = deployment.failure { result.notes.append("skep: \(failure)") }
-        if deployment.isUndone {
-            result.notes.append(deployment.undoneText.english)
-            if !deployment.progress.jobs.isEmpty {
-                result.notes.append(deployment.progress.jobsText.english)
-            }
-        } else if deployment.outcome != .done, deployment.progress.wave > 0,
+        result.add(deployment.failure, deployment.rollback)
+        if deployment.outcome != .done, deployment.progress.wave > 0,
             let left = UnfinishedDeployment(
                 of: stack,
                 in: result.snapshot.store,

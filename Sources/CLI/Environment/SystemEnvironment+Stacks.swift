@@ -65,11 +65,17 @@ extension SystemEnvironment {
         do throws(StackError) {
             let deployer = StackDeployer(session: session)
             let before = await session.snapshot().store
-            let record = StackRecord(of: request, in: before)
-            let changed = try await deployer.deploy(request, isStopped: isStopped) {
+            var record = StackRecord(of: request, in: before)
+            let sent = try await deployer.send(request, isStopped: isStopped) {
                 report(SafeText(sanitizing: $0.line))
             }
-            await note(record, of: request, showing: changed, without: request.pruned(in: before))
+            record.deltas = request.deltas(sending: sent.map(\.spec), to: before)
+            await note(
+                record,
+                of: request,
+                showing: sent.map(\.id),
+                without: request.pruned(in: before)
+            )
             return .done
         } catch {
             if case .halfDone(_, let made) = error {
@@ -140,14 +146,24 @@ extension SystemEnvironment {
         guard let (name, steps) = madeSteps(of: operation) else {
             return .failed(EngineError(status: 409, message: "the deployment is already undone"))
         }
-        do throws(StackError) {
-            let undoing = StackUndoing(session: session)
-            try await undoing.takeBack(steps, of: name, isStopped: isStopped) {
-                report(SafeText(sanitizing: $0.line))
+        let progress = ProgressLine.collecting()
+        let work = RollbackWork(
+            request: StackRollbackRequest(name, to: .before(steps)),
+            wait: RolloutWait(session: session, progress: progress)
+        )
+        defer { progress.takeLines().forEach(report) }
+        do {
+            let plan = try await work.preview(withAllWarnings: false)
+            if isStopped() { throw CancellationError() }
+            try await work.send(plan)
+            for command in steps.objectCommands(in: await session.snapshot().store) {
+                _ = try await session.performUnlessCalledOff(command)
             }
             return .done
+        } catch is CancellationError {
+            return .stopped(left: ["the remaining steps"], unanswered: nil)
         } catch {
-            return Self.end(error)
+            return .failed(error as? EngineError ?? EngineError(status: 400, message: "\(error)"))
         }
     }
 

@@ -27,7 +27,7 @@ final class SystemEnvironment: ConsoleEnvironment {
     /// Planned deployments that await the user's confirmation.
     private let planned = Mutex<[OperationID: StackRequest]>([:])
     /// The steps that failed deployments had completed.
-    private let made = Mutex<[OperationID: (name: String, steps: [StackMade])]>([:])
+    private let made = Mutex<[OperationID: (name: String, steps: [CompletedStep])]>([:])
 
     /// The active theme, as the name or path that the user specified.
     private let worn: Mutex<String>
@@ -50,6 +50,13 @@ final class SystemEnvironment: ConsoleEnvironment {
     func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async {
         if case .shell(let number) = call { return await comeBack(toShell: number) }
         await engines.ask(call, report: report)
+    }
+
+    func checkBuild(of command: ClusterCommand) async throws(EngineError) -> [String] {
+        guard let spec = command.resultingSpec(in: await session.snapshot().store) else {
+            return []
+        }
+        return try await BuildCheck(session: session, engines: engines).warnings(for: [spec])
     }
 
     func lessons() async -> [LessonEntry] {
@@ -82,12 +89,12 @@ final class SystemEnvironment: ConsoleEnvironment {
         planned.withLock { $0.removeValue(forKey: operation) }
     }
 
-    func remember(_ steps: [StackMade], of name: String, by operation: OperationID) {
+    func remember(_ steps: [CompletedStep], of name: String, by operation: OperationID) {
         made.withLock { $0[operation] = (name, steps) }
     }
 
     /// Removes and returns the completed steps of a failed deployment.
-    func madeSteps(of operation: OperationID) -> (name: String, steps: [StackMade])? {
+    func madeSteps(of operation: OperationID) -> (name: String, steps: [CompletedStep])? {
         made.withLock { $0.removeValue(forKey: operation) }
     }
 

@@ -1,3 +1,5 @@
+import Localization
+import StackDeployment
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -18,14 +20,26 @@ struct CleanupCommand: AsyncParsableCommand {
             the release history of removed services, and removes the partial copies of failed \
             volume moves.
 
+            skep keeps earlier specs, with their environment values, in Swarm configs. After \
+            --records, you cannot roll back to them.
+
             Examples:
               skep cleanup --dry-run
               skep cleanup
+              skep cleanup --records history --dry-run
             """
     )
 
     @Flag(name: .customLong("dry-run"), help: "List the changes without making them.")
     var isDryRun = false
+
+    @Option(
+        help: ArgumentHelp(
+            "Also delete the earlier releases and deployments (history), or all of skep's records (all).",
+            valueName: "which"
+        )
+    )
+    var records: RecordCleanup.Extent?
 
     @OptionGroup var timeout: TimeoutOption
 
@@ -38,6 +52,7 @@ struct CleanupCommand: AsyncParsableCommand {
         try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
             .run { session in
                 let snapshot = await session.snapshot()
+                if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
                 let cleanup = MarkerCleanup(snapshot.store)
                 let orphans =
                     snapshot.unreadable.isEmpty
@@ -69,8 +84,33 @@ struct CleanupCommand: AsyncParsableCommand {
                         end = .failed
                     }
                 }
-                return end
+                guard let records, end == .done else { return end }
+                return try await delete(records, in: session, progress)
             }
+    }
+
+    private func delete(
+        _ extent: RecordCleanup.Extent,
+        in session: any ClusterSession,
+        _ progress: ProgressLine
+    ) async throws -> CommandEnd {
+        let snapshot = await session.snapshot()
+        try snapshot.requireAccess(to: ["config"])
+        let cleanup = RecordCleanup(extent, in: snapshot)
+        for warning in cleanup.warnings { progress.warn(warning) }
+        for (subject, commands) in cleanup.removals {
+            for command in commands where !isDryRun {
+                do throws(EngineError) { _ = try await session.perform(command) } catch {
+                    guard error.status == 404 else {
+                        throw Failure("cannot delete \(subject): \(error.message)")
+                    }
+                }
+            }
+            progress.note("\(isDryRun ? "would delete" : "deleted") \(subject)")
+        }
+        for obstacle in cleanup.obstacles { progress.warn("skep: \(obstacle)") }
+        progress.note("Swarm itself keeps each service's previous spec and stopped tasks.")
+        return cleanup.obstacles.isEmpty ? .done : .failed
     }
 
     /// The copies that no move is still writing or could resume.
@@ -99,3 +139,5 @@ struct CleanupCommand: AsyncParsableCommand {
         _ = try await session.perform(record.removingPartialCopy(on: node.id, in: store))
     }
 }
+
+extension RecordCleanup.Extent: ExpressibleByArgument {}

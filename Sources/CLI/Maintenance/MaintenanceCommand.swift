@@ -177,6 +177,7 @@ struct MaintenanceCommand: AsyncParsableCommand {
             .run(probing: probe) { session in
                 let nodes = NodeWork(session: session, progress: progress)
                 try await manner.checkNames(in: session)
+                try await session.snapshot().requireAccess(to: ["config"])
                 if isDryRun {
                     let snapshot = await session.snapshot()
                     let record = MaintenanceRecord(in: snapshot.store)

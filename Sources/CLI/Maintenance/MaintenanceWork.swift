@@ -98,7 +98,7 @@ struct MaintenanceWork: Sendable {
             case .verifyNode(let id):
                 let check = NodeVerification(node: id, manner: plan.manner, nodes: nodes)
                 return try await check.problem().map { .failed($0) } ?? .succeeded
-            case .copyVolumes, .removePartialCopy, .runGates: return nil
+            case .copyVolumes, .removePartialCopy, .runGates, .checkImages: return nil
             }
         } catch {
             if case .verifyNode = effect { return .failed("\(error)") }

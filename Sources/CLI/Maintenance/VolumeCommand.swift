@@ -94,6 +94,7 @@ struct VolumeMoveCommand: AsyncParsableCommand {
         run.shutdownTime = VolumeWork.abortTime
         try await run.run { session in
             if !isDryRun { try await session.writeGate.check() }
+            try await session.snapshot().requireAccess(to: ["config"])
             guard await !session.snapshot().hasRealReplicas else {
                 throw Failure(
                     "the nodes of a local cluster have no engines to copy volumes between"

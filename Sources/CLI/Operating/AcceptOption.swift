@@ -6,10 +6,10 @@ struct AcceptOption: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Continue despite a refusal: operation or data. Add :NAME to limit it to one service or node. Can be repeated.",
+            "Continue despite a refusal: operation, data, or image for a rollback. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         ),
-        completion: .list([RiskKind.operation, .data].map(\.rawValue))
+        completion: .list([RiskKind.operation, .data, .image].map(\.rawValue))
     )
     var accept: [RiskAcceptance] = []
 }
@@ -18,6 +18,6 @@ extension RiskAcceptance: ExpressibleByArgument {
     package init?(argument: String) { self.init(argument) }
 
     package static var defaultCompletionKind: CompletionKind {
-        .list(RiskKind.allCases.filter { $0 != .downtime }.map(\.rawValue))
+        .list(RiskKind.allCases.filter { $0 != .downtime && $0 != .image }.map(\.rawValue))
     }
 }

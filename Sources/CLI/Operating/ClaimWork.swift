@@ -49,7 +49,9 @@ struct ClaimWork: Sendable {
         let wait = ["wait"] + gates.map { "--gate=\($0)" }
         switch claim.kind {
         case .maintenance: return Next(["maintenance", "--resume"], command)
-        case .drain: return Next(["drain", "--safe"], claim.nodes.map(\.description))
+        case .drain:
+            let accepted = (node?.marker?.run?.acceptances ?? []).map { "--accept=\($0)" }
+            return Next(["drain", "--safe"] + accepted, claim.nodes.map(\.description))
         case .rebalance:
             let only = node?.marker?.run?.service.flatMap { store.service($0) }
             return Next(["rebalance"], [only?.name].compactMap(\.self))

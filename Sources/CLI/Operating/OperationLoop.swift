@@ -14,6 +14,8 @@ struct OperationLoop<Work: ClusterOperation> {
     ///
     /// The default is half a second of cluster time.
     var interval: Duration?
+    /// How many commands of a step may be in flight at once.
+    var concurrentRequests = 1
     /// Performs an effect, or returns `nil` if this process cannot.
     var perform: @Sendable (OperationEffect, Work) async -> OperationEffect.Result? = { _, _ in nil
     }
@@ -61,11 +63,12 @@ struct OperationLoop<Work: ClusterOperation> {
                 interruption = interruption ?? error
                 runner.stop(.interrupted)
             }
-            for command in commands {
-                let result = await send(command, options: requestOptions(runner.operation))
+            for result in await send(commands, options: requestOptions(runner.operation)) {
                 runner.receive(result, now: await session.snapshot().now)
             }
-            if let error = runner.lastError, error != lastError, runner.rejection == nil {
+            if let error = runner.lastError, error != lastError, runner.rejection == nil,
+                error != EngineError.outOfSequence.message
+            {
                 progress.note("retrying after an error: \(error)")
             }
             lastError = runner.lastError
@@ -86,14 +89,24 @@ struct OperationLoop<Work: ClusterOperation> {
     }
 
     /// An unstructured task is not canceled, so an interrupted operation can still clean up.
-    private func send(_ command: ClusterCommand, options: RequestOptions) async
-        -> Result<CommandOutcome, EngineError>
-    {
-        await Task { [session] in
-            do throws(EngineError) {
-                return .success(try await session.performRecorded(command, options: options))
-            } catch {
-                return .failure(error)
+    private func send(_ commands: [ClusterCommand], options: RequestOptions) async -> [Result<
+        CommandOutcome, EngineError
+    >] {
+        if commands.isEmpty { return [] }
+        return await Task { [session, concurrentRequests] in
+            await Array(commands.indices).mapAtOnce(atMost: concurrentRequests) {
+                index -> Result<CommandOutcome, EngineError> in
+                do throws(EngineError) {
+                    return .success(
+                        try await session.performRecorded(
+                            commands[index],
+                            options: options,
+                            removesOrphans: index == 0
+                        )
+                    )
+                } catch {
+                    return .failure(error)
+                }
             }
         }.value
     }

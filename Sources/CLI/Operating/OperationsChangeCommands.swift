@@ -83,6 +83,7 @@ struct OperationSelection: ParsableArguments {
             let snapshot = await session.snapshot()
             let claims = Claim.all(in: snapshot.store, now: snapshot.now)
             guard let claim = claims.first(where: { $0.name == name }) else {
+                try snapshot.requireAccess(to: ["config"])
                 let names = claims.map(\.name).joined(separator: ", ")
                 throw Failure(
                     "no such operation: \(name). "

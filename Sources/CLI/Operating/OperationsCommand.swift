@@ -55,7 +55,11 @@ struct OperationsListCommand: AsyncParsableCommand {
                 titles: claims.isEmpty ? [] : ["NAME", "STATE", "OWNER", "STARTED", "PROGRESS"]
             )
             report.rows = claims.map(Self.row)
-            if claims.isEmpty { report.remarks = [.init("No unfinished operations")] }
+            if let warning = snapshot.hiddenRecordsWarning {
+                progress.warn(warning.english)
+            } else if claims.isEmpty {
+                report.remarks = [.init("No unfinished operations")]
+            }
             try output.print(report, after: progress)
             return .done
         }
@@ -127,6 +131,7 @@ struct OperationsWaitCommand: AsyncParsableCommand {
         let progress = ProgressLine(isQuiet: quiet)
         let run = ScriptRun(target: target, progress: progress, timeout: timeout, onlyReads: true)
         try await run.run { session in
+            try await session.snapshot().requireAccess(to: ["config"])
             try await NodeWork(session: session, progress: progress).wait { snapshot in
                 guard snapshot.lostContact == nil else { return false }
                 let claims = Claim.all(in: snapshot.store, now: snapshot.now)

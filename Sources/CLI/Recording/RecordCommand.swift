@@ -8,8 +8,9 @@ struct RecordCommand: AsyncParsableCommand {
         abstract: "Record a console session.",
         discussion: """
             Runs skep with the arguments after -- and records the cluster's changes, your \
-            keystrokes and the logs that you view. Logs and environment variables can be \
-            sensitive. Secret values, join tokens and unlock keys are not recorded. Each \
+            keystrokes and the logs that you view. Values that look like credentials are \
+            masked, but logs and keystrokes can be sensitive. Secret values, join tokens and \
+            unlock keys are not recorded. Each \
             additional tab gets its own file, such as night-2.skep. Use `skep replay` to play a \
             recording.
 
@@ -42,6 +43,9 @@ struct RecordCommand: AsyncParsableCommand {
     )
     var idle: Double?
 
+    @Flag(help: "Record the values that look like credentials, instead of masking them.")
+    var showCredentials = false
+
     @Argument(parsing: .postTerminator, help: "Arguments to run skep with.")
     var arguments: [String] = []
 
@@ -62,7 +66,12 @@ struct RecordCommand: AsyncParsableCommand {
 
     func run() async throws {
         let command = try Skep.parseAsRoot(arguments)
-        let recorder = try RunRecorder(file: file, cast: cast, idle: idle)
+        let recorder = try RunRecorder(
+            file: file,
+            cast: cast,
+            idle: idle,
+            showsCredentials: showCredentials
+        )
         do {
             try await RunRecorder.$current.withValue(recorder) { try await Self.run(command) }
         } catch {

@@ -25,10 +25,10 @@ final class RunRecorder: ConsoleWatcher {
     private let themes = Mutex<[String: Theme]>([:])
     private let hasSeen = Mutex(false)
 
-    init(file: String?, cast: String?, idle: Double?) throws {
+    init(file: String?, cast: String?, idle: Double?, showsCredentials: Bool = false) throws {
         castPath = cast
         do {
-            first = try file.map { try TabRecorder(path: $0) }
+            first = try file.map { try TabRecorder(path: $0, showsCredentials: showsCredentials) }
             self.cast = try cast.map { path in
                 var cast = Asciicast(columns: 80, rows: 24)
                 cast.title = "skep"
@@ -56,7 +56,10 @@ final class RunRecorder: ConsoleWatcher {
         // Do not overwrite the files of another recording.
         var number = 2
         while access(Self.path(first.path, tab: number), F_OK) == 0 { number += 1 }
-        let recorder = try TabRecorder(path: Self.path(first.path, tab: number))
+        let recorder = try TabRecorder(
+            path: Self.path(first.path, tab: number),
+            showsCredentials: first.showsCredentials
+        )
         further.withLock { $0.append(recorder) }
         return recorder
     }

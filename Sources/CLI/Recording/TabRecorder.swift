@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -12,7 +13,8 @@ import Synchronization
 /// Records the cluster changes and keystrokes of one tab.
 final class TabRecorder: ConsoleWatcher {
     let path: String
-    private let writer: BackgroundWriter<RecordingEncoder>
+    let showsCredentials: Bool
+    private let writer: BackgroundWriter<MaskingEncoder>
     private let keys = Mutex(KeystrokeRecorder())
     private let view = Mutex("")
     private let presentation = Mutex<Presentation?>(nil)
@@ -21,12 +23,16 @@ final class TabRecorder: ConsoleWatcher {
     /// Creates the file.
     ///
     /// - Throws: an error if the file already exists or cannot be created.
-    init(path: String) throws(FileWriteError) {
+    init(path: String, showsCredentials: Bool) throws(FileWriteError) {
+        self.showsCredentials = showsCredentials
         self.path = path
         let header = RecordingHeader(program: Skep.version, startedAt: .now)
         writer = try BackgroundWriter(
             path: path,
-            scribe: RecordingEncoder(header: header, describer: LineDescriber())
+            scribe: MaskingEncoder(
+                encoder: RecordingEncoder(header: header, describer: LineDescriber()),
+                isEnabled: !showsCredentials
+            )
         )
     }
 
@@ -64,6 +70,36 @@ final class TabRecorder: ConsoleWatcher {
         let problem = await writer.close()
         if !hasSeen.withLock({ $0 }) { unlink(path) }
         return problem
+    }
+}
+
+/// Masks credentials on the writer's thread, so that the console does not wait for it.
+private struct MaskingEncoder: RecordEncoder {
+    typealias Item = RecordingEncoder.Item
+
+    var encoder: RecordingEncoder
+    let isEnabled: Bool
+    var stores = StoreMask()
+    var commands = CredentialMask()
+
+    static func enqueue(_ item: Item, at time: Duration, in waiting: inout [Waiting<Item>]) {
+        RecordingEncoder.enqueue(item, at: time, in: &waiting)
+    }
+
+    mutating func bytes(for item: Item, at time: Duration) throws -> [UInt8] {
+        try encoder.bytes(for: isEnabled ? masked(item) : item, at: time)
+    }
+
+    mutating func ending(at time: Duration) throws -> [UInt8] { try encoder.ending(at: time) }
+
+    private mutating func masked(_ item: Item) -> Item {
+        switch item {
+        case .snapshot(var snapshot):
+            snapshot.store = stores.apply(to: snapshot.store)
+            return .snapshot(snapshot)
+        case .typed(let line): return .typed(commands.text(line))
+        case .view, .presentation, .lines: return item
+        }
     }
 }
 

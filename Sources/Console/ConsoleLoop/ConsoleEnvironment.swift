@@ -119,6 +119,9 @@ package protocol ConsoleEnvironment: Sendable {
     /// Queries the nodes' engines and passes replies to `report` until done or canceled.
     func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async
 
+    /// Returns the warnings about the build that a rollback returns to, or throws if it is gone.
+    func checkBuild(of command: ClusterCommand) async throws(EngineError) -> [String]
+
     /// Opens an address in the user's browser, if a browser is available.
     func browse(_ address: String)
 
@@ -144,6 +147,8 @@ extension ConsoleEnvironment {
     { 1 }
     package func paths(startingWith word: String) -> [String] { [] }
     package func lessons() async -> [LessonEntry] { [] }
+
+    package func checkBuild(of command: ClusterCommand) async throws(EngineError) -> [String] { [] }
 
     package func browse(_ address: String) {}
 

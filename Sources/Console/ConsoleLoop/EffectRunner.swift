@@ -155,6 +155,13 @@ struct EffectRunner {
 
         case .perform(let command, let id):
             beside(&group) { $0.inbox.post(.outcome(id, await $0.perform(command))) }
+        case .rollBack(let command, let id):
+            respond(id, in: &group) { [environment] session throws(EngineError) in
+                let warnings = try await environment.checkBuild(of: command)
+                var outcome = try await session.performRecorded(command)
+                outcome.warnings += warnings
+                return outcome
+            }
         case .send(let command, let options, let id):
             respond(id, in: &group) { session throws(EngineError) in
                 try await session.performRecorded(command, options: options)

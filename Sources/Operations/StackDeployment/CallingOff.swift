@@ -11,7 +11,6 @@ extension ClusterSession {
     package func performUnlessCalledOff(
         _ command: ClusterCommand,
         options: RequestOptions = RequestOptions(),
-        isRollback: Bool = false,
         removesOrphans: Bool = true
     ) async throws(EngineError) -> CommandOutcome {
         let (responses, feed) = AsyncStream.makeStream(of: Result<CommandOutcome, EngineError>.self)
@@ -22,7 +21,6 @@ extension ClusterSession {
                         try await performRecorded(
                             command,
                             options: options,
-                            isRollback: isRollback,
                             removesOrphans: removesOrphans
                         )
                     )

@@ -119,7 +119,13 @@ package struct StackDeployer: Sendable {
         await forgetAbandonedVolumes(steps)
         let services = Dictionary(grouping: all, by: \.item.name)
         return try request.waves().map { wave in
-            wave.map { DeploymentPlan.Item(name: $0, spec: services[$0]?.first?.command?.spec) }
+            wave.map {
+                DeploymentPlan.Item(
+                    name: $0,
+                    spec: services[$0]?.first?.command?.spec,
+                    replacing: steps.store.service(named: $0)
+                )
+            }
         }
     }
 

@@ -17,10 +17,6 @@ package enum StackError: Error, Hashable, Sendable {
     case dataChanged(StackPlan.Kind, String, next: String)
     /// The stack was changed after the plan was created.
     case outrun(String, expected: PlanIndex, found: PlanIndex)
-    /// An object that an earlier deployment's services used no longer exists.
-    case missingObject(StackPlan.Kind, String, deploy: Int)
-    /// The record of an earlier deployment does not contain the service specs.
-    case notKept(Int)
     /// The flags or the file cannot be deployed.
     case invalid(String)
     /// Another operation or a moved volume is in the way.
@@ -32,7 +28,7 @@ package enum StackError: Error, Hashable, Sendable {
     /// An error for a service, with the service's location in the Compose files.
     indirect case written(StackError, at: FileLocation)
     /// The deployment failed after some steps had completed.
-    indirect case halfDone(StackError, made: [StackMade])
+    indirect case halfDone(StackError, made: [CompletedStep])
     /// Some of the stack's objects could not be removed.
     case incompleteRemoval(String)
     /// The user stopped the operation.
@@ -62,13 +58,6 @@ package enum StackError: Error, Hashable, Sendable {
         case .outrun(let name, let expected, let found):
             "stack \(name) has changed since the plan was created (its index is \(found), "
                 + "not \(expected)): create a new plan"
-        case .missingObject(let kind, let name, let deploy):
-            """
-            \(kind.rawValue) \(name), which deploy \(deploy) used, no longer exists: create it \
-            again first
-            """
-        case .notKept(let deploy):
-            "the service specs of deploy \(deploy) were not saved: deploy its files again"
         case .invalid(let message): message
         case .notAdmitted(let refusal): refusal.message
         case .halfDone(let error, _): error.message

@@ -4,8 +4,6 @@ package import SwarmModel
 /// A progress event of a deployment or removal.
 package enum StackEvent: Hashable, Sendable {
     case creating(StackPlan.Kind, String)
-    /// An object is restored to its previous state.
-    case restoring(StackPlan.Kind, String)
     case updatingService(String, ServiceID)
     /// The labels of a secret or config are updated, which Docker does silently.
     case updatingLabels(StackPlan.Kind, String)
@@ -25,7 +23,6 @@ package enum StackEvent: Hashable, Sendable {
     package var line: String {
         switch self {
         case .creating(let kind, let name): "Creating \(kind.rawValue) \(name)"
-        case .restoring(let kind, let name): "Restoring \(kind.rawValue) \(name)"
         case .updatingService(let name, let id): "Updating service \(name) (id: \(id))"
         case .updatingLabels(let kind, let name): "Updating \(kind.rawValue) \(name)"
         case .unchangedService(let name): "Service \(name) is unchanged"

@@ -8,7 +8,7 @@ package import SwarmStore
 package struct StackHistory: Sendable {
     /// The number of records to keep.
     ///
-    /// Older records are removed when a new one is added.
+    /// Older records are removed when a new one is added, except that of the last good deployment.
     package static let length = 10
     /// The maximum number of retries, a second apart, when saving a record.
     ///
@@ -50,20 +50,24 @@ package struct StackHistory: Sendable {
             var record = record
             let before = record.number == records.last?.number ? records.dropLast().last : nil
             let earlier = before?.specsByName ?? [:]
-            let outcomes = (record.services ?? []).filter(releases.exists).map {
-                spec -> ReleaseOutcome in
+            let specs = record.services ?? []
+            let outcomes = specs.map { spec -> ReleaseOutcome in
                 if let release = releases.release(of: spec, in: record) { return release.outcome }
                 // A service that was created again has lost its history. If it has the release from
                 // before the deployment, then someone has undone that deployment.
-                guard let before, let old = earlier[spec.name] else { return .unknown }
-                return releases.isCurrent(old, of: before) ? .incomplete : .unknown
+                guard let before, let current = releases[spec.name]?.history.current.spec else {
+                    return .unknown
+                }
+                return releases.matches(current, earlier[spec.name], of: before)
+                    ? .incomplete : .unknown
             }
             let worstFirst: [ReleaseOutcome] = [.failed, .incomplete, .inProgress, .succeeded]
             record.outcome = worstFirst.first(where: outcomes.contains) ?? .unknown
             // If any service's outcome is unknown, only the latest deployment may count as
-            // succeeded.
+            // succeeded, and only with all of its services.
             if record.outcome == .succeeded, outcomes.contains(.unknown),
                 record.number != records.last?.number
+                    || specs.contains(where: { releases.wasRemoved($0.name, since: record) })
             {
                 record.outcome = .unknown
             }
@@ -73,7 +77,7 @@ package struct StackHistory: Sendable {
 
     /// Returns the user whose deployment created a service.
     package func creator(of service: String) -> String? {
-        records.last { $0.changes.contains("+ service \(service)") }?.author
+        records.last { $0.hasCreated(service) }?.author
     }
 
     /// Stores the final outcomes of deployments, before the next deployment overwrites the service
@@ -117,10 +121,11 @@ package struct StackHistory: Sendable {
         let store = snapshot.store
         let history = StackHistory(of: stack, in: store)
         var record = record
-        let services = services(of: stack, in: store)
+        let services = services(of: stack, after: record.deltas ?? [], in: store)
         record.services = services
         if record.changes.isEmpty, history.records.last?.services == record.services { return nil }
-        for id in services.flatMap({ $0.task.networks.map(\.target) }) {
+        let replaced = record.deltas?.compactMap(\.before) ?? []
+        for id in (services + replaced).flatMap({ $0.task.networks.map(\.target) }) {
             record.networks["\(id)"] = store.network(id)?.name
         }
         record.number = history.nextNumber
@@ -154,10 +159,20 @@ package struct StackHistory: Sendable {
     }
 
     /// The specs to record, without the services that a canary removes after its last step.
-    static func services(of stack: String, in store: Store) -> [ServiceSpec] {
+    ///
+    /// Swarm or another client can already have replaced a spec that the deployment sent.
+    static func services(of stack: String, after deltas: [ServiceDelta], in store: Store)
+        -> [ServiceSpec]
+    {
         let services = StackContents(of: stack, in: store).services
         let pruned = Set(services.flatMap { $0.spec.canary?.deployment?.pruned ?? [] })
-        return services.filter { !pruned.contains($0.name) }.map(\.userSpec)
+        let sent = Dictionary(deltas.compactMap(\.after).map { ($0.name, $0) }) { $1 }
+        return services.filter { !pruned.contains($0.name) }.map(\.userSpec).map { live in
+            guard let spec = sent[live.name], !live.hasNoDifferences(from: spec) else {
+                return live
+            }
+            return spec
+        }
     }
 
     /// Creates a part of a record, unless an earlier attempt has created it.
@@ -174,8 +189,12 @@ package struct StackHistory: Sendable {
     /// The records that a new one pushes out, and the parts that no remaining record needs.
     private func obsoleteConfigs(after number: Int, in snapshot: ClusterSnapshot) -> [Config] {
         let store = snapshot.store
+        let candidates = records.filter {
+            $0.restores == nil && $0.deltas != [] && records.isGood($0)
+        }
+        let good = candidates.last { $0.outcome == .succeeded }?.number
         func configs(isKept: Bool) -> [Config] {
-            records.filter { ($0.number > number - Self.length) == isKept }
+            records.filter { ($0.number > number - Self.length || $0.number == good) == isKept }
                 .compactMap { store.config(named: StackRecord.name($0.number, of: stack)) }
         }
         let old = configs(isKept: false)

@@ -40,6 +40,8 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
     package var changes: [String]
     /// All services after the deployment, or `nil` if they were not stored or use a newer format.
     package var services: [ServiceSpec]?
+    /// What the deployment changed, or `nil` for a rollback and in the records of release 0.2.0.
+    package var deltas: [ServiceDelta]?
     /// The stored outcome.
     ///
     /// ``StackHistory/evaluated(in:now:)`` fills in missing outcomes.
@@ -67,12 +69,28 @@ package struct StackRecord: HistoryEntry, Hashable, Sendable {
 
     package static func isRecord(_ config: Config) -> Bool { config.spec.labels[label] != nil }
 
-    /// The message of a deployment that restores this one.
-    package var undoMessage: String { Self.undoPrefix + "\(number)" }
-    private static let undoPrefix = "back to deploy "
+    /// The message of a rollback is one of these, followed by the number of a deployment.
+    static let restoringPrefix = "back to deploy "
+    static let undoingPrefix = "back to before deploy "
 
     package var restores: Int? {
-        message.hasPrefix(Self.undoPrefix) ? Int(message.dropFirst(Self.undoPrefix.count)) : nil
+        func number(after prefix: String) -> Int? {
+            message.hasPrefix(prefix) ? Int32(message.dropFirst(prefix.count)).map(Int.init) : nil
+        }
+        return number(after: Self.restoringPrefix)
+            ?? number(after: Self.undoingPrefix).map { $0 - 1 }
+    }
+
+    func hasCreated(_ service: String) -> Bool { changes.contains("+ service \(service)") }
+
+    /// Whether the list of changes names a service, or is incomplete.
+    func mayHaveChanged(_ service: String) -> Bool {
+        changes.count > Self.changesMaximum
+            || changes.contains {
+                $0.dropFirst(2).prefix { $0 != ":" }.split(separator: " ").starts(with: [
+                    "service", service[...],
+                ])
+            }
     }
 }
 
@@ -104,6 +122,17 @@ extension StackRecord {
         else { return }
         services = try? specs.elements.map { try $0.decoded(ServiceSpec.self) }
         for member in whole["Networks"]?.members ?? [] { networks[member.key] = member.value.text }
+        // Any client can write a record, so it must not reach the services of another stack.
+        func isOwn(_ spec: ServiceSpec) -> Bool {
+            spec.labels[StackLabel.namespace] == config.stack
+        }
+        services = services?.filter(isOwn)
+        let after = specsByName
+        deltas = try? whole["Before"]?.members.compactMap { member in
+            let before = member.value == .null ? nil : try member.value.decoded(ServiceSpec.self)
+            guard before.map({ isOwn($0) && $0.name == member.key }) ?? true else { return nil }
+            return ServiceDelta(before: before, after: after[member.key])
+        }
     }
 
     static func isPart(_ config: Config) -> Bool { config.spec.labels[label] == partValue }
@@ -168,6 +197,13 @@ extension StackRecord {
             let pairs = networks.sorted { $0.key < $1.key }
             let names = pairs.map { JSONValue.Member(key: $0.key, value: .string($0.value)) }
             members.append(.init(key: "Networks", value: .object(names)))
+            let before = try? deltas?.map { delta in
+                JSONValue.Member(
+                    key: delta.name,
+                    value: try delta.before.map { try JSONValue(encoding: $0) } ?? .null
+                )
+            }
+            if let before { members.append(.init(key: "Before", value: .object(before))) }
         }
         return Array(((try? OrderedJSON.compact(JSONValue.object(members))) ?? "{}").utf8)
     }

@@ -5,92 +5,67 @@ import SwarmStore
 
 /// The release histories of a stack's services, from which its deployments get their outcomes.
 struct StackReleases {
+    struct Entry {
+        let service: Service
+        let history: ReleaseHistory
+
+        /// When a release was first deployed.
+        func start(of release: Release) -> Moment {
+            let origin = history.origin(of: release)
+            // If Swarm has removed its tasks, only the start of the next release is known.
+            let start = history.releases.drop { $0.number < origin.number }.lazy.compactMap(
+                \.startedAt
+            ).first
+            guard origin.number > 1, let start else { return service.meta.createdAt }
+            return min(start, lastUpdate)
+        }
+
+        /// The time of the last update by a client, as closely as Swarm reports it.
+        var lastUpdate: Moment { service.updateStatus?.startedAt ?? service.meta.updatedAt }
+    }
+
+    /// The services, sorted by name.
+    let entries: [Entry]
+    private let indices: [String: Int]
     private let store: Store
     private let times: [Int: Moment]
-    private var services: [String: (service: Service, history: ReleaseHistory)] = [:]
 
     /// `times` has the time at which each deployment was recorded, by number.
     init(of stack: String, recordedAt times: [Int: Moment], in store: Store, now: Moment) {
-        (self.store, self.times) = (store, times)
-        for service in store.services where service.stack == stack {
-            services[service.name] = (service, ReleaseHistory(of: service, in: store, now: now))
+        self.store = store
+        self.times = times
+        entries = store.services.filter { $0.stack == stack }.map {
+            Entry(service: $0, history: ReleaseHistory(of: $0, in: store, now: now))
+        }
+        indices = Dictionary(zip(entries.map(\.service.name), entries.indices)) { first, _ in first
         }
     }
 
-    func exists(_ spec: ServiceSpec) -> Bool { services[spec.name] != nil }
+    subscript(name: String) -> Entry? { indices[name].map { entries[$0] } }
 
-    /// Finds the release that a service had after a deployment.
+    func time(of record: StackRecord) -> Moment { times[record.number] ?? .zero }
+
+    /// Whether a service was removed since a deployment, and so has lost its history.
+    func wasRemoved(_ name: String, since record: StackRecord) -> Bool {
+        self[name].map { $0.service.meta.createdAt > time(of: record) } ?? true
+    }
+
+    /// Finds the release of a spec that a service had no later than a deployment.
     func release(of spec: ServiceSpec, in record: StackRecord) -> Release? {
-        guard let (service, history) = services[spec.name], let time = times[record.number] else {
-            return nil
-        }
-        return history.release(of: spec, at: time)
-            ?? history.release(
-                of: spec.adapted(to: service, networks: record.networks, in: store),
-                at: time
-            )
+        guard let history = self[spec.name]?.history else { return nil }
+        return history.release(of: spec, at: time(of: record))
+            ?? history.release(of: adapted(spec, of: record), at: time(of: record))
     }
 
-    /// Whether a service has the release that it had in a deployment.
-    func isCurrent(_ spec: ServiceSpec, of record: StackRecord) -> Bool {
-        guard let (service, history) = services[spec.name] else { return false }
-        return spec.adapted(to: service, networks: record.networks, in: store)
-            .isSameRelease(as: history.current.spec)
+    /// Whether two specs are the same release, apart from moved volumes and recreated objects.
+    func matches(_ spec: ServiceSpec, _ recorded: ServiceSpec?, of record: StackRecord) -> Bool {
+        guard let recorded else { return false }
+        return spec.isSameRelease(as: recorded)
+            || adapted(spec, of: record).hasRelease(of: adapted(recorded, of: record))
     }
 
-    /// Whether a service that was added or given another release since the deployment could be undone.
-    func hasChanged(since record: StackRecord, to specs: [ServiceSpec]) -> Bool {
-        let recorded = record.specsByName
-        return services.keys.contains { recorded[$0] == nil }
-            || specs.contains { spec in
-                guard exists(spec), let old = recorded[spec.name] else { return false }
-                return !isCurrent(old, of: record) && !isCurrent(spec, of: record)
-            }
-    }
-
-    /// Returns the spec that a service gets when its stack returns to a deployment.
-    ///
-    /// That is its last good release before the next deployment, which another client may have
-    /// deployed. Without such a release, it gets its first one unless that is known to be worse.
-    ///
-    /// - Parameters:
-    ///   - spec: The service's spec in `record`.
-    ///   - record: The deployment.
-    ///   - next: The next deployment with the service's spec, or `nil` if there was none.
-    /// - Returns: The spec.
-    func restored(
-        _ spec: ServiceSpec,
-        of record: StackRecord,
-        before next: (record: StackRecord, spec: ServiceSpec?)?
-    ) -> ServiceSpec {
-        guard let history = services[spec.name]?.history else { return spec }
-        let (releases, current) = (history.releases, history.current)
-        let successor =
-            next == nil
-            ? current
-            : next.flatMap { next in next.spec.flatMap { release(of: $0, in: next.record) } }
-        guard let own = release(of: spec, in: record) else {
-            if next == nil, current.restores != nil { return current.spec }
-            // Swarm has removed the tasks that showed this release, so only later ones are known.
-            let (end, time) = (
-                min(successor?.number ?? 0, releases.position), times[record.number] ?? .zero
-            )
-            let later = releases.filter { release in
-                release.startedAt.map { $0 > time } ?? (release.number > 1)
-            }
-            return later.last { $0.number < end && releases.isGood($0) }?.spec ?? spec
-        }
-        let isCurrent = own.spec.isSameRelease(as: current.spec)
-        if isCurrent, !history.isUnfinished || current.restores != nil { return spec }
-        let end = next == nil ? current.number : max(successor?.number ?? 0, own.number + 1)
-        // The service alone has already been rolled back that far.
-        if current.restores != nil, releases.position < end { return current.spec }
-        let good = releases.last { $0.number < end && releases.isGood($0) }
-        guard let good else {
-            let isNoWorse = own.outcome != .failed || current.outcome == .failed
-            return own.number == 1 && isNoWorse ? spec : current.spec
-        }
-        return good.spec.isSameRelease(as: own.spec) ? spec : good.spec
+    private func adapted(_ spec: ServiceSpec, of record: StackRecord) -> ServiceSpec {
+        spec.adapted(to: self[spec.name]?.service, networks: record.networks, in: store)
     }
 }
 

@@ -2,7 +2,7 @@ package import Basics
 package import ClusterSession
 package import Compose
 package import Operations
-import SwarmModel
+package import SwarmModel
 package import SwarmStore
 
 /// A request to deploy a stack: its files, name, options and lookup results.
@@ -15,8 +15,6 @@ package struct StackRequest: Hashable, Sendable {
     /// `nil` to skip the check.
     package var expected: PlanIndex?
     var facts = StackFacts()
-    /// The earlier deployment to restore, or `nil` to deploy the files.
-    var record: StackRecord?
 
     /// - Throws: `invalidStackName`.
     package init(
@@ -39,7 +37,7 @@ package struct StackRequest: Hashable, Sendable {
         let objects = stack.objects(of: name)
         let needed = [
             "network", objects.secrets.isEmpty ? nil : "secret",
-            objects.configs.isEmpty ? nil : "config",
+            objects.configs.isEmpty && !rollout.isStaged ? nil : "config",
         ]
         do throws(EngineError) { try snapshot.requireAccess(to: needed.compactMap(\.self)) } catch {
             throw .refused("deploy stack \(name.text)", error)
@@ -70,6 +68,21 @@ package struct StackRequest: Hashable, Sendable {
     ///
     /// - Source: sshd_config(5), `MaxSessions`.
     private static let concurrentLookups = 6
+
+    /// The files that define the services.
+    package var files: [String] { stack.services.map(\.location.file).uniqued() }
+
+    /// The full names, with the stack prefix, of the services that exist after the deployment.
+    package var serviceNames: [String] { stack.services.map { name.scoped($0.name) } }
+
+    /// What the deployment has changed, given the specs that it sent and the cluster before it.
+    package func deltas(sending specs: [ServiceSpec], to store: Store) -> [ServiceDelta] {
+        let pruned = options.prune ? StackSteps(self, in: store).prunable : []
+        return specs.compactMap {
+            ServiceDelta(before: store.service(named: $0.name)?.userSpec, after: $0.withoutMarker)
+        }
+            + pruned.compactMap { ServiceDelta(before: $0.userSpec, after: nil) }
+    }
 
     /// Checks whether the deployment would be rejected.
     ///
@@ -146,7 +159,7 @@ struct StackFacts: Hashable, Sendable {
 }
 
 /// The result of resolving an image tag.
-enum ImageResponse: Hashable, Sendable {
+package enum ImageResponse: Hashable, Sendable {
     case resolved(ResolvedImage)
     /// The registry lookup failed, so each node resolves the tag itself.
     ///
@@ -157,7 +170,8 @@ enum ImageResponse: Hashable, Sendable {
     /// The cluster does not use registries.
     case unregistered
 
-    init(_ image: String, from session: any ClusterSession, _ options: RequestOptions) async {
+    package init(_ image: String, from session: any ClusterSession, _ options: RequestOptions) async
+    {
         do throws(EngineError) {
             let found = try await session.resolveImage(image, options: options)
             self = found.map { .resolved($0) } ?? .unregistered

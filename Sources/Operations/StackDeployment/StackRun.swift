@@ -15,7 +15,7 @@ struct StackRun: Sendable {
     private(set) var resolver: StackResolver
     /// The services that were created or updated, with the specs that were sent.
     private(set) var services: [(id: ServiceID, spec: ServiceSpec)] = []
-    private var made: [StackMade] = []
+    private var made: [CompletedStep] = []
 
     init(
         _ request: StackRequest,
@@ -124,7 +124,6 @@ struct StackRun: Sendable {
                 return try await session.performUnlessCalledOff(
                     command,
                     options: options,
-                    isRollback: request.record != nil,
                     removesOrphans: services.isEmpty
                 )
             } catch {
@@ -153,13 +152,10 @@ struct StackRun: Sendable {
     /// spec.
     ///
     /// The swarm increments the version whenever it writes the status of the service's last update.
-    /// Its automatic rollback can also coincide with an undo, which then still applies.
     private func renewed(_ command: ClusterCommand) async -> ClusterCommand {
         guard case .updateService(let id, _, let spec) = command,
             let service = await session.snapshot().store.service(id),
             service.spec == planned.service(id)?.spec
-                || request.record != nil && service.isRolledBackBySwarm
-                    && service.spec == planned.service(id)?.previousSpec
         else { return command }
         return .updateService(id, version: service.meta.version, spec: spec)
     }
@@ -208,10 +204,18 @@ struct StackRun: Sendable {
         case .updateService(let id, _, let spec): services.append((id, spec))
         default: break
         }
-        guard let line = event(for: step)?.line,
-            let undo = step.undo ?? step.command?.removal(of: outcome)
-        else { return }
-        made.append(StackMade(line: line, kind: step.item.kind, name: step.item.name, undo: undo))
+        guard let line = event(for: step)?.line else { return }
+        let before = step.item.kind == .service ? planned.service(named: step.item.name) : nil
+        made.append(
+            CompletedStep(
+                line: line,
+                delta: ServiceDelta(
+                    before: before?.userSpec,
+                    after: step.command?.spec?.withoutMarker
+                ),
+                undo: step.undo ?? step.command?.removal(of: outcome)
+            )
+        )
     }
 }
 
@@ -224,7 +228,6 @@ extension ClusterCommand {
         case .createNetwork: NetworkID(id).map { .removeNetwork($0) }
         case .createSecret: SecretID(id).map { .removeSecret($0) }
         case .createConfig: ConfigID(id).map { .removeConfig($0) }
-        case .createService: ServiceID(id).map { .removeService($0) }
         default: nil
         }
     }

@@ -17,7 +17,6 @@ extension StackSteps {
     /// Returns a spec that keeps the service with its moved volumes, if that is possible.
     func keepingVolumes(_ spec: ServiceSpec, of stored: Service?) -> ServiceSpec {
         if acceptsDataLoss(of: spec.name) { return spec }
-        if request.record != nil, let stored { return spec.keepingVolumes(of: stored, in: store) }
         return spec.pinnedToMovedVolumes(replacing: stored, in: store)
     }
 
@@ -27,12 +26,12 @@ extension StackSteps {
 
     /// Returns the operation whose marker stays on a service, unless the file has a new release.
     ///
-    /// `--steps 100%` and an undo ask to end a canary, and an undo also ends a pause.
+    /// `--steps 100%` asks to end a canary.
     func keptClaim(on stored: Service) -> Claim? {
         guard let claim = Claim(of: stored, in: store, now: now) else { return nil }
         switch claim.kind {
         case .canary where request.rollout.steps == RolloutOptions.noCanary: return nil
-        case .canary, .pause: return request.record == nil ? claim : nil
+        case .canary, .pause: return claim
         case .rollout: return stored.spec.marker?.kind == .supervise ? claim : nil
         case .volumeMove, .maintenance, .pin, .drain, .rebalance, .deployment: return claim
         }

@@ -18,6 +18,8 @@ extension StackSteps {
         let replacesTasks: Bool
 
         var startsCanary: Bool { plan != nil && (replacesTasks || stored.spec.canary != nil) }
+        /// Whether the update replaces the release of a running canary.
+        var isFix: Bool { replacesTasks && stored.spec.canary != nil }
         var role: CanaryState.Role? { spec.canaryRole(replacing: stored) }
 
         /// Whether the service can follow another service's canary without disturbing its own work.
@@ -43,8 +45,20 @@ extension StackSteps {
         let indices = steps.indices.filter { wave.contains(steps[$0].item.name) }
         let updates = indices.compactMap { update(steps[$0], at: $0) }
         let starts = updates.filter(\.startsCanary)
-        guard let lead = (starts.first { $0.role == nil } ?? starts.first)?.plan else { return }
-        let members = updates.filter { $0.startsCanary || $0.canJoin }.map {
+        // The services that stay in a running canary succeed or fail together with its fix.
+        let restarted = Set(starts.map(\.index))
+        let held = indices.filter { !restarted.contains($0) }.compactMap {
+            resultingSpec(of: steps[$0])
+        }
+        .filter { $0.canary != nil }
+        let running = held.compactMap(\.canary).first {
+            $0.role != .settings && $0.plan != .immediate
+        }
+        let declared = (starts.first { $0.role == nil } ?? starts.first)?.plan
+        guard let lead = declared ?? (updates.contains(where: \.isFix) ? running?.plan : nil) else {
+            return
+        }
+        let members = updates.filter { $0.startsCanary || $0.isFix || $0.canJoin }.map {
             update -> (update: Update, plan: CanaryPlan) in
             if update.plan == nil, update.replacesTasks { return (update, .immediate) }
             return (update, update.role == nil ? update.plan ?? lead : lead)
@@ -53,7 +67,9 @@ extension StackSteps {
             $0.map(\.update.spec.name)
         }
         var deployment = sharedParts(of: indices.map { steps[$0] })
-        if groups.count > 1 { deployment.services = members.map(\.update.spec.name) }
+        if groups.count > 1 || !held.isEmpty {
+            deployment.services = members.map(\.update.spec.name) + held.map(\.name)
+        }
         for (update, plan) in members {
             steps[update.index].command = update.stored.updating(
                 to: update.spec.startingCanary(
@@ -172,7 +188,7 @@ extension StackSteps {
 
     /// Whether `--prune` applies now, instead of after a canary, because an abort cannot undo it.
     var prunesAtOnce: Bool {
-        guard options.prune, !request.rollout.isStaged, request.record == nil, !prunable.isEmpty
+        guard options.prune, !request.rollout.isStaged, !prunable.isEmpty
         else { return options.prune }
         return !hasCanary(after: services(resolver: nil))
     }

@@ -9,12 +9,6 @@ extension StackSteps {
     ///
     /// - Returns: A note if the service is kept, or if the update can harm a run.
     func protectRuns(of stored: Service, in spec: inout ServiceSpec) -> String? {
-        if request.record != nil {
-            let restored = spec.withoutRerun(replacing: stored, in: store, now: now)
-            let isKept = restored == nil && !spec.isSameRelease(as: stored.userSpec)
-            spec = restored ?? stored.userSpec
-            return isKept ? "\(spec.name) is kept, because restoring it would run it again." : nil
-        }
         guard let runs = OneShotRuns(of: stored, in: store, now: now) else { return nil }
         let isSameRelease = spec.isSameRelease(as: stored.userSpec)
         // New credentials would repeat a finished run, unless the service is scaled down.

@@ -40,7 +40,7 @@ extension StackSteps {
     }
 
     private func resumesFailingRelease(_ step: Step) -> Bool {
-        guard request.record == nil, let stored = store.service(named: step.item.name),
+        guard let stored = store.service(named: step.item.name),
             stored.updateStatus?.state.isPaused == true,
             let spec = step.command?.spec?.withoutMarker
         else { return false }

@@ -2,7 +2,7 @@ import Compose
 import Localization
 import Operations
 package import SwarmModel
-import SwarmStore
+package import SwarmStore
 
 // The waves and canaries of a deployment.
 extension StackRequest {
@@ -13,7 +13,7 @@ extension StackRequest {
     ///
     /// - Throws: an error for a cycle or an unknown service.
     func waves() throws(StackError) -> [[String]] {
-        guard rollout.isOrdered, record == nil else { return [serviceNames] }
+        guard rollout.isOrdered else { return [serviceNames] }
         var left = stack.services
         let names = Set(left.map(\.name))
         for service in left {
@@ -56,8 +56,7 @@ extension StackRequest {
 
     /// Returns the canary plan that the flags or the labels give a service.
     func canaryPlan(for spec: ServiceSpec) throws(CanaryPlan.Invalid) -> CanaryPlan? {
-        record == nil && !Workload(of: spec).exits
-            ? try rollout.canaryPlan(labels: spec.labels) : nil
+        Workload(of: spec).exits ? nil : try rollout.canaryPlan(labels: spec.labels)
     }
 }
 
@@ -104,5 +103,10 @@ extension ClusterCommand {
         case .createService(let spec), .updateService(_, _, let spec): spec
         default: nil
         }
+    }
+
+    /// The spec that a service has after the command, which can be Swarm's own rollback.
+    package func resultingSpec(in store: Store) -> ServiceSpec? {
+        spec ?? service.flatMap { store.service($0)?.previousSpec }
     }
 }

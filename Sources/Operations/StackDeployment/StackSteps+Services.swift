@@ -41,7 +41,6 @@ extension StackSteps {
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.
     private func specs(_ known: StackResolver) throws(ComposeError) -> [ServiceSpec] {
-        if let record = request.record { return restored(record) }
         let (secrets, configs) = successors
         var resolver = known
         for (name, next) in secrets { resolver.secrets[name] = known.secrets[next] }
@@ -65,11 +64,7 @@ extension StackSteps {
     {
         var note: String?
         let workload = Workload(of: desired, in: store, now: now)
-        func step(
-            _ change: StackPlan.Change,
-            _ command: ClusterCommand? = nil,
-            undo: ClusterCommand? = nil
-        ) -> Step {
+        func step(_ change: StackPlan.Change, _ command: ClusterCommand? = nil) -> Step {
             Step(
                 item: .init(
                     kind: .service,
@@ -78,15 +73,11 @@ extension StackSteps {
                     isJob: workload.isAwaited && desired.mode.replicas != 0
                 ),
                 command: command,
-                undo: undo,
                 note: note
             )
         }
         let stored = store.service(named: desired.name)
         var spec = keepingVolumes(pinned(desired, stored: stored), of: stored)
-        if request.record != nil, let stored {
-            spec = spec.replacingPendingTasks(of: stored, in: store)
-        }
         if let pin = spec.task.placement.constraints.last,
             spec.task.placement.constraints != desired.task.placement.constraints
         {
@@ -151,11 +142,7 @@ extension StackSteps {
         let hidden = markers.union([StackLabel.image]).map { "deploy.labels \($0)" }
         let reported = differences.filter { !hidden.contains($0.field) }
         let effect = spec.mode.isJob ? .replaced : current.effect(of: spec)
-        return step(
-            .change(reported.isEmpty ? differences : reported, effect),
-            update,
-            undo: .updateService(stored.id, version: 0, spec: stored.spec)
-        )
+        return step(.change(reported.isEmpty ? differences : reported, effect), update)
     }
 
     /// Whether a restored service may be failing because it lacks the registry credentials.
@@ -163,15 +150,12 @@ extension StackSteps {
         service.spec.marker?.kind == .restore && PinnedService.isBack(service, in: store)
     }
 
-    /// Adjusts a spec so that, if its update fails, Swarm does not roll back to a spec that is
-    /// being undone or was never fully deployed.
+    /// Adjusts a spec so that, if its update fails, Swarm does not roll back to a spec that was
+    /// never fully deployed.
     private func protected(_ spec: ServiceSpec, replacing stored: Service, in store: Store)
         -> ServiceSpec
     {
         guard spec.update?.failureAction == .rollback, spec.marker == nil else { return spec }
-        if request.record != nil, !spec.isSameRelease(as: stored.userSpec) {
-            return spec.markedAsRollback
-        }
         guard stored.updateStatus?.state == .updating || UpdatePause.isPaused(stored) else {
             return spec
         }
@@ -233,7 +217,6 @@ extension StackSteps {
         let stored = service?.userSpec
         var spec = desired
         if let stored { spec.task.forceUpdate = stored.task.forceUpdate }
-        if request.record != nil { return spec }
         // An export has the digest where the original file had only the tag.
         if let stored, Self.image(of: stored) == Self.image(of: desired),
             Self.image(of: stored).contains("@")

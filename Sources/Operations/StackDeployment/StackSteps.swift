@@ -11,7 +11,7 @@ struct StackSteps {
         var item: StackPlan.Item
         /// The command to send, or `nil` if the step sends none.
         var command: ClusterCommand?
-        /// The command that undoes the step, or `nil` for a new object.
+        /// The command that restores the labels of a secret or a config.
         var undo: ClusterCommand?
         /// How the step differs from the file in order to keep a pin, a pause or a canary.
         var note: String?
@@ -52,7 +52,6 @@ struct StackSteps {
     /// External networks come first and only need to exist.
     var networks: [Step] {
         objects.externalNetworks.compactMap(external) + objects.networks.map(network)
-            + rollbackObstacles
     }
 
     /// Checks an external network, skipping those that every node has built in (docker/cli:
@@ -190,12 +189,9 @@ struct StackSteps {
                     name: service.name,
                     change: .leftOver(isPruned: isPruned)
                 ),
-                command: isPruned ? .removeService(service.id) : nil,
-                undo: .createService(service.spec)
+                command: isPruned ? .removeService(service.id) : nil
             )
         }.map(admitted)
-        // A deployment record stores only services, so restoring one keeps all other objects.
-        if request.record != nil { return services }
         return steps(.network, mine.networks.map(\.name), objects.networks.map(\.name))
             + steps(.secret, mine.secrets.map(\.name), versions(objects.secrets.map(\.name)))
             + steps(.config, mine.ownConfigs.map(\.name), versions(objects.configs.map(\.name)))

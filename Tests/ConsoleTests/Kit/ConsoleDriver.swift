@@ -84,6 +84,7 @@ struct ConsoleDriver {
     mutating func takeCommands() -> [ClusterCommand] {
         takeEffects().compactMap {
             if case .perform(let command, _) = $0 { return command }
+            if case .rollBack(let command, _) = $0 { return command }
             return nil
         }
     }

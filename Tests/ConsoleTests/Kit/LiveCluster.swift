@@ -142,7 +142,8 @@ struct LiveCluster {
     private mutating func serve() {
         for effect in driver.takeEffects() {
             switch effect {
-            case .perform(let command, let id), .send(let command, _, let id):
+            case .perform(let command, let id), .send(let command, _, let id),
+                .rollBack(let command, let id):
                 let result = Result { try perform(command) }
                     .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
                 driver.send(.outcome(id, result))

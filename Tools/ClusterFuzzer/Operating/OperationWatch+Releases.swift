@@ -44,7 +44,7 @@ extension OperationWatch {
     }
 
     func checkUndo(
-        of baselines: [DeploymentRecord.Baseline],
+        of baselines: [ServiceBaseline],
         in store: Store,
         _ findings: inout Findings
     ) {

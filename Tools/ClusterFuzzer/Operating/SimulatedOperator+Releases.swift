@@ -46,7 +46,8 @@ extension SimulatedOperator {
                         name: name,
                         spec: store.service(named: name).map {
                             SpecChange.image(image).applied(to: $0.userSpec)
-                        }
+                        },
+                        replacing: store.service(named: name)
                     )
                 ]
             }
@@ -55,7 +56,11 @@ extension SimulatedOperator {
             deploy(StagedDeployment(of: Self.stack, plan, owner: owner, describedBy: nil), now)
         case .undoDeployment:
             guard DeploymentRecord(of: Self.stack, in: store) != nil else { break }
-            deploy(StagedDeployment(undoing: Self.stack, owner: owner, describedBy: nil), now)
+            let rollback = StackRollback(aborting: Self.stack, owner: owner, describedBy: nil)
+            add(
+                RunningJob(rollback) { before, after, _ in Self.reports(from: before, to: after) },
+                now
+            )
         }
         return []
     }
@@ -66,12 +71,14 @@ extension SimulatedOperator {
             if after.progress.wave > before.progress.wave {
                 reports.append(.waveStarted(after: after.services.map(\.id)))
             }
-            if after.isUndone, !before.isUndone {
-                reports.append(.deploymentUndone(after.progress.baselines))
-            }
-            return reports
+            return reports + Self.reports(from: before.rollback, to: after.rollback)
         }
         add(job, now)
+    }
+
+    private static func reports(from before: StackRollback?, to after: StackRollback?) -> [Report] {
+        guard let after, after.isComplete, before?.isComplete != true else { return [] }
+        return [.deploymentUndone(after.scope.baselines)]
     }
 }
 

@@ -26,7 +26,7 @@ struct SimulatedOperator {
         case canaryStarted(ServiceID, CanaryPlan)
         case commandStarted(on: NodeID)
         case waveStarted(after: [ServiceID])
-        case deploymentUndone([DeploymentRecord.Baseline])
+        case deploymentUndone([ServiceBaseline])
         case copyStarted(ServiceID, from: NodeID)
         case copyEnded(ServiceID, to: NodeID)
         case backedUp

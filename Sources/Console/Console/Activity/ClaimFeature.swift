@@ -98,6 +98,10 @@ extension ConsoleModel {
     /// Puts the unfinished operations above the log of this console's requests.
     func showOperations(above log: [Line], on page: inout TextPage) {
         let own = listedSubcommands
+        let log =
+            (cluster?.snapshot.hiddenRecordsWarning.map {
+                Line($0, .warn).wrapped(toWidth: layout.logArea.columns)
+            } ?? []) + log
         guard !claims.all.isEmpty || !own.isEmpty else { return page.show(log, rows: nil) }
         var table = TextColumns(["OPERATION", "STATE", "OWNER", "PROGRESS"])
         for claim in claims.all {

@@ -11,6 +11,8 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case perform(ClusterCommand, OperationID)
     /// Like `perform`, with additional request options for the engine.
     case send(ClusterCommand, RequestOptions, OperationID)
+    /// Send a rollback, unless the build that it returns to is gone.
+    case rollBack(ClusterCommand, OperationID)
     /// Deliver lines with ``ConsoleMessage/logLines(_:_:ended:)`` until closed.
     case openLogs(LogRequest, LogStreamID)
     case closeLogs(LogStreamID)

@@ -19,7 +19,6 @@ extension ConsoleModel {
     var isCleaningUp: Bool {
         guard changeableSnapshot != nil else { return false }
         return !drains.unfinished.isEmpty || rebalances.last?.isOver == false
-            || background.isUndoing
     }
 
     /// Quits, or asks first.

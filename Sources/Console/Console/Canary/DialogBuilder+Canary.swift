@@ -1,3 +1,4 @@
+import StackDeployment
 import Basics
 import Cells
 import ClusterSession
@@ -94,11 +95,13 @@ extension DialogBuilder {
             return undoContents(deployment)
         }
         let title: LocalizedText = "Abort the canary of \(cluster.name(of: subject))"
-        return contents(
+        var contents = contents(
             title,
             verb: "Abort",
             CanaryChange(.abort, of: subject, in: cluster.snapshot)
         )
+        contents.checksBuild = hasRegistries
+        return contents
     }
 
     private func contents(_ title: LocalizedText, verb: LocalizedText, _ change: CanaryChange)
@@ -135,15 +138,24 @@ extension DialogBuilder {
         if record.isActive(at: cluster.snapshot.now) {
             contents.warn("The deployment is still running, and will be stopped.")
         }
-        for baseline in deployment.baselines where baseline.undo(in: store) != nil {
-            if baseline.spec == nil {
-                contents.warn(baseline.undoText)
-            } else {
-                contents.addLine(baseline.undoText)
+        do {
+            let steps = try StackRollbackRequest(record.stack, to: .beforeUnfinished).plan(
+                in: cluster.snapshot
+            ).steps
+            for step in steps.changes {
+                if step.action == .remove {
+                    contents.warn(step.line(in: store))
+                } else {
+                    contents.addLine(step.line(in: store))
+                }
             }
+            for sentence in steps.kept.sentences { contents.warn(sentence) }
+        } catch {
+            contents.rejection = error.text(stack: record.stack)
         }
-        if !progress.jobs.isEmpty { contents.warn(progress.jobsText) }
-        contents.action = .undoDeployment(record.stack)
+        contents.action = .subcommand(
+            SubcommandCall(["rollout", "abort", "--", record.stack], title: contents.title)
+        )
         return contents
     }
 }

@@ -36,6 +36,8 @@ indirect enum Change: Hashable, Sendable {
     /// Rolls back to the numbered release in skep's history of the service, or to the previous good
     /// release.
     case rollback(ServiceID, to: Int? = nil)
+    /// Lets the user choose the services of a stack to roll back.
+    case chooseRollback(RollbackChecklist)
     /// Rolls back to Swarm's previous spec, as `docker service rollback` does.
     case swarmRollback(ServiceID)
     /// Reverts the temporary spec changes (``ServiceMarker``) that interrupted operations left
@@ -106,7 +108,7 @@ indirect enum Change: Hashable, Sendable {
         case .addNode, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .fault,
             .rotateToken,
             .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage, .cleanup,
-            .maintenance, .moveVolume, .subcommand, .answer, .quit:
+            .chooseRollback, .maintenance, .moveVolume, .subcommand, .answer, .quit:
             nil
         }
     }
@@ -141,7 +143,7 @@ indirect enum Change: Hashable, Sendable {
             .resumeUpdate, .rollback, .removeService, .flagged, .killContainer, .removeObject,
             .removeStack, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec,
             .holdUpdate, .rotateData, .storage, .swarmRollback, .cleanup, .canary, .promote, .abort,
-            .maintenance, .moveVolume, .subcommand, .answer, .quit:
+            .chooseRollback, .maintenance, .moveVolume, .subcommand, .answer, .quit:
             false
         }
     }
@@ -169,7 +171,7 @@ indirect enum Change: Hashable, Sendable {
             .resumeUpdate, .rollback, .removeService, .flagged, .removeObject, .removeStack,
             .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec, .holdUpdate,
             .rotateData, .swarmRollback, .cleanup, .canary, .promote, .abort, .maintenance,
-            .moveVolume, .subcommand:
+            .moveVolume, .subcommand, .chooseRollback:
             true
         }
     }
@@ -190,7 +192,8 @@ enum ConfirmedAction: Hashable, Sendable {
     case safeDrain(NodeID, SafeDrain.Options)
     case rebalance(RebalancePlan)
     case cleanup(NodeID?)
-    case undoDeployment(String)
+    /// Opens the dialog of these changes.
+    case ask([Change])
     case docker(DockerChange)
     case storage(StorageChange)
     case subcommand(SubcommandCall)
@@ -271,6 +274,8 @@ struct DialogContent: Sendable {
     var options = RequestOptions()
     /// Whether the registry's response decides if any task is replaced.
     var dependsOnRegistry = false
+    /// Whether the command is sent only if the build that it returns to still exists.
+    var checksBuild = false
     /// An alternative action with its own button.
     var alternative: AlternativeAction?
     /// Whether a button leads to the dialog for ``Change/asCanary``.

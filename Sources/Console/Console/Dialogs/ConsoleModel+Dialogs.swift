@@ -37,6 +37,9 @@ extension ConsoleModel {
     }
 
     mutating func handle(_ key: Key, _ dialog: Dialog) -> [ConsoleEffect] {
+        if case .chooseRollback(var checklist)? = dialog.change, checklist.handle(key) {
+            return ask(.chooseRollback(checklist), origin: dialog.origin)
+        }
         var dialog = dialog
         dialog.awaitsForecast = false
         switch key {
@@ -178,7 +181,7 @@ extension ConsoleModel {
                 beginSafeDrain(id, options, origin: dialog.origin)
             case .rebalance(let plan)?: beginRebalance(plan, origin: dialog.origin)
             case .cleanup(let node)?: beginCleanup(of: node)
-            case .undoDeployment(let stack)?: beginUndo(ofDeployment: stack)
+            case .ask(let changes)?: ask(changes, origin: dialog.origin)
             case .command(.updateService(let id, _, let spec))?
             where spec.canary != nil && cluster?.store.service(id)?.spec.canary == nil:
                 start(part.contents.action, part, dialog) + showRollout(of: id)
@@ -206,7 +209,7 @@ extension ConsoleModel {
         -> [ConsoleEffect]
     {
         let id = operations.takeID()
-        guard let action, let effect = action.effect(id, part.contents.options) else { return [] }
+        guard let action, let effect = action.effect(id, part.contents) else { return [] }
         if case .takeBackStack(let plan) = action { stacks.markUndone(plan) }
         operations.add(
             Operation(
@@ -338,12 +341,14 @@ extension ConfirmedAction {
 
     /// Returns the effect that runs this action as one operation, or `nil` if the action manages
     /// its own operations.
-    fileprivate func effect(_ id: OperationID, _ options: RequestOptions) -> ConsoleEffect? {
+    fileprivate func effect(_ id: OperationID, _ contents: DialogContent) -> ConsoleEffect? {
         switch self {
-        case .command(let command) where options != RequestOptions(): .send(command, options, id)
+        case .command(let command) where contents.checksBuild: .rollBack(command, id)
+        case .command(let command) where contents.options != RequestOptions():
+            .send(command, contents.options, id)
         case .command(let command): .perform(command, id)
         case .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage,
-            .undoDeployment, .subcommand, .answer, .quit:
+            .ask, .subcommand, .answer, .quit:
             nil
         case .removeStack(let name): .removeStack(name: name, id)
         case .takeBackStack(let operation): .takeBackStack(id, of: operation)

@@ -40,11 +40,11 @@ extension DialogBuilder {
             guard let refusal = admission().refusal(ofActivating: node) else { break }
             contents.requireAcceptance(of: refusal)
         // Their plans or their runners decide for each step.
-        case .deployStack, .takeBackStack, .undoDeployment, .rebalance, .cleanup(nil), .storage,
+        case .deployStack, .takeBackStack, .rebalance, .cleanup(nil), .storage,
             .subcommand, .answer:
             break
         // These change no existing object of the swarm.
-        case .createFromFile, .branch, .quit: break
+        case .createFromFile, .branch, .quit, .ask: break
         }
         if contents.needsAcceptance { contents.verb = "\(contents.verb) anyway" }
         return contents

@@ -88,6 +88,7 @@ struct DialogBuilder {
         case .editSpec(let reference, let edit): editContents(reference, edit)
         case .rotateData(let rotation): rotateDataContents(rotation)
         case .rollback(let id, let number): service(id) { rollbackContents($0, to: number) }
+        case .chooseRollback(let checklist): checklist.contents(now: cluster.snapshot.now)
         case .swarmRollback(let id): service(id) { swarmRollbackContents($0) }
         case .canary(let id, let options): service(id) { canaryContents($0, options, input: input) }
         case .promote(let subject, let isFull): promoteContents(subject, isFull: isFull)

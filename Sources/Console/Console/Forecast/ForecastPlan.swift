@@ -103,7 +103,7 @@ extension DialogItem {
     fileprivate func forecastPlan(in cluster: ClusterState) -> ForecastPlan? {
         switch contents.action?.byKey {
         // A subcommand makes its own forecast.
-        case nil, .subcommand?, .answer?, .quit?: return nil
+        case nil, .subcommand?, .answer?, .quit?, .ask?: return nil
         case .command? where contents.dependsOnRegistry: return .without(.registry)
         case .command(let command)?: return Self.forecastPlan([command])
         case .commands(let commands)?: return Self.forecastPlan(commands)
@@ -124,7 +124,7 @@ extension DialogItem {
         case .cleanup(let node)?: return .rehearsal(.cleanup(node))
         case .createFromFile?, .storage?: return .without(.nothingMoves)
         case .branch?: return .without(.isKnown)
-        case .takeBackStack?, .undoDeployment?: return .without(.revert)
+        case .takeBackStack?: return .without(.revert)
         }
     }
 

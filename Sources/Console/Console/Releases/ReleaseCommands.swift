@@ -48,6 +48,18 @@ enum ReleaseCommands {
             }
         ),
         Action(
+            "releases.reveal",
+            "Show or hide credentials",
+            keys: [.character("x")],
+            in: [.releases]
+        ) { model in
+            guard case .text(var page) = model.pages.top.body else { return [] }
+            page.showsCredentials.toggle()
+            model.pages.top.body = .text(page)
+            model.refreshText()
+            return []
+        },
+        Action(
             "stack.rollback",
             "Roll back to the previous good deployment",
             hint: "rollback",
@@ -109,15 +121,22 @@ extension ConsoleModel {
         guard case .stack(let name) = subject, let cluster else {
             return subject.service.map { ask(.rollback($0, to: number), origin: origin) } ?? []
         }
-        // Without a number, each service gets its last good release, which may be another client's.
-        let usual = StackHistory(of: name, in: cluster.store).previousGood(
-            in: cluster.store,
-            now: clusterNow
-        )?.number
-        let isAmbiguous = cluster.store.service(named: name) != nil
-        let isUsual = number == usual && DeploymentRecord(of: name, in: cluster.store) == nil
-        let chosen = isAmbiguous ? number ?? usual ?? 0 : isUsual ? nil : number
-        let options = chosen.map { ["--to=\($0)"] } ?? []
+        var options = number.map { ["--to=\($0)"] } ?? []
+        do {
+            let plan = try StackRollbackRequest(name).plan(in: cluster.snapshot)
+            // The usual target keeps the settings that have changed since.
+            if case .restoring(let usual) = plan.kind, usual.number == number { options = [] }
+        } catch {
+            if number == nil, case .unclear(let reason, let choices) = error {
+                return ask(
+                    .chooseRollback(
+                        RollbackChecklist(stack: name, reason: reason, choices: choices)
+                    ),
+                    origin: origin
+                )
+            }
+        }
+        if cluster.store.service(named: name) != nil { options.append("--stack") }
         return begin(
             SubcommandCall(
                 ["rollout", "undo", "--wait"] + options + ["--", name],

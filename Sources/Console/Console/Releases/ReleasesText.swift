@@ -22,10 +22,12 @@ struct ReleasesText {
     }
 
     private let cluster: ClusterState
+    private let showsCredentials: Bool
     private var rows: [Row] = []
     private var remark: LocalizedText?
 
-    init(of subject: ObjectReference, in cluster: ClusterState) {
+    init(of subject: ObjectReference, in cluster: ClusterState, showsCredentials: Bool) {
+        self.showsCredentials = showsCredentials
         self.cluster = cluster
         if case .stack(let name) = subject {
             addDeployments(of: name)
@@ -34,6 +36,7 @@ struct ReleasesText {
         } else {
             remark = "the \(word: "service") no longer exists"
         }
+        remark = cluster.snapshot.hiddenRecordsWarning ?? remark
     }
 
     func show(on page: inout TextPage, width: Int) {
@@ -76,7 +79,7 @@ struct ReleasesText {
             let changes =
                 isCurrent
                 ? []
-                : cluster.differences(from: service.userSpec, to: history.spec(restoring: release))
+                : differences(from: service.userSpec, to: history.spec(restoring: release))
             return Row(
                 number: release.number,
                 time: entry.start.map(cluster.snapshot.wallTime),
@@ -94,7 +97,9 @@ struct ReleasesText {
         let (store, now) = (cluster.store, cluster.snapshot.now)
         let history = StackHistory(of: stack, in: store)
         let records = history.evaluated(in: store, now: now)
-        let target = history.previousGood(in: store, now: now)?.number
+        let undo = try? StackRollbackRequest(stack).plan(in: cluster.snapshot)
+        let target: Int? =
+            if case .restoring(let record)? = undo?.kind { record.number } else { nil }
         let services = store.services(of: .stack(stack))
         rows = records.enumerated().reversed().map { index, record in
             let earlier = records[..<index].last?.specsByName ?? [:]
@@ -105,7 +110,10 @@ struct ReleasesText {
             let message =
                 record.message.isEmpty || record.restores != nil
                 ? [] : [Line("  " + record.message.safe, .dim)]
-            let changes = changes(from: services, to: record)
+            var changes = changes(from: services, to: record)
+            if let undo, record.number == target, !showsCredentials {
+                changes = undo.steps.changes.map { Line("  " + $0.line(in: store).safe) }
+            }
             return Row(
                 number: record.number,
                 time: record.moment,
@@ -118,7 +126,7 @@ struct ReleasesText {
         }
         if records.isEmpty {
             remark =
-                "Only skep deploy and :deploy record a stack's deployments. To roll back its services, mark them with Space and press ^l."
+                "Only skep deploy and :deploy record a stack's deployments. To undo the last deployment by another client, press ^l on the stack."
         }
     }
 
@@ -131,7 +139,7 @@ struct ReleasesText {
             guard let spec = recorded[service.name] else {
                 return [Line("  \(service.name) is removed", .removed)]
             }
-            return cluster.differences(from: service.userSpec, to: spec).filter {
+            return differences(from: service.userSpec, to: spec).filter {
                 !$0.field.hasSuffix(StackLabel.image)
             }.map { $0.line(of: service.name) }
         }
@@ -139,6 +147,12 @@ struct ReleasesText {
             + specs.filter { !running.contains($0.name) }.map {
                 Line("  \($0.name) is created", .added)
             }
+    }
+
+    private func differences(from old: ServiceSpec, to new: ServiceSpec) -> [SpecDifference] {
+        cluster.differences(from: old, to: new).map {
+            showsCredentials ? $0 : $0.withoutCredentials
+        }
     }
 
     private static func note(on entry: some HistoryEntry, isCurrent: Bool, target: Int?)

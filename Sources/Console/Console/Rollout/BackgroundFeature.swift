@@ -11,11 +11,8 @@ import SwarmStore
 struct BackgroundFeature: ConsoleFeature {
     fileprivate var supervisor = TrackedOperation(RolloutSupervisor())
     fileprivate var cleanup: TrackedOperation<MarkerCleanup>?
-    /// The undo of a stack's unfinished deployment.
-    fileprivate var undo: TrackedOperation<StagedDeployment>?
 
-    var isActive: Bool { !supervisor.runner.isOver || cleanup != nil || undo != nil }
-    var isUndoing: Bool { undo != nil }
+    var isActive: Bool { !supervisor.runner.isOver || cleanup != nil }
 
     var unfinished: [LocalizedText] {
         var work: [LocalizedText] = []
@@ -23,7 +20,6 @@ struct BackgroundFeature: ConsoleFeature {
             work.append("An update that skep completes or rolls back, because Swarm cannot")
         }
         if cleanup != nil { work.append("Remove temporary changes") }
-        if let undo { work.append("Undo the unfinished deployment of stack \(undo.runner.stack)") }
         return work
     }
 
@@ -34,7 +30,6 @@ struct BackgroundFeature: ConsoleFeature {
             model.background.supervise(cluster.store.services)
         case .changed(let differences):
             model.background.supervise(differences.services.compactMap(\.after))
-        case .closing: model.background.undo?.runner.stop(.interrupted)
         case .handled(let message) where message.mayMoveDrains:
             return model.stepBackgroundOperations()
         default: break
@@ -58,7 +53,6 @@ struct BackgroundFeature: ConsoleFeature {
     ) -> Bool {
         supervisor.receive(result, of: id, now: now)
             || cleanup?.receive(result, of: id, now: now) == true
-            || undo?.receive(result, of: id, now: now) == true
     }
 }
 
@@ -66,15 +60,6 @@ extension ConsoleModel {
     mutating func beginCleanup(of node: NodeID?) -> [ConsoleEffect] {
         guard let cluster, background.cleanup == nil else { return [] }
         background.cleanup = TrackedOperation(MarkerCleanup(node, in: cluster.store))
-        return stepBackgroundOperations()
-    }
-
-    mutating func beginUndo(ofDeployment stack: String) -> [ConsoleEffect] {
-        guard background.undo == nil else { return [] }
-        let owner = owner ?? OperationOwner(author: "a skep console", startedAt: now)
-        background.undo = TrackedOperation(
-            StagedDeployment(undoing: stack, owner: owner, describedBy: RolloutDescriber())
-        )
         return stepBackgroundOperations()
     }
 
@@ -90,7 +75,7 @@ extension ConsoleModel {
         guard !background.supervisor.runner.isEmpty || background.isActive, replay == nil,
             let snapshot = changeableSnapshot
         else { return [] }
-        return stepSupervisor(snapshot) + stepCleanup(snapshot) + stepUndo(snapshot)
+        return stepSupervisor(snapshot) + stepCleanup(snapshot)
     }
 
     private mutating func stepSupervisor(_ snapshot: ClusterSnapshot) -> [ConsoleEffect] {
@@ -119,21 +104,6 @@ extension ConsoleModel {
             toast(LocalizedText(named: reason), .failure)
         } else if cleanup.runner.isOver {
             toast("All temporary changes are removed.", .success)
-        }
-        return effects
-    }
-
-    private mutating func stepUndo(_ snapshot: ClusterSnapshot) -> [ConsoleEffect] {
-        guard var tracked = background.undo else { return [] }
-        let effects = step(&tracked, snapshot) { _, undo in
-            "Undo the unfinished deployment of stack \(undo.stack)"
-        }
-        let undo = tracked.runner
-        background.undo = undo.isOver ? nil : tracked
-        if undo.isOver, let failure = undo.failure {
-            toast("cannot undo the deployment of \(undo.stack): \(failure)", .failure)
-        } else if undo.isOver {
-            toast(undo.undoneText, undo.keptServices.isEmpty ? .success : .warning)
         }
         return effects
     }

@@ -95,6 +95,8 @@ extension DialogBuilder {
             contents.rejection = change.rejection
             return contents
         }
+        contents.checksBuild = hasRegistries
+        if let warning = cluster.snapshot.hiddenRecordsWarning { contents.warn(warning) }
         contents.addLine(rollback.headline)
         reportChanges(from: service.userSpec, to: rollback.spec, &contents)
         if number == nil, let skipped = rollback.skippedText { contents.addLine(skipped, .dim) }
@@ -146,6 +148,8 @@ extension DialogBuilder {
         to new: ServiceSpec,
         _ contents: inout DialogContent
     ) {
-        contents.lines += cluster.differences(from: old, to: new).map { $0.line() }
+        contents.lines += cluster.differences(from: old, to: new).map {
+            $0.withoutCredentials.line()
+        }
     }
 }

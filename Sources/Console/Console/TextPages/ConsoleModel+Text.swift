@@ -142,7 +142,10 @@ extension ConsoleModel {
             showOperations(above: log, on: &page)
         case .releases(let subject):
             guard let cluster else { return }
-            ReleasesText(of: subject, in: cluster).show(on: &page, width: layout.logArea.columns)
+            ReleasesText(of: subject, in: cluster, showsCredentials: page.showsCredentials).show(
+                on: &page,
+                width: layout.logArea.columns
+            )
         case .maintenance:
             guard let cluster, let board = shownBoard else { return }
             let size = Size(columns: layout.logArea.columns, rows: layout.textHeight)

@@ -74,6 +74,7 @@ struct TextPage: Sendable {
     /// The total number of events at the last refresh, including discarded events.
     var eventsSeen = 0
     var isLoading = false
+    var showsCredentials = false
     var help = HelpForm.summary
     /// The lines that the cursor can select, or `nil` if it can select any line or there is none.
     private(set) var rows: SelectableRows?

@@ -127,7 +127,8 @@ extension ClusterFindings {
                     .note,
                     name: "access",
                     message: "this connection does not allow listing these objects: \(kinds)",
-                    reason: "skep works without them; to see them, allow them in the socket proxy"
+                    reason: snapshot.hiddenRecordsWarning?.english
+                        ?? "skep works without them; to see them, allow them in the socket proxy"
                 )
             )
         }
@@ -162,11 +163,14 @@ extension ClusterFindings {
         let isDraining = node.marker?.kind == .drain
         if isDraining {
             let word = QuotedCommand.quoted(cluster.store.argument(for: node.id))
-            let reason =
-                """
-                run skep drain --safe \(word) to continue it, or skep activate \(word) to \
-                cancel it
-                """
+            var resume = "drain --safe \(word)"
+            // Only a resume keeps the accepted risks.
+            if node.marker?.run?.acceptances.isEmpty == false,
+                let claim = Claim(of: node, in: cluster.store, now: cluster.snapshot.now)
+            {
+                resume = "operations resume \(claim.name)"
+            }
+            let reason = "run skep \(resume) to continue it, or skep activate \(word) to cancel it"
             add(
                 .drain,
                 .warning,

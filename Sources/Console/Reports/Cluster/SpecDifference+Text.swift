@@ -9,7 +9,11 @@ extension SpecDifference {
     package var oldText: String { old.isEmpty ? localized("none") : old }
     package var newText: String { new.isEmpty ? localized("none") : new }
 
-    package var summary: String { "\(field) \(oldText) → \(newText)" }
+    /// The field with both values, unless they look like credentials.
+    package var summary: String {
+        let shown = withoutCredentials
+        return "\(field) \(shown.oldText) → \(shown.newText)"
+    }
 
     /// The summary without the values of an environment variable.
     var maskedSummary: String {

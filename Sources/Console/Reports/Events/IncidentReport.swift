@@ -21,7 +21,7 @@ package struct IncidentReport: Sendable {
         }
     }
 
-    static let mask = "****"
+    static let mask = CredentialMask.symbol
     /// Shorter values, such as `true` or a port, would also hide unrelated text in the logs.
     private static let shortestMaskedValue = 6
     private static let maximumTasks = 20

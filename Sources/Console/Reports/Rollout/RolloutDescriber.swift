@@ -1,5 +1,5 @@
 package import Basics
-package import Localization
+import Localization
 package import Operations
 package import SwarmModel
 
@@ -42,28 +42,5 @@ extension ServiceWatch {
             now: now,
             describedBy: RolloutDescriber()
         )
-    }
-}
-
-extension StagedDeployment {
-    /// The result of a complete undo.
-    package var undoneText: LocalizedText {
-        if keptServices.isEmpty { return "Stack \(stack) is back at its last good release." }
-        let names = Amount.list(keptServices)
-        return
-            "The deployment of stack \(stack) has ended. Not rolled back because of a later release: \(names)"
-    }
-}
-
-extension DeploymentRecord.Baseline {
-    package var undoText: LocalizedText {
-        guard let spec else { return "\(name) is removed, because the deployment created it." }
-        return "\(name) returns to \(ImageMessages.short(spec.task.container.image))."
-    }
-}
-
-extension DeploymentRecord.Progress {
-    package var jobsText: LocalizedText {
-        "Jobs are not rerun, and their migrations are not undone: \(Amount.list(jobs))"
     }
 }

@@ -45,6 +45,7 @@ package struct RestorePlan: Sendable {
     let backup: SwarmBackup
     let store: Store
     let options: Options
+    private let currentNodes: [SwarmBackup.SavedNode]
 
     package init(_ backup: SwarmBackup, _ options: Options, in store: Store, now: Moment)
         throws(SwarmBackup.Invalid)
@@ -52,6 +53,7 @@ package struct RestorePlan: Sendable {
         self.backup = backup
         self.store = store
         self.options = options
+        currentNodes = backup.currentNodes
         addSettings()
         for node in backup.nodes where !node.labels.isEmpty { addLabels(of: node) }
         for node in backup.nodes { addAvailability(of: node) }
@@ -105,15 +107,18 @@ package struct RestorePlan: Sendable {
     }
 
     /// Finds a saved node by its ID, or else by its hostname if that is unique in both swarms.
+    ///
+    /// A node that is down does not count if another node has taken over its hostname.
     func counterpart(of saved: SwarmBackup.SavedNode) -> Node? {
         if let node = NodeID(saved.id).flatMap({ store.node($0) }),
             node.description.hostname == saved.hostname
         {
             return node
         }
-        let matches = store.nodes.filter { $0.description.hostname == saved.hostname }
-        return matches.count == 1 && backup.nodes.count { $0.hostname == saved.hostname } == 1
-            ? matches[0] : nil
+        var matches = store.nodes.filter { $0.description.hostname == saved.hostname }
+        if matches.count > 1 { matches.removeAll { $0.status.state == .down } }
+        let sources = currentNodes.filter { $0.hostname == saved.hostname }
+        return matches.count == 1 && sources.map(\.id) == [saved.id] ? matches[0] : nil
     }
 
     private mutating func addLabels(of saved: SwarmBackup.SavedNode) {
@@ -121,11 +126,16 @@ package struct RestorePlan: Sendable {
             labels.map { "\($0)=\($1)" }.sorted().joined(separator: " ")
         }
         guard let node = counterpart(of: saved) else {
+            let isReplaced = !currentNodes.contains { $0.id == saved.id }
+            let reason =
+                isReplaced
+                ? "it was down, and another node had its hostname"
+                : "no single node has this hostname"
             return add(
                 "node",
                 saved.hostname,
                 .skip,
-                note: "no single node has this hostname; its labels were \(text(saved.labels))"
+                note: "\(reason); its labels were \(text(saved.labels))"
             )
         }
         let new = saved.labels.filter { node.spec.labels[$0.key] == nil }
@@ -258,11 +268,7 @@ package struct RestorePlan: Sendable {
             }
             return
         }
-        // A cron job waits for its next run at 0 replicas.
-        guard
-            let spec = options.runsJobs
-                ? spec : spec.withoutRerun(replacing: nil, in: store, now: now)
-        else {
+        guard let spec = options.runsJobs ? spec : withoutRun(spec, now: now) else {
             return add(
                 "service",
                 spec.name,
@@ -289,6 +295,15 @@ package struct RestorePlan: Sendable {
             unresolved.isEmpty ? .createService(placement.spec) : nil,
             note: notes.joined(separator: "; ")
         )
+    }
+
+    /// Returns the spec in a form that starts no run, such as a cron job at 0 replicas.
+    private func withoutRun(_ spec: ServiceSpec, now: Moment) -> ServiceSpec? {
+        switch backup.workloads?[spec.name].flatMap(Workload.Kind.init) {
+        case .server: spec
+        case .oneShot: spec.mode.replicas == 0 ? spec : nil
+        default: spec.withoutRerun(replacing: nil, in: store, now: now)
+        }
     }
 
     /// The releases whose networks, secrets and configs all exist, so that a rollback can work.

@@ -54,6 +54,8 @@ package struct SwarmBackup: Codable, Sendable {
         package let platform: Platform?
         package let genericResources: [GenericResource]?
         package let plugins: [EnginePlugin]?
+        /// Backups of release 0.2.0 do not have this either.
+        let isDown: Bool?
     }
 
     package struct SavedService: Encodable, Sendable {
@@ -83,12 +85,14 @@ package struct SwarmBackup: Codable, Sendable {
     package let volumes: [String]
     /// For each service with local volumes, the ID of the node of each replica.
     let volumeNodes: [String: [String]]?
+    /// The kind of each service whose spec does not show it, because a restore has no task history.
+    let workloads: [String: String]?
     /// The services that had no spec in the file.
     package private(set) var damage: [BackupRepair.Damage] = []
 
     private enum CodingKeys: CodingKey {
         case version, createdAt, settings, hadAutolock, nodes, networks, configs, services
-        case secrets, volumes, volumeNodes
+        case secrets, volumes, volumeNodes, workloads
     }
 
     /// - Parameters:
@@ -115,7 +119,8 @@ package struct SwarmBackup: Codable, Sendable {
                 availability: node.userAvailability,
                 platform: node.description.platform,
                 genericResources: node.description.resources.generic,
-                plugins: node.description.plugins
+                plugins: node.description.plugins,
+                isDown: node.status.state == .down
             )
         }
         networks = store.networks.map(\.spec.portable)
@@ -128,6 +133,10 @@ package struct SwarmBackup: Codable, Sendable {
         }
         let homes = store.services.map { ($0.name, Self.volumeNodes(of: $0, in: store)) }
         volumeNodes = Dictionary(homes.filter { !$0.1.isEmpty }) { first, _ in first }
+        workloads = store.services.reduce(into: [:]) { kinds, service in
+            let workload = Workload(of: service, in: store, now: now)
+            if workload.isGuess { kinds?[service.name] = workload.kind.rawValue }
+        }
         secrets = store.secrets.map(\.name).sorted()
         let mounts = store.services.flatMap(\.spec.task.container.mounts)
         volumes = Set(mounts.filter(\.isNamedVolume).map(\.source))
@@ -174,6 +183,12 @@ package struct SwarmBackup: Codable, Sendable {
             throw Invalid(description: "the file is damaged or is not a skep backup (\(error))")
         }
         throw Invalid(description: "a newer skep wrote this backup. Upgrade skep to restore it.")
+    }
+
+    /// The nodes without those that were down, and whose hostname another node had taken over.
+    package var currentNodes: [SavedNode] {
+        let running = Set(nodes.filter { $0.isDown != true }.map(\.hostname))
+        return nodes.filter { $0.isDown != true || !running.contains($0.hostname) }
     }
 
     package var hasLostServices: Bool { damage.contains(where: \.isLoss) }

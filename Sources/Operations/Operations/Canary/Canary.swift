@@ -70,9 +70,13 @@ package struct Canary: Sendable {
         if plan.hasProbe == true { conditions.insert(.probe) }
         if plan.isManual { conditions.insert(.promotion) }
         self.conditions = isFull ? [] : conditions
+        // A member that has got a fix is in another canary of the same deployment.
+        let hasLostMember =
+            members.count < state.members.count
+            && state.members.contains { store.service(named: $0)?.spec.canary == nil }
         isManual =
             !plan.isLast(step)
-            && (conditions.contains(.promotion) || members.count < state.members.count)
+            && (conditions.contains(.promotion) || hasLostMember)
         let arrivals = members.compactMap { $0.arrival(at: step, in: store, now: now) }
         let jobs = deployment?.jobs(in: store, now: now) ?? .complete
         if let failure = members.lazy.compactMap(\.failure).first {
@@ -104,11 +108,10 @@ package struct Canary: Sendable {
             }
         }
         let own = canaries(of: services)
-        let others = own.flatMap { canary in
-            (canary.deployment?.services ?? []).compactMap { store.service(named: $0) }
-                .filter { $0.spec.canary?.deployment == canary.deployment }
-        }
-        return own + canaries(of: others)
+        let stacks = Set(own.compactMap { $0.members.first?.service.stack })
+        guard !stacks.isEmpty else { return own }
+        let others = canaries(of: store.services.filter { $0.stack.map(stacks.contains) == true })
+        return own + others.filter { other in own.contains(where: other.isPeer) }
     }
 
     /// The member whose record has the conditions that were added.
@@ -118,8 +121,14 @@ package struct Canary: Sendable {
 
     /// The canaries of the same deployment, including this one.
     package func peers(among canaries: [Canary]) -> [Canary] {
-        deployment?.services.isEmpty == false
-            ? canaries.filter { $0.deployment == deployment } : [self]
+        canaries.filter { $0.id == id || isPeer($0) }
+    }
+
+    /// Only the marker of a fix names the earlier canaries, because a write would replace another task.
+    private func isPeer(_ other: Canary) -> Bool { names(other) || other.names(self) }
+
+    private func names(_ other: Canary) -> Bool {
+        other.members.contains { deployment?.services.contains($0.service.name) == true }
     }
 
     /// Whether a condition that is given now applies to this canary.
@@ -141,7 +150,7 @@ package struct Canary: Sendable {
     /// The services that an abort removes: those that the deployment created, unless they have a newer release.
     package func createdServices(in store: Store) -> [Service] {
         services(named: deployment?.created, in: store).filter {
-            $0.previousSpec?.withoutMarker.isSameRelease(as: $0.userSpec) ?? true
+            ReleaseHistory(of: $0, in: store, now: store.now).releases.count == 1
         }
     }
 

@@ -11,7 +11,7 @@ package struct CanaryDeployment: Hashable, Codable, Sendable {
         case failed(String)
     }
 
-    /// The services of all its canaries, if they have different steps.
+    /// The services of all its canaries, if they have different steps or began at different times.
     package var services: [String] = []
     /// The jobs that must complete before a step can pass.
     package var jobs: [String] = []

@@ -10,6 +10,8 @@ package enum RiskKind: String, Hashable, Sendable, CaseIterable {
     case constraint
     /// A service can start on missing, partial or stale data, or the data gets a second writer.
     case data
+    /// The build that a rollback returns to no longer exists.
+    case image
     /// A run of a one-shot service or a cron job would be stopped.
     case job
     /// The change can disrupt another skep operation.

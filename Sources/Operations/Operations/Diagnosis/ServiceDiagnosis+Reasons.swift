@@ -90,6 +90,7 @@ extension ServiceDiagnosis {
         case .notScheduled: return isNeverBegun ? .jobNotRetried : .noTasks
         case .jobFailing: return .jobFailing
         case .exited: return .serverExited(workload)
+        case .complete where mayBeStoppedServer: return .serverExited(workload)
         case .jobRunning where workload.kind == .oneShot: return .awaitsExit(workload)
         case .restarting:
             let isAfterUpdate = service.updateStatus?.state == .completed
@@ -213,7 +214,7 @@ extension ServiceDiagnosis.Reason {
     fileprivate var fix: ServiceDiagnosis.Fix? {
         switch self {
         case .inProgress, .healthCheck, .noTasks, .notRestarted(.complete), .awaitsExit: nil
-        case .serverExited: .restartAlways
+        case .serverExited(let workload): workload.exits ? nil : .restartAlways
         case .taskError(let error): .handleError(error)
         case .unschedulable, .portInUse, .noAddress, .noEligibleNode: .checkPlacement
         case .passedOver, .jobNotRetried, .notRestarted, .lostWithNode: .forceUpdate

@@ -184,6 +184,7 @@ package struct ServiceDiagnosis: Sendable {
     package var taskHealth: Health {
         let isDown = counts.present == 0
         switch tasks {
+        case .complete where mayBeStoppedServer: return .degraded
         case .running, .complete, .scaledToZero: return .healthy
         case .surplus, .jobRunning, .jobStarting: return .converging
         // An update stops tasks on purpose, but a service without any running task is an outage.
@@ -215,6 +216,8 @@ package struct ServiceDiagnosis: Sendable {
         default: return .pending
         }
     }
+
+    package var mayBeStoppedServer: Bool { tasks == .complete && workload.evidence == .unclearExit }
 
     package var isCompleteJob: Bool { workload.exits && tasks == .complete }
 

@@ -20,6 +20,8 @@ package struct Workload: Hashable, Sendable {
     package enum Evidence: Hashable, Sendable {
         case mode, alwaysRestarts, label, cronLabel, traffic, name, healthCheck, neverRestarts
         case completedRun, longRun, replacedRun
+        /// A task has exited with 0, which could also be a server that someone stopped.
+        case unclearExit
         /// The service has `on-failure`, and nothing else is known.
         case none
     }
@@ -32,6 +34,8 @@ package struct Workload: Hashable, Sendable {
     ]
     /// A task that has lasted this long belongs to a server.
     private static let longestRun = Duration.seconds(6 * 3_600)
+    /// Nobody stops a server this soon after its creation.
+    private static let shortRun = Duration.seconds(30)
     /// How long a task may outlast the last completed one before it counts as a server's.
     private static let longestOverrun = Duration.seconds(600)
 
@@ -117,6 +121,9 @@ package struct Workload: Hashable, Sendable {
         }
         if spec.task.restart?.condition != .onFailure { return (.oneShot, .neverRestarts) }
         guard let run else { return (.server, .none) }
+        if run >= shortRun || container.mounts.contains(where: { !$0.readOnly }) {
+            return (uptime == nil ? .oneShot : .server, .unclearExit)
+        }
         return uptime ?? .zero > run + longestOverrun
             ? (.server, .longRun) : (.oneShot, .completedRun)
     }
@@ -135,6 +142,7 @@ extension Workload {
             case .healthCheck: "it has a health check"
             case .neverRestarts: "its restart condition is none"
             case .completedRun: "its last run completed"
+            case .unclearExit: exits ? "its last run completed" : "it is running"
             case .longRun: "a task has run for a long time"
             case .replacedRun: "an earlier release ran until it was replaced"
             case .none: "no task has completed yet"
@@ -145,6 +153,10 @@ extension Workload {
     /// How to correct the classification, or `nil` if the user has declared it.
     package var override: LocalizedText? {
         guard isGuess else { return nil }
+        if exits, evidence == .unclearExit {
+            return
+                "it may be a stopped server, so add the label \(Self.label)=server or \(Self.label)=one-shot"
+        }
         if exits { return "if it is a server, add the label \(Self.label)=server" }
         return "if it is meant to exit, add the label \(Self.label)=one-shot"
     }

@@ -1,3 +1,5 @@
+package import SwarmModel
+
 /// The labels in which skep stores its own state, which only a raw view shows.
 package enum InternalLabel {
     private static let markers = Set(ServiceMarker.labels + [NodeMarker.runLabel])
@@ -15,4 +17,9 @@ package enum InternalLabel {
 
 extension [String: String] {
     package var withoutInternalLabels: Self { filter { !InternalLabel.contains($0.key) } }
+}
+
+extension Config {
+    /// Whether the config is one of skep's records.
+    package var isInternal: Bool { spec.labels.keys.contains { InternalLabel.contains($0) } }
 }

@@ -125,7 +125,10 @@ extension Store {
             return state == .completed || state == .rollbackCompleted
                 || state == nil && RolloutSupervisor.isComplete(service, in: self, now: now)
         case .volume, .restore: return PinnedService.isRunning(service, in: self)
-        case .pause, .canary: return false
+        // `docker service rollback` has brought back the marker of an operation that had ended.
+        case .pause, .canary:
+            return service.updateStatus?.state == .rollbackCompleted
+                && service.previousSpec?.marker?.kind != marker.kind
         }
     }
 

@@ -21,11 +21,11 @@ package struct SafeDrain: ClusterOperation {
 
         package init(parallelism: UInt64 = 1) { self.parallelism = max(1, parallelism) }
 
-        /// Adds the options of the node's unfinished drain, if it has one.
+        /// Keeps the parallelism of the node's unfinished drain, but not the risks that it accepted.
         package init(for node: Node, parallelism: UInt64?, accepted: [RiskAcceptance] = []) {
             let run = node.marker?.kind == .drain ? node.marker?.run : nil
             self.init(parallelism: parallelism ?? run?.parallelism ?? 1)
-            self.accepted = ((run?.acceptances ?? []) + accepted).uniqued()
+            self.accepted = accepted
         }
     }
 

@@ -90,13 +90,22 @@ struct ServiceSettings: Hashable, Codable, Sendable {
         rollback = spec.rollback
     }
 
+    func apply(to spec: inout ServiceSpec) {
+        spec.labels = labels
+        if let replicas { spec.mode = .replicated(replicas: replicas) }
+        spec.update = update
+        spec.rollback = rollback
+    }
+
     /// Restores the earlier value of each setting that has not changed since.
     func revert(_ spec: inout ServiceSpec, to earlier: ServiceSpec) {
         for key in Set(labels.keys).union(earlier.labels.keys) where spec.labels[key] == labels[key]
         {
             spec.labels[key] = earlier.labels[key]
         }
-        if spec.mode.replicas == replicas { spec.mode = earlier.mode }
+        if spec.mode.replicas == replicas, spec.mode.isSameKind(as: earlier.mode) {
+            spec.mode = earlier.mode
+        }
         if spec.update == update { spec.update = earlier.update }
         if spec.rollback == rollback { spec.rollback = earlier.rollback }
     }
@@ -106,11 +115,37 @@ extension ServiceSpec {
     /// The digest that pins the image, or `nil` if each node resolves the tag itself.
     package var imageDigest: String? { ImageReference(task.container.image)?.digest }
 
+    package var hasVolumes: Bool { task.container.mounts.contains { $0.kind == .volume } }
+
     package func isSameRelease(as other: ServiceSpec) -> Bool {
         var own = task
         own.forceUpdate = other.task.forceUpdate
         return own.equals(other.task)
             && endpoint ?? EndpointSpec() == other.endpoint ?? EndpointSpec()
+    }
+
+    /// Compares two specs, ignoring the defaults that an engine fills in.
+    package func hasNoDifferences(from other: ServiceSpec) -> Bool {
+        SpecDifference.between(self, other) { $0.description }.isEmpty
+    }
+
+    /// Compares two releases, ignoring the defaults that an engine fills in.
+    package func hasRelease(of other: ServiceSpec) -> Bool {
+        if isSameRelease(as: other) { return true }
+        var expected = withRelease(of: other)
+        expected.labels = labels
+        expected.task.forceUpdate = task.forceUpdate
+        return hasNoDifferences(from: expected)
+    }
+
+    /// Returns these settings with the task template and the ports of another spec.
+    package func withRelease(of other: ServiceSpec) -> ServiceSpec {
+        var spec = self
+        spec.task = other.task
+        spec.endpoint = other.endpoint
+        // docker stack deploy compares this label to decide whether the image has changed.
+        spec.labels[StackLabel.image] = other.labels[StackLabel.image]
+        return spec
     }
 }
 

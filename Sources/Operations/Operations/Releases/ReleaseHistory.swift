@@ -17,7 +17,7 @@ package struct ReleaseHistory: Sendable {
     /// Whether the current release has yet to replace all tasks, or to be promoted.
     package let isUnfinished: Bool
     /// The recorded names of the networks that the releases refer to by ID.
-    let networks: [String: String]
+    package let networks: [String: String]
     private let skipsFailedReleases: Bool
 
     /// All releases, oldest first.
@@ -100,10 +100,22 @@ package struct ReleaseHistory: Sendable {
         where before.number >= target.number {
             after.initialSettings?.revert(&spec, to: before.spec)
         }
-        (spec.task, spec.endpoint) = (target.spec.task, target.spec.endpoint)
-        // docker stack deploy compares this label to decide whether the image has changed.
-        spec.labels[StackLabel.image] = target.spec.labels[StackLabel.image]
-        return spec
+        return spec.withRelease(of: target.spec)
+    }
+
+    /// The release as it was first deployed, before rollbacks restored it or its volumes moved.
+    package func origin(of release: Release) -> Release {
+        earlier.reversed().reduce(release) { origin, candidate in
+            let isRepeated =
+                candidate.number == origin.number - 1
+                && candidate.spec.isSameRelease(as: origin.spec)
+            return isRepeated || candidate.number == origin.restores ? candidate : origin
+        }
+    }
+
+    package func lastGood(before release: Release) -> Release? {
+        let releases = releases
+        return releases.last { $0.number < release.number && releases.isGood($0) }
     }
 
     /// Finds the release of a spec that the service had at that time, as in a stack's history.

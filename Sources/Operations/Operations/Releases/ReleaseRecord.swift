@@ -113,6 +113,24 @@ package struct ReleaseRecord: Codable, Sendable {
         )
     }
 
+    /// The commands that leave only the current release in a service's history.
+    ///
+    /// Without a record, skep would read the earlier releases from Swarm's task history again.
+    package static func trimming(
+        _ history: ReleaseHistory,
+        of service: Service,
+        in store: Store,
+        now: Moment
+    ) -> [ClusterCommand] {
+        let old = configs(of: service.id, in: store)
+        var current = history.current
+        current.restores = nil
+        var record = Self(releases: [current], now: now)
+        record.serviceCreatedAt = service.meta.createdAt
+        return [record.creation(for: service, generation: (old.last.map(generation) ?? 0) + 1)]
+            + old.map { .removeConfig($0.id) }
+    }
+
     private init(releases: [Release], now: Moment) { (self.releases, writtenAt) = (releases, now) }
 
     func creation(for service: Service, generation: Int, replacing old: Config? = nil)

@@ -87,8 +87,17 @@ extension ServiceSpec {
 }
 
 extension Service {
+    /// The command that returns the service to an earlier release, with its rollback config.
+    func rollingBack(to earlier: ServiceSpec, in store: Store) -> ClusterCommand {
+        if hasPreviousSpec(earlier, in: store) {
+            return .rollbackService(id, version: meta.version)
+        }
+        // Swarm rejects a job that has an update config.
+        return updating(to: earlier.mode.isJob ? earlier : earlier.markedAsRollback)
+    }
+
     /// Whether Swarm's own rollback restores exactly this spec, with networks that are known to exist.
-    func hasPreviousSpec(_ earlier: ServiceSpec, in store: Store) -> Bool {
+    private func hasPreviousSpec(_ earlier: ServiceSpec, in store: Store) -> Bool {
         let used = spec.task.networks.map(\.target)
         return previousSpec == earlier
             && earlier.task.networks.allSatisfy {

@@ -7,6 +7,8 @@ package import SwarmStore
 package struct Rollback: Sendable {
     package enum Rejection: Error, Hashable, Sendable {
         case neverUpdated
+        /// The last update only replaced the tasks, possibly for a rebuilt tag.
+        case onlyRestarted
         /// Every earlier release failed or was rolled back. The number is that of the newest one.
         case noGoodRelease(Int)
         case unknownRelease(Int, known: [Int])
@@ -52,6 +54,12 @@ package struct Rollback: Sendable {
         if number == nil, let previous = service.previousSpec,
             store.flaw == .rollsBackToPreviousSpec || Self.undoesSettings(of: service, history)
         {
+            var unforced = previous
+            unforced.task.forceUpdate = service.spec.task.forceUpdate
+            // A rollback can still stop a restart, and keep the remaining old tasks.
+            if unforced == service.spec, !store.hasOutdatedTasks(service) {
+                throw previous == service.spec ? .neverUpdated : .onlyRestarted
+            }
             (target, spec, command) = (history.current, previous, swarmRollback)
             return
         }
@@ -76,12 +84,7 @@ package struct Rollback: Sendable {
             throw .cannotRun(target.number, obstacle)
         }
         (self.target, self.spec) = (target, spec)
-        if service.hasPreviousSpec(spec, in: store) {
-            command = swarmRollback
-        } else {
-            // Swarm rejects a job that has an update config.
-            command = service.updating(to: spec.mode.isJob ? spec : spec.markedAsRollback)
-        }
+        command = service.rollingBack(to: spec, in: store)
     }
 
     /// Whether the rollback only undoes the last change of settings, such as a scale, because the
@@ -89,7 +92,7 @@ package struct Rollback: Sendable {
     private static func undoesSettings(of service: Service, _ history: ReleaseHistory) -> Bool {
         history.releases.count == 1
             && [service.spec, service.previousSpec ?? service.spec].allSatisfy {
-                $0.marker == nil && !$0.isPausedByOperator
+                $0.marker == nil && !$0.isPausedByOperator && $0.isSameRelease(as: service.spec)
             }
     }
 
@@ -114,6 +117,8 @@ extension Rollback.Rejection {
     package func text(service: String) -> LocalizedText {
         switch self {
         case .neverUpdated: "the service has no earlier release to roll back to"
+        case .onlyRestarted:
+            "the last update only restarted the tasks, so a rollback would run the same image. To return to an earlier build, deploy its digest"
         case .noGoodRelease(let number):
             "the service has no earlier good release; to choose release \(number) anyway, run skep rollout undo \(service) --to \(number)"
         case .unknownRelease(let number, let known):

@@ -107,7 +107,7 @@ package struct RolloutWatch: Sendable {
     ///
     /// A single failed service fails the whole rollout.
     package var outcome: Outcome? {
-        if stopsAtCanaryStep, canaries.isHolding {
+        if stopsAtCanaryStep, canaries.isHolding, !services.contains(where: \.isRollingBack) {
             return services.contains(where: \.hasFailed) ? .failed : .canary
         }
         guard supervisor.isOver else { return nil }
@@ -123,6 +123,23 @@ package struct RolloutWatch: Sendable {
             return .superseded
         }
         return isDone ? .done : nil
+    }
+
+    /// Why a deployment or its rollback must stop waiting, which includes a crash loop.
+    func failureReason(in store: Store) -> String? {
+        if outcome == .failed || outcome == .superseded {
+            let stopped = services.first { $0.state.isOver && $0.state != .done }
+            return stopped.map { "\($0.name): \($0.state.message)" }
+        }
+        for service in services where !service.state.isOver && !service.isRollingBack {
+            guard store.service(service.id)?.spec.task.restart?.maxAttempts ?? 0 == 0,
+                let last = service.failures.last,
+                service.failures.count(where: { $0.location == last.location })
+                    >= TaskFailure.crashLoop
+            else { continue }
+            return "a task keeps failing: \(last.message)"
+        }
+        return nil
     }
 
     /// A one-line progress summary of the unfinished services.

@@ -138,15 +138,13 @@ package struct ServiceWatch: Sendable {
         state = .turning(up: 0, desired: 0, obstacle: nil)
     }
 
-    /// Returns a watch that ends at once if the service no longer has the requested task template.
+    /// Returns a watch that ends at once if the service no longer has the requested release.
     package func expecting(_ requested: ServiceSpec?, of service: Service) -> Self {
-        guard let task = requested?.withoutMarker.task, !task.equals(userTask) else { return self }
-        // An engine fills in defaults, so the templates need not be equal.
-        var (watch, expected) = (self, service.userSpec)
-        expected.task = task
-        expected.task.forceUpdate = userTask.forceUpdate
-        watch.isReplaced =
-            service.previousSpec != nil && !service.userSpec.hasNoDifferences(from: expected)
+        guard let requested = requested?.withoutMarker, service.previousSpec != nil else {
+            return self
+        }
+        var watch = self
+        watch.isReplaced = !service.userSpec.hasRelease(of: requested)
         return watch
     }
 

@@ -76,6 +76,8 @@ package enum OperationEffect: Hashable, Sendable {
     case copyVolumes
     case removePartialCopy
     case runGates(Canary.StepID)
+    /// Checks that the builds of these earlier releases still exist.
+    case checkImages([ServiceSpec])
 }
 
 /// Why an operation ends early.
@@ -102,6 +104,11 @@ package enum StopReason: Hashable, Sendable, CustomStringConvertible {
 extension EngineError {
     /// Whether a retry would fail too, as it does on a read-only cluster.
     package var isPermanent: Bool { [400, 401, 403].contains(status) }
+
+    /// A conflict or a missing object can result from an earlier attempt whose response was lost.
+    var endsDeployment: Bool {
+        !isTransient && self != .outOfSequence && ![404, 409].contains(status)
+    }
 }
 
 extension Service {

@@ -8,11 +8,39 @@ package struct DeploymentPlan: Codable, Sendable {
     package struct Item: Codable, Sendable {
         package let name: String
         /// The spec to send, or `nil` if the service is unchanged.
-        package let spec: ServiceSpec?
+        package internal(set) var spec: ServiceSpec?
+        /// The service's settings when the spec was planned.
+        ///
+        /// Release 0.2.0 does not store them.
+        private var base: ServiceSettings?
 
-        package init(name: String, spec: ServiceSpec?) {
+        package init(name: String, spec: ServiceSpec?, replacing service: Service? = nil) {
             self.name = name
             self.spec = spec
+            if spec != nil, let service { base = ServiceSettings(service.userSpec) }
+        }
+
+        /// The spec to send now, with the live value of each setting that the deployment does not change.
+        func spec(in store: Store) -> ServiceSpec? {
+            guard let planned = spec, let base, let live = store.service(named: name)?.userSpec
+            else { return spec }
+            var spec = planned
+            base.revert(&spec, to: live)
+            spec.task.forceUpdate = max(spec.task.forceUpdate, live.task.forceUpdate)
+            // The replica of a cron run would start another run with the new release.
+            let startsRun = Workload(of: spec).kind == .scheduled && !live.hasRelease(of: spec)
+            if startsRun || spec.mode.isJob { spec.mode = planned.mode }
+            return spec
+        }
+
+        /// Whether the service has the spec, except for the settings that have changed since.
+        fileprivate func isApplied(in store: Store) -> Bool {
+            guard let spec = spec?.withoutMarker, let live = store.service(named: name)?.userSpec
+            else { return false }
+            guard let base else { return live.hasNoDifferences(from: spec) }
+            var expected = live
+            base.revert(&expected, to: spec)
+            return live.hasRelease(of: spec) && live.hasNoDifferences(from: expected)
         }
     }
 
@@ -56,11 +84,8 @@ package struct DeploymentPlan: Codable, Sendable {
             .filter { $0.stack == stack && !kept.contains($0.name) }.map(\.id)
         plan.waves = waves.map { wave in
             wave.map { item in
-                if kept.contains(item.name) { return Item(name: item.name, spec: nil) }
-                guard let spec = item.spec, let service = store.service(named: item.name),
-                    service.userSpec.hasNoDifferences(from: spec.withoutMarker)
-                else { return item }
-                return Item(name: item.name, spec: nil)
+                kept.contains(item.name) || item.isApplied(in: store)
+                    ? Item(name: item.name, spec: nil) : item
             }
         }
         return plan

@@ -8,19 +8,6 @@ package import SwarmStore
 /// that any skep can resume or undo the deployment. The stack can change afterward, so read a
 /// record through ``UnfinishedDeployment`` before you act on it or show it.
 package struct DeploymentRecord: Sendable {
-    /// A service's state before the deployment.
-    package struct Baseline: Codable, Sendable {
-        package let name: String
-        /// The last good spec, or `nil` if the deployment created the service.
-        package internal(set) var spec: ServiceSpec?
-        /// The images that the service had or was given.
-        var images: [String]
-        /// The releases besides ``spec`` that the service had or was given.
-        ///
-        /// Large records and those of release 0.2.0 omit them.
-        var releases: [ServiceSpec]?
-    }
-
     package struct Progress: Codable, Sendable {
         fileprivate var version = DeploymentRecord.currentVersion
         package let author: String
@@ -28,7 +15,7 @@ package struct DeploymentRecord: Sendable {
         /// The number of waves that have been started, and the number of all waves.
         package internal(set) var wave = 0
         package internal(set) var waves = 0
-        package internal(set) var baselines: [Baseline] = []
+        package internal(set) var baselines: [ServiceBaseline] = []
         /// The jobs that were started.
         package internal(set) var jobs: [String] = []
         /// Set once the deployment is being undone, after which resuming it continues the undo.
@@ -36,6 +23,16 @@ package struct DeploymentRecord: Sendable {
 
         init(author: String, startedAt: WallTime) {
             (self.author, self.startedAt) = (author, startedAt)
+        }
+
+        /// What a rollback covers, given the baselines that no later release has outdated.
+        func scope(of stack: String, limitedTo valid: [ServiceBaseline]? = nil) -> RollbackScope {
+            var scope = RollbackScope(stack: stack)
+            scope.baselines = valid ?? baselines
+            for name in jobs { scope.kept[name] = .job }
+            for baseline in baselines { scope.kept[baseline.name] = .laterRelease }
+            for baseline in scope.baselines { scope.kept[baseline.name] = nil }
+            return scope
         }
 
         var text: String {
@@ -49,7 +46,7 @@ package struct DeploymentRecord: Sendable {
     }
 
     private static let currentVersion = 1
-    private static let labels = RecordLabels(
+    static let labels = RecordLabels(
         name: "skep.deploying",
         explanation: "The labels of this config record a run of skep deploy."
     )
@@ -84,7 +81,6 @@ package struct DeploymentRecord: Sendable {
     package static func isRecord(_ config: Config) -> Bool { labels.text(of: config) != nil }
 
     var lease: Lease { Self.labels.lease(of: config) }
-    var text: String { Self.labels.text(of: config) ?? "" }
     private var planText: String? { config.spec.labels[Self.planLabel] }
     package var removal: ClusterCommand { .removeConfig(config.id) }
 
@@ -110,7 +106,7 @@ package struct DeploymentRecord: Sendable {
         return labels.write(text, owner: owner, to: name(of: stack), with: others, in: store)
     }
 
-    private static func name(of stack: String) -> String {
+    static func name(of stack: String) -> String {
         RecordLabels.configName("skep-deploying", stack)
     }
 }

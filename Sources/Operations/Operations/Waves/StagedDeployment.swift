@@ -1,8 +1,8 @@
-import Basics
+package import Basics
 package import ClusterSession
 import Localization
 package import SwarmModel
-import SwarmStore
+package import SwarmStore
 
 /// Deploys a stack's services in waves, and can undo all of them if one fails.
 ///
@@ -13,43 +13,34 @@ package struct StagedDeployment: RolloutFollowing {
         case starting
         case sending(WaveSender)
         case waiting, pruning
-        case undoing(restored: Set<String>)
-        case waitingForUndo
         /// The record is being removed or released.
         case ending(RolloutWatch.Outcome, keepsRecord: Bool)
     }
 
-    package let stack: String
-    package private(set) var progress: DeploymentRecord.Progress
-    package private(set) var outcome: RolloutWatch.Outcome?
-    /// Why the deployment stopped, or `nil` if it has not.
-    package private(set) var failure: String?
-    /// Whether all services are back at their last good specs.
-    package private(set) var isUndone = false
-    /// The services that the undo left alone because of a later release.
-    package private(set) var keptServices: [String] = []
+    /// The rollback of a failed atomic deployment, which takes all further steps.
+    package private(set) var rollback: StackRollback?
+    /// Whether the front end performs ``OperationEffect/checkImages(_:)`` before a rollback.
+    package var checksImages = false
     /// Whether the latest commands carry specs from the stack file.
     package private(set) var sendsStackSpecs = false
-    /// The watch of the current wave or of the undo.
+    /// The watch of the current wave.
     package var watch = RolloutWatch([])
     package var events: [RolloutEvent] = []
-
     private let plan: DeploymentPlan
-    private let planText: String?
     private let isForced: Bool
-    private let owner: OperationOwner
     private let text: (any RolloutDescribing)?
+    private var lock: DeploymentLock
     private var stage = Stage.starting
+    private var result: RolloutWatch.Outcome?
+    private var stopReason: String?
     /// The watches of the waves that have ended.
     private var ended: [ServiceWatch] = []
     /// The events that the next ``look(at:)`` returns.
     private var notes: [RolloutEvent] = []
-    private var progressText: String
     /// The spec that each service must have when its wave begins to wait.
     private var requested: [String: ServiceSpec] = [:]
-    /// The specs that rerun the migrations that had failed before this deployment began.
-    private var retries: [String: ServiceSpec]?
-    private var hasLock = false
+    /// The cluster when this process began or resumed the deployment.
+    private var start: ClusterSnapshot?
     private var isWatchSending = false
 
     /// - Parameters:
@@ -65,31 +56,23 @@ package struct StagedDeployment: RolloutFollowing {
         owner: OperationOwner,
         describedBy text: (any RolloutDescribing)?
     ) {
-        self.stack = stack
         self.plan = plan
         self.isForced = isForced
-        self.owner = owner
         self.text = text
-        planText = plan.waves.isEmpty ? nil : try? OrderedJSON.compact(plan)
-        progress = .init(author: owner.author, startedAt: owner.startedAt)
-        progress.waves = plan.waves.count
-        progressText = progress.text
+        lock = DeploymentLock(of: stack, plan, owner: owner)
     }
 
-    /// Undoes the recorded deployment of a stack, even if another skep is still running it.
-    package init(
-        undoing stack: String,
-        allowsNoEligibleNode: Bool = false,
-        owner: OperationOwner,
-        describedBy text: (any RolloutDescribing)?
-    ) {
-        var plan = DeploymentPlan(waves: [])
-        plan.allowsNoEligibleNode = allowsNoEligibleNode
-        self.init(of: stack, plan, isForced: true, owner: owner, describedBy: text)
-        beginUndo()
-    }
-
+    package var stack: String { lock.stack }
+    package var progress: DeploymentRecord.Progress { lock.progress }
+    package var outcome: RolloutWatch.Outcome? { rollback?.isOver == true ? .failed : result }
+    package var effects: [OperationEffect] { rollback?.effects ?? watch.effects }
     private var waves: [[DeploymentPlan.Item]] { plan.waves }
+
+    /// Why the deployment stopped, or `nil` if it has not.
+    package var failure: String? {
+        guard let stopReason, let second = rollback?.failure else { return stopReason }
+        return "\(stopReason); \(second)"
+    }
 
     package var claim: Claim.Kind? { .deployment }
     package var isOver: Bool { outcome != nil }
@@ -99,19 +82,26 @@ package struct StagedDeployment: RolloutFollowing {
     }
 
     package var services: [ServiceWatch] {
-        if case .waiting = stage {
-            ended + watch.services
-        } else {
-            waves.isEmpty ? watch.services : ended
-        }
+        if case .waiting = stage { ended + watch.services } else { ended }
     }
 
     package var status: String {
-        switch stage {
-        case .waiting: "wave \(progress.wave) of \(progress.waves): \(watch.status)"
-        case .undoing, .waitingForUndo: "rolling back: \(watch.status)"
-        default: "wave \(progress.wave) of \(progress.waves)"
-        }
+        let wave = "wave \(progress.wave) of \(progress.waves)"
+        if case .waiting = stage { return "\(wave): \(watch.status)" }
+        return rollback?.status ?? wave
+    }
+
+    /// What the finished deployment has changed, for the stack's history.
+    package func deltas(in store: Store) -> [ServiceDelta] {
+        guard let before = start?.store else { return [] }
+        let others = progress.jobs + plan.pruned.compactMap { before.service($0)?.name }
+        return progress.baselines.compactMap { $0.delta(in: store) }
+            + others.compactMap {
+                ServiceDelta(
+                    before: before.service(named: $0)?.userSpec,
+                    after: store.service(named: $0)?.userSpec
+                )
+            }
     }
 
     // MARK: - Steps
@@ -120,34 +110,32 @@ package struct StagedDeployment: RolloutFollowing {
         let store = snapshot.store
         guard outcome == nil else { return [] }
         (sendsStackSpecs, isWatchSending) = (false, false)
-        if retries == nil { recordUnchangedServices(snapshot) }
+        if let commands = rollback?.step(snapshot) { return commands }
+        let start = start ?? snapshot
+        self.start = start
         if let commands = recordCommands(snapshot) { return commands }
         switch stage {
-        case .starting: startWave(snapshot)
+        case .starting: startWave(snapshot, since: start)
         case .sending(var sender):
+            if stopsForLaterRelease(of: sender.unsent, in: store, since: start.store) { break }
             let commands = sender.next(in: store)
             stage = .sending(sender)
             guard let commands else {
-                for spec in sender.specs { requested[spec.name] = spec }
-                wait(
-                    for: waves[progress.wave - 1].map(\.name),
-                    changed: sender.specs.map(\.name),
-                    snapshot
-                )
+                wait(for: waves[progress.wave - 1].map(\.name), changed: sender.names, snapshot)
                 stage = .waiting
                 break
             }
             sendsStackSpecs = true
             return commands
-        case .waiting, .waitingForUndo:
+        case .waiting:
             isWatchSending = true
             return watch.step(snapshot)
         case .pruning:
             let left = plan.pruned.compactMap { store.service($0) }
+            if stopsForLaterRelease(of: left.map(\.name), in: store, since: start.store) { break }
             if left.isEmpty { stage = .ending(.done, keepsRecord: false) }
             notes += left.map { .note("Removing service \($0.name)") }
             return left.map { .removeService($0.id) }
-        case .undoing(let restored): return undo(besides: restored, snapshot)
         case .ending: break
         }
         return []
@@ -155,89 +143,65 @@ package struct StagedDeployment: RolloutFollowing {
 
     /// Returns the commands that take, update or release the record, or `nil` if it is current.
     private mutating func recordCommands(_ snapshot: ClusterSnapshot) -> [ClusterCommand]? {
-        let record = DeploymentRecord(of: stack, in: snapshot.store)
-        let isOwn = record?.lease.owner == owner.id
-        if case .ending(let result, let keepsRecord) = stage {
-            guard let record, isOwn else {
-                outcome = result
-                return []
-            }
-            return [
-                keepsRecord ? write(record.text, owner: "", in: snapshot.store) : record.removal
-            ]
-        }
-        if !isOwn, hasLock {
-            failure = "another client has taken over, aborted or removed the deployment"
-            end(.superseded, keepsRecord: true)
+        let store = snapshot.store
+        if case .ending(let outcome, let keepsRecord) = stage {
+            if let command = lock.release(keepsRecord: keepsRecord, in: store) { return [command] }
+            result = outcome
             return []
         }
-        if !isOwn, let record {
+        if lock.isLost(in: store) {
+            end(.superseded, because: DeploymentLock.lossMessage)
+            return []
+        }
+        if let record = lock.foreignRecord(in: store) {
             if !isForced, let refusal = Admission(snapshot).refusal(ofDeploying: stack) {
-                failure = refusal.message
-                end(.failed, keepsRecord: true)
+                end(.failed, because: refusal.message)
                 return []
             }
-            takeOver(record, snapshot)
+            let earlier = UnfinishedDeployment(record, in: store, now: snapshot.now)
+            lock.progress.jobs = earlier?.record.progress.jobs ?? []
+            lock.progress.baselines = earlier?.baselines(for: plan) ?? []
         }
-        hasLock = isOwn
-        if let record, isOwn, record.text == progressText,
-            !record.lease.needsRenewal(at: snapshot.now)
-        {
-            return nil
-        }
-        return [write(progressText, owner: owner.id, in: snapshot.store)]
+        return lock.renewal(in: snapshot).map { [$0] }
     }
 
-    private mutating func takeOver(_ record: DeploymentRecord, _ snapshot: ClusterSnapshot) {
-        let earlier = UnfinishedDeployment(record, in: snapshot.store, now: snapshot.now)
-        let isUndo = progress.isUndoing == true
-        let baselines = (isUndo ? earlier?.baselines : earlier?.baselines(for: plan)) ?? []
-        progress.jobs = earlier?.record.progress.jobs ?? []
-        progress.baselines = baselines.map { baseline in
-            var baseline = baseline
-            if let service = snapshot.store.service(named: baseline.name) {
-                baseline.add(service.userSpec)
-            }
-            return baseline
+    /// Ends the deployment if it would overwrite a release or a removal by another client.
+    private mutating func stopsForLaterRelease(
+        of names: [String],
+        in store: Store,
+        since start: Store
+    ) -> Bool {
+        let changed = names.first { name in
+            let found = start.service(named: name)
+            guard let service = store.service(named: name) else { return found != nil }
+            let expected = [found?.userSpec, requested[name]?.withoutMarker].compactMap(\.self)
+            return !service.isRolledBackBySwarm
+                && !expected.contains(where: service.userSpec.hasRelease)
         }
-        progressText = progress.text
-        if isUndo {
-            let undone = Set(baselines.map(\.name))
-            keptServices = record.progress.baselines.map(\.name).filter { !undone.contains($0) }
-        }
+        guard let changed else { return false }
+        end(.superseded, because: "another client has changed \(changed) during the deployment")
+        return true
     }
 
-    private func write(_ text: String, owner: String, in store: Store) -> ClusterCommand {
-        DeploymentRecord.write(text, plan: planText, owner: owner, of: stack, in: store)
-    }
-
-    private mutating func startWave(_ snapshot: ClusterSnapshot) {
+    private mutating func startWave(_ snapshot: ClusterSnapshot, since start: ClusterSnapshot) {
         guard progress.wave < waves.count else { return stage = .pruning }
-        let (store, wave, before) = (snapshot.store, waves[progress.wave], progress)
-        let specs = wave.compactMap { item in
-            item.spec ?? retries?[item.name]
+        let store = snapshot.store
+        var wave = waves[progress.wave]
+        for (index, item) in wave.enumerated() {
+            let found = start.store.service(named: item.name)
+            // A run that fails later is this deployment's result, and is not repeated.
+            wave[index].spec = item.spec ?? found.flatMap { Self.retry(of: $0, start) }
+            requested[item.name] = wave[index].spec ?? found?.spec
         }
-        progress.wave += 1
-        for spec in specs {
-            let workload = Workload(of: spec, in: store, now: snapshot.now)
-            // Replacing a running task can show that the service is a server, which needs a baseline.
-            let running = store.service(named: spec.name).map { store.counts(of: $0.id).running }
-            let mayBeServer = workload.isGuess && running ?? 0 > 0
-            if workload.isAwaited, spec.mode.replicas != 0, !mayBeServer {
-                if !progress.jobs.contains(spec.name) { progress.jobs.append(spec.name) }
-            } else if let index = progress.baselines.firstIndex(where: { $0.name == spec.name }) {
-                progress.baselines[index].add(spec)
-            } else {
-                progress.baselines.append(.init(before: spec, in: store, now: snapshot.now))
-            }
-        }
-        guard progress.text.utf8.count <= DeploymentRecord.maximumBytes else {
-            progress = before
+        let specs = wave.compactMap { $0.spec(in: store) }
+        if stopsForLaterRelease(of: specs.map(\.name), in: store, since: start.store) { return }
+        let next = progress(startingWaveOf: specs, snapshot)
+        guard next.text.utf8.count <= DeploymentRecord.maximumBytes else {
             return fail(
                 "the specs of the changed services exceed 1 MB. Deploy without --ordered and --atomic."
             )
         }
-        progressText = progress.text
+        lock.progress = next
         if waves.count > 1 {
             notes.append(
                 .note(
@@ -250,17 +214,29 @@ package struct StagedDeployment: RolloutFollowing {
                 "\(store.service(named: $0.name) == nil ? "Creating" : "Updating") service \($0.name)"
             )
         }
-        stage = .sending(WaveSender(specs))
+        stage = .sending(WaveSender(wave))
     }
 
-    /// A run that fails later is this deployment's result, and is not repeated.
-    private mutating func recordUnchangedServices(_ snapshot: ClusterSnapshot) {
-        retries = [:]
-        for item in waves.joined() where item.spec == nil {
-            guard let service = snapshot.store.service(named: item.name) else { continue }
-            requested[item.name] = service.spec
-            retries?[item.name] = Self.retry(of: service, snapshot)
+    private func progress(startingWaveOf specs: [ServiceSpec], _ snapshot: ClusterSnapshot)
+        -> DeploymentRecord.Progress
+    {
+        let store = snapshot.store
+        var progress = progress
+        progress.wave += 1
+        for spec in specs {
+            let workload = Workload(of: spec, in: store, now: snapshot.now)
+            // Replacing a running task can show that the service is a server, which needs a baseline.
+            let running = store.service(named: spec.name).map { store.counts(of: $0.id).running }
+            let mayBeServer = workload.isGuess && running ?? 0 > 0
+            if workload.isAwaited, spec.mode.replicas != 0, !mayBeServer {
+                if !progress.jobs.contains(spec.name) { progress.jobs.append(spec.name) }
+            } else if let index = progress.baselines.firstIndex(where: { $0.name == spec.name }) {
+                progress.baselines[index].prepare(toSend: spec, in: store)
+            } else {
+                progress.baselines.append(.init(before: spec, in: store, now: snapshot.now))
+            }
         }
+        return progress
     }
 
     /// Returns the spec that runs a failed migration again, although the file has not changed.
@@ -289,154 +265,76 @@ package struct StagedDeployment: RolloutFollowing {
         if plan.allowsNoEligibleNode { watch.allowNoEligibleNode() }
     }
 
-    private mutating func undo(besides restored: Set<String>, _ snapshot: ClusterSnapshot)
-        -> [ClusterCommand]
-    {
-        let store = snapshot.store
-        keepJobs(in: snapshot)
-        for baseline in progress.baselines {
-            guard let obstacle = baseline.obstacle(in: store) else { continue }
-            // A port can be free again once the other services are restored.
-            if case .portInUse = obstacle { continue }
-            fail("\(baseline.name): \(obstacle.text.english)")
-            return []
-        }
-        let steps = progress.baselines.compactMap { baseline in
-            let resumption = restored.contains(baseline.name) ? nil : baseline.resumption(in: store)
-            return (baseline.undo(in: store) ?? resumption).map { (baseline, $0) }
-        }
-        guard steps.isEmpty else {
-            for (baseline, _) in steps where !restored.contains(baseline.name) {
-                notes.append(
-                    .note(
-                        "\(baseline.spec == nil ? "Removing" : "Restoring") service \(baseline.name)"
-                    )
-                )
-            }
-            stage = .undoing(restored: restored.union(steps.map(\.0.name)))
-            return steps.map(\.1)
-        }
-        let superseded = progress.baselines.filter { $0.isSuperseded(in: store) }.map(\.name)
-        keptServices += superseded
-        wait(
-            for: progress.baselines.map(\.name).filter { !superseded.contains($0) },
-            changed: Array(restored),
-            snapshot
-        )
-        stage = .waitingForUndo
-        return []
-    }
-
-    /// Changes the baselines so that the undo starts and stops no run.
-    ///
-    /// A service can turn out to be a one-shot service only after its baseline was recorded.
-    private mutating func keepJobs(in snapshot: ClusterSnapshot) {
-        var kept: [String] = []
-        progress.baselines = progress.baselines.compactMap { baseline in
-            guard let spec = baseline.spec else { return baseline }
-            let service = snapshot.store.service(named: baseline.name)
-            var baseline = baseline
-            baseline.spec = spec.withoutRerun(
-                replacing: service,
-                in: snapshot.store,
-                now: snapshot.now
-            )
-            if baseline.spec == nil { kept.append(baseline.name) }
-            return baseline.spec == nil ? nil : baseline
-        }
-        progress.jobs = (progress.jobs + kept).uniqued()
-    }
-
     // MARK: - Results
 
     package mutating func receive(_ result: Result<CommandOutcome, EngineError>) {
-        guard case .failure(let error) = result else { return }
-        if isWatchSending, !error.isPermanent { return }
+        rollback?.receive(result)
+        guard rollback == nil, case .failure(let error) = result else { return }
         if case .sending(var sender) = stage {
             sender.noteFailure()
             stage = .sending(sender)
         }
-        // A conflict or a missing object can result from an earlier attempt whose response was lost.
-        guard !error.isTransient, error != .outOfSequence, ![404, 409].contains(error.status) else {
-            return
+        guard isWatchSending ? error.isPermanent : error.endsDeployment else { return }
+        if case .ending(let outcome, _) = stage {
+            self.result = outcome
+        } else {
+            fail(error.message)
         }
-        if case .ending(let result, _) = stage { outcome = result } else { fail(error.message) }
+    }
+
+    package mutating func finish(
+        _ effect: OperationEffect,
+        _ result: OperationEffect.Result,
+        now: Moment
+    ) {
+        rollback?.finish(effect, result, now: now)
+        watch.finish(effect, result, now: now)
     }
 
     package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
         defer { notes = [] }
-        switch stage {
-        case .waiting, .waitingForUndo: notes += watch.look(at: snapshot)
-        default: return notes
-        }
-        let stopped = watch.services.first { $0.state.isOver && $0.state != .done }
-        switch watch.outcome {
-        case .done?:
-            if case .waiting = stage {
-                (ended, stage) = (services, .starting)
-            } else {
-                isUndone = true
-                end(waves.isEmpty ? .done : .failed, keepsRecord: false)
-            }
-        case .failed?: fail(stopped.map { "\($0.name): \($0.state.message)" } ?? "")
-        case .superseded?:
+        guard case .waiting = stage else { return notes + (rollback?.look(at: snapshot) ?? []) }
+        notes += watch.look(at: snapshot)
+        if watch.outcome == .done {
+            (ended, stage) = (services, .starting)
+        } else if let reason = watch.failureReason(in: snapshot.store) {
             // Do not undo the change of another client.
-            failure = stopped.map { "\($0.name): \($0.state.message)" }
-            end(.superseded, keepsRecord: true)
-        case .canary?, nil:
-            if let task = crashingTask(in: snapshot.store) {
-                fail("a task keeps failing: \(task.message)")
+            if watch.outcome == .superseded {
+                end(.superseded, because: reason)
+            } else {
+                fail(reason)
             }
         }
         return notes
     }
 
-    private func crashingTask(in store: Store) -> TaskFailure? {
-        for service in watch.services where !service.state.isOver && !service.isRollingBack {
-            guard store.service(service.id)?.spec.task.restart?.maxAttempts ?? 0 == 0,
-                let last = service.failures.last,
-                service.failures.count(where: { $0.location == last.location })
-                    >= TaskFailure.crashLoop
-            else { continue }
-            return last
-        }
-        return nil
-    }
-
     /// An interruption only unlocks the stack, so that the user can resume or undo the deployment.
     package mutating func stop(_ reason: StopReason) {
-        if case .ending = stage { return }
-        if reason == .interrupted { return end(.failed, keepsRecord: true) }
-        if failure == nil { fail(reason.description) }
+        guard reason == .interrupted else { return fail(reason.description) }
+        rollback?.stop(reason)
+        end(.failed, because: nil)
     }
 
     /// Stops the deployment, and undoes it if it is atomic.
     package mutating func fail(_ reason: String) {
         switch stage {
         case .ending: return
-        case .undoing, .waitingForUndo:
-            failure = (failure.map { "\($0); " } ?? "") + "the rollback failed: \(reason)"
-            end(.failed, keepsRecord: true)
-        case .starting, .sending, .waiting, .pruning:
-            failure = reason
-            // A pruned service cannot be restored, and all waves have succeeded by then.
-            if case .pruning = stage { return end(.failed, keepsRecord: true) }
-            guard plan.isAtomic, hasLock else { return end(.failed, keepsRecord: true) }
-            ended = services
-            beginUndo()
-            notes.append(.note("Rolling back stack \(stack): \(reason)"))
+        // All waves have succeeded by then.
+        case .pruning: return end(.failed, because: reason)
+        case .starting, .sending, .waiting: end(.failed, because: reason)
         }
+        guard plan.isAtomic, lock.isHeld else { return }
+        var undo = StackRollback(holding: lock, describedBy: text)
+        undo.allowsNoEligibleNode = plan.allowsNoEligibleNode
+        undo.checksImages = checksImages
+        rollback = undo
+        notes.append(.note("Rolling back stack \(stack): \(reason)"))
     }
 
-    private mutating func beginUndo() {
-        stage = .undoing(restored: [])
-        requested = [:]
-        progress.isUndoing = true
-        progressText = progress.text
-    }
-
-    private mutating func end(_ result: RolloutWatch.Outcome, keepsRecord: Bool) {
-        if case .waiting = stage { ended = services }
-        stage = .ending(result, keepsRecord: keepsRecord)
+    private mutating func end(_ outcome: RolloutWatch.Outcome, because reason: String?) {
+        if case .ending = stage { return }
+        ended = services
+        stopReason = reason
+        stage = .ending(outcome, keepsRecord: true)
     }
 }

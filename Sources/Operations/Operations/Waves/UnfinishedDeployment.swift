@@ -12,9 +12,11 @@ package struct UnfinishedDeployment: Sendable {
 
     package let record: DeploymentRecord
     /// The services that an undo restores or removes.
-    package private(set) var baselines: [DeploymentRecord.Baseline]
+    package private(set) var baselines: [ServiceBaseline]
     /// The services that someone has released or removed since.
     package let released: [String]
+    /// The plan as the deployment began, which is slow to decode.
+    private let recorded: DeploymentPlan?
     private let store: Store
     private let now: Moment
 
@@ -25,12 +27,21 @@ package struct UnfinishedDeployment: Sendable {
 
     /// Returns `nil` if later releases have left nothing to resume or undo.
     init?(_ record: DeploymentRecord, in store: Store, now: Moment) {
-        let released = record.releasedServices(in: store, now: now)
+        let recorded = record.plan
+        let released = record.releasedServices(recorded, in: store, now: now)
+        self.recorded = recorded
         self.record = record
         self.store = store
         self.now = now
         self.released = released
         baselines = record.progress.baselines.filter { !released.contains($0.name) }
+        for (index, baseline) in baselines.enumerated() {
+            guard let service = store.service(named: baseline.name) else { continue }
+            baselines[index].add(service.userSpec)
+            if baseline.sent == nil {
+                baselines[index].sent = recorded?.spec(of: baseline.name).map(ServiceSettings.init)
+            }
+        }
         guard !released.isEmpty, !record.isActive(at: now) else { return }
 
         baselines = baselines.filter { $0.spec != nil || isFailing($0) }
@@ -47,20 +58,25 @@ package struct UnfinishedDeployment: Sendable {
 
     /// The plan that resumes the deployment, or `nil` if the record has none.
     package var plan: DeploymentPlan? {
-        record.plan?.remainder(of: record.stack, keeping: released, in: store)
+        recorded?.remainder(of: record.stack, keeping: released, in: store)
+    }
+
+    package var scope: RollbackScope {
+        record.progress.scope(of: record.stack, limitedTo: baselines)
     }
 
     /// The services that an undo removes although they work.
     package var workingAdditions: [String] {
-        baselines.filter { $0.spec == nil && $0.undo(in: store) != nil && !isFailing($0) }
-            .map(\.name)
+        baselines.filter {
+            $0.spec == nil && store.service(named: $0.name) != nil && !isFailing($0)
+        }
+        .map(\.name)
     }
 
     /// Whether a canary has begun since, so that an abort of the stack means that canary.
     package var hasLaterCanary: Bool {
-        let plan = record.plan
-        return released.contains { name in
-            let isOwn = plan?.specs.contains { $0.name == name && $0.canary != nil } == true
+        released.contains { name in
+            let isOwn = recorded?.specs.contains { $0.name == name && $0.canary != nil } == true
             return !isOwn && store.service(named: name)?.spec.canary != nil
         }
     }
@@ -76,8 +92,7 @@ package struct UnfinishedDeployment: Sendable {
     /// The baselines that the next deployment of the stack takes over.
     ///
     /// Unless it resumes or fixes this deployment, it returns to the specs that it finds.
-    func baselines(for next: DeploymentPlan) -> [DeploymentRecord.Baseline] {
-        let recorded = record.plan
+    func baselines(for next: DeploymentPlan) -> [ServiceBaseline] {
         let isRepeated = next.specs.allSatisfy { spec in
             recorded?.spec(of: spec.name)?.hasRelease(of: spec.withoutMarker) == true
         }
@@ -91,7 +106,7 @@ package struct UnfinishedDeployment: Sendable {
     private var lastWave: [String] {
         let progress = record.progress
         guard progress.isUndoing != true, progress.wave > 0,
-            let wave = record.plan?.waves.dropFirst(progress.wave - 1).first
+            let wave = recorded?.waves.dropFirst(progress.wave - 1).first
         else { return progress.baselines.map(\.name) + progress.jobs }
         return wave.map(\.name)
     }
@@ -101,7 +116,7 @@ package struct UnfinishedDeployment: Sendable {
         return baselines.contains { names.contains($0.name) && isFailing($0) }
     }
 
-    private func isFailing(_ baseline: DeploymentRecord.Baseline) -> Bool {
+    private func isFailing(_ baseline: ServiceBaseline) -> Bool {
         guard let service = store.service(named: baseline.name) else { return false }
         return !ReleaseHistory(of: service, in: store, now: now).current.outcome.isGood
     }
@@ -109,7 +124,7 @@ package struct UnfinishedDeployment: Sendable {
     /// Whether a service still lacks the release that the deployment or its undo would give it.
     private var hasStepsLeft: Bool {
         if record.progress.isUndoing == true {
-            return baselines.contains { $0.undo(in: store) != nil }
+            return !RollbackSteps(scope, in: store, now: now).changes.isEmpty
         }
         return (plan?.specs ?? []).contains {
             store.service(named: $0.name)?.userSpec.hasRelease(of: $0.withoutMarker) != true
@@ -119,13 +134,14 @@ package struct UnfinishedDeployment: Sendable {
 
 extension DeploymentRecord {
     /// The stack's services that someone has released or removed since the deployment, by name.
-    package func releasedServices(in store: Store, now: Moment) -> [String] {
+    fileprivate func releasedServices(_ plan: DeploymentPlan?, in store: Store, now: Moment)
+        -> [String]
+    {
         let replaced = progress.baselines.filter {
             $0.isSuperseded(in: store) || $0.spec != nil && store.service(named: $0.name) == nil
         }
         var names = Set(replaced.map(\.name))
         guard !isActive(at: now) else { return names.sorted() }
-        let plan = plan
         for service in store.services where service.stack == stack {
             if names.contains(service.name) { continue }
             if hasLaterRelease(service, plan, in: store, now: now) { names.insert(service.name) }

@@ -7,7 +7,8 @@ import SwarmStore
 /// A second update would rerun a job (JOB-6) and overwrite the spec that Swarm rolls back to.
 struct WaveSender: Sendable {
     private struct Request {
-        let spec: ServiceSpec
+        let item: DeploymentPlan.Item
+        var spec: ServiceSpec
         /// The service when the spec was last sent, or `nil` if it did not exist.
         var before: Service?
         var isSent = false
@@ -17,9 +18,16 @@ struct WaveSender: Sendable {
     private var requests: [Request]
     private var hasFailed = false
 
-    init(_ specs: [ServiceSpec]) { requests = specs.map { Request(spec: $0) } }
+    init(_ wave: [DeploymentPlan.Item]) {
+        requests = wave.compactMap { item in item.spec.map { Request(item: item, spec: $0) } }
+    }
 
-    var specs: [ServiceSpec] { requests.map(\.spec) }
+    var names: [String] { requests.map(\.item.name) }
+
+    /// The services whose specs the next call may send.
+    var unsent: [String] {
+        requests.filter { !$0.isSent || hasFailed && !$0.isAccepted }.map(\.item.name)
+    }
 
     mutating func noteFailure() { hasFailed = true }
 
@@ -38,7 +46,9 @@ struct WaveSender: Sendable {
                 continue
             }
             (requests[index].before, requests[index].isSent) = (service, true)
-            commands.append(service?.updating(to: request.spec) ?? .createService(request.spec))
+            let spec = request.item.spec(in: store) ?? request.spec
+            requests[index].spec = spec
+            commands.append(service?.updating(to: spec) ?? .createService(spec))
         }
         hasFailed = false
         return commands.isEmpty && isVisible ? nil : commands

@@ -52,8 +52,6 @@ extension KoreanTexts {
             %@{이} %@에 시작했습니다.
         The deployment is still running, and will be stopped.
             배포가 아직 진행 중이며, 중지됩니다.
-        The deployment of stack %@ has ended. Not rolled back because of a later release: %@
-            스택 %@의 배포가 끝났습니다. 이후 릴리스가 있어 롤백하지 않은 서비스: %@
         %@ is removed, because the deployment created it.
             %@{은} 이 배포가 만든 서비스이므로 삭제됩니다.
         Jobs are not rerun, and their migrations are not undone: %@
@@ -116,10 +114,6 @@ extension KoreanTexts {
             %@의 카나리 진행
         Aborting the canary of %@: %@
             %@의 카나리를 중단합니다: %@
-        cannot undo the deployment of %@: %@
-            %@의 배포를 되돌릴 수 없습니다: %@
-        Stack %@ is back at its last good release.
-            스택 %@{이} 마지막 정상 릴리스로 돌아왔습니다.
         %@ is deploying wave %@ of %@
             %@{이} 웨이브 %@/%@ 배포 중
         the deployment by %@ stopped in wave %@ of %@

@@ -42,8 +42,6 @@ extension KoreanTexts {
             #%@(으)로 롤백할 때 바뀌는 항목
         To roll back all of stack %@, press J.
             스택 %@ 전체를 롤백하려면 J를 누르세요.
-        Only skep deploy and :deploy record a stack's deployments. To roll back its services, mark them with Space and press ^l.
-            스택의 배포 기록은 skep deploy와 :deploy만 남깁니다. 서비스를 롤백하려면 Space로 표시한 뒤 ^l을 누르세요.
         The specs of this deployment were not stored.
             이 배포의 스펙은 저장되지 않았습니다.
         %@ is removed

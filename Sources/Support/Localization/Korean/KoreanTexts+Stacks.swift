@@ -134,5 +134,43 @@ extension KoreanTexts {
             사용법: stack rm|export NAME [DIR]
         Export stack %@
             스택 %@ 내보내기
+        Only skep deploy and :deploy record a stack's deployments. To undo the last deployment by another client, press ^l on the stack.
+            스택의 배포는 skep deploy와 :deploy만 기록합니다. 다른 클라이언트의 마지막 배포를 되돌리려면 스택에서 ^l을 누르세요.
+        cannot roll back stack %@: %@
+            스택 %@{을} 롤백할 수 없습니다: %@
+        - service %@ is removed
+            - 서비스 %@ 삭제
+        + service %@ is created again
+            + 서비스 %@ 다시 생성
+        ~ service %@ continues its rollback
+            ~ 서비스 %@ 롤백 계속
+        ~ service %@ is no longer paused
+            ~ 서비스 %@ 일시 정지 해제
+        ~ service %@: %@
+            ~ 서비스 %@: %@
+        Not rolled back because of a later release: %@
+            이후 릴리스가 있어 롤백하지 않습니다: %@
+        Choose the services to roll back, because %@.
+            %@. 롤백할 서비스를 선택하세요.
+        its last deployment has left nothing that skep can restore
+            마지막 배포에는 skep이 복원할 수 있는 변경이 없습니다
+        it is unclear whether its last deployment includes %@
+            마지막 배포에 %@{이} 포함되는지 분명하지 않습니다
+        %@ of %@ selected. Space: select · ↑↓: move
+            %2$@개 중 %1$@개 선택. Space: 선택 · ↑↓: 이동
+        Preview
+            미리 보기
+        ROLLBACK
+            롤백
+        Show or hide credentials
+            자격 증명 표시 또는 숨기기
+        skep cannot read its history and its records of operations, because this connection does not allow GET /configs.
+            이 연결은 GET /configs를 허용하지 않으므로 skep이 이력과 작업 기록을 읽을 수 없습니다.
+        the last update only restarted the tasks, so a rollback would run the same image. To return to an earlier build, deploy its digest
+            마지막 업데이트는 태스크를 재시작하기만 했으므로 롤백해도 같은 이미지가 실행됩니다. 이전 빌드로 돌아가려면 그 다이제스트를 배포하세요
+        it is running
+            실행 중임
+        it may be a stopped server, so add the label %@=server or %@=one-shot
+            중지된 서버일 수 있으므로 %@=server 또는 %@=one-shot 레이블을 추가하세요
         """#
 }

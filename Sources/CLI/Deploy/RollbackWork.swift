@@ -1,0 +1,167 @@
+import Basics
+import ClusterSession
+import Localization
+import NodeAccess
+import Operations
+import Reports
+import StackDeployment
+import SwarmModel
+import SwarmStore
+
+/// Previews and runs a ``StackRollbackRequest``.
+struct RollbackWork: Sendable {
+    let request: StackRollbackRequest
+    let wait: RolloutWait
+
+    private var session: any ClusterSession { wait.session }
+    private var progress: ProgressLine { wait.progress }
+    private var stacks: StackWork { StackWork(session: session, progress: progress) }
+
+    /// Prints the plan with its risks, and throws if the rollback would be refused.
+    func preview(withAllWarnings: Bool) async throws -> StackRollbackPlan {
+        let snapshot = await session.snapshot()
+        let store = snapshot.store
+        let plan: StackRollbackPlan
+        do { plan = try request.plan(in: snapshot) } catch { throw failure(error, in: snapshot) }
+        progress.note(plan.headline)
+        for step in plan.steps.changes {
+            let line = step.line(in: store).english
+            if step.action == .remove { progress.warn(line) } else { progress.note(line) }
+        }
+        let releases = plan.steps.releases
+        for note in plan.steps.kept.sentences + releases.compactMap(\.unpinnedWarning).uniqued() {
+            progress.note(note.english)
+        }
+        try await session.checkBuilds(of: releases, accepting: request.accepted, progress)
+        // Do not delay a rollback with a forecast unless it can separate a task from its volume.
+        guard withAllWarnings || releases.contains(where: \.hasVolumes) else { return plan }
+        let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
+            try await session.rehearse(
+                OperationDryRun(accepted: request.accepted) { _ in StackRollback(plan.scope) }
+            )
+        }
+        for warning in expected?.warnings ?? []
+        where withAllWarnings || [.data, .unknown].contains(warning.kind) {
+            progress.warn(warning.message)
+        }
+        return plan
+    }
+
+    /// Runs the plan, and prints its result.
+    func run(_ plan: StackRollbackPlan, waits: Bool, _ output: OutputOptions) async throws
+        -> CommandEnd
+    {
+        try await session.writeGate.check()
+        guard case .unfinished = plan.kind else {
+            let outcome = try await send(plan)
+            let mustWait = await wait.needsSupervision(RolloutWatch(outcome.services))
+            return try await output.finish(
+                outcome,
+                of: request.stack,
+                waits: waits || mustWait,
+                wait
+            )
+        }
+        var rollback = StackRollback(
+            aborting: request.stack,
+            owner: .current(),
+            describedBy: RolloutDescriber()
+        )
+        rollback.allowsNoEligibleNode = wait.allowsNoEligibleNode
+        var runner = OperationRunner(
+            rollback,
+            accepted: request.accepted,
+            timeout: wait.timeout?.duration
+        )
+        var result = try await wait.follow(&runner)
+        result.add(runner.failure, runner.operation)
+        return try output.finish(result, after: progress)
+    }
+
+    /// Sends the plan's steps, and records the rollback in the history.
+    @discardableResult
+    func send(_ plan: StackRollbackPlan) async throws -> StackWork.Outcome {
+        let (stack, before) = (request.stack, await session.snapshot())
+        await StackHistory.storeOutcomes(of: stack, in: session)
+        var loop = OperationLoop<StackRollback>(session: session, progress: progress)
+        loop.interval = .milliseconds(50)
+        loop.concurrentRequests = before.concurrentRequests
+        let rollback = try await loop.run(StackRollback(plan.scope), accepting: request.accepted)
+        if let failure = rollback.failure { throw Failure(failure) }
+        let after = await session.snapshot()
+        // The stack no longer has the state that an unfinished deployment could be undone from.
+        if let record = DeploymentRecord(of: stack, in: after.store),
+            !record.isActive(at: after.now)
+                || request.accepted.accepts(.operation, service: stack, node: stack)
+        {
+            _ = try? await session.perform(record.removal)
+        }
+        let watches = after.store.services(of: .stack(stack)).map { service in
+            ServiceWatch(
+                service,
+                after: rollback.sent[service.name] == nil ? .presence : .change,
+                now: after.now
+            )
+            .expecting(rollback.sent[service.name]?.spec, of: service)
+        }
+        var number: Int?
+        if var record = plan.record(by: .current()) {
+            record.changes = plan.steps.changes.map { $0.line(in: before.store).english }
+            number = await stacks.remember(record, of: stack)
+        }
+        return StackWork.Outcome(
+            services: watches,
+            index: PlanIndex(of: stack, in: after.store),
+            number: number
+        )
+    }
+
+    private func failure(_ rejection: StackRollbackRequest.Rejection, in snapshot: ClusterSnapshot)
+        -> any Error
+    {
+        let text = rejection.text(stack: request.stack).english
+        switch rejection {
+        case .notAdmitted(let refusal): return refusal
+        case .impossible: return Failure(text)
+        case .unclear(_, let choices):
+            for choice in choices {
+                let age = Age.text(snapshot.now - choice.releasedAt)
+                progress.warn(
+                    "skep rollout undo \(choice.name)  # \(choice.summary), released \(age) ago"
+                )
+            }
+            return Failure("\(text). Run the commands above for the services that you mean.")
+        }
+    }
+}
+
+extension RolloutResult {
+    /// Adds why a deployment or its rollback stopped, and what the rollback has restored.
+    mutating func add(_ failure: String?, _ rollback: StackRollback?) {
+        if let failure { notes.append("skep: \(failure)") }
+        guard let rollback, rollback.isComplete else { return }
+        isRolledBack = rollback.outcome == .done
+        notes += rollback.summary.map(\.english)
+    }
+}
+
+extension ClusterSession {
+    /// Throws if the build of an earlier release is gone, and warns if skep cannot tell.
+    func checkBuilds(
+        of specs: [ServiceSpec],
+        accepting accepted: [RiskAcceptance],
+        _ progress: ProgressLine
+    ) async throws {
+        let warnings = try await NodeEngines.using(self) { engines in
+            do throws(EngineError) {
+                return try await BuildCheck(session: self, engines: engines).warnings(
+                    for: specs,
+                    accepting: accepted
+                )
+            } catch {
+                throw Failure(error.message)
+            }
+        }
+        for warning in warnings { progress.warn(warning) }
+    }
+}

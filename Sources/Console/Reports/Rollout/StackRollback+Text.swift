@@ -1,0 +1,78 @@
+import Basics
+package import Localization
+package import Operations
+package import StackDeployment
+import SwarmModel
+package import SwarmStore
+
+extension StackRollbackPlan {
+    package var headline: String {
+        let target =
+            switch kind {
+            case .restoring(let record):
+                "deployment \(record.number) from \(record.moment.toTheSecond.rfc3339)"
+            case .undoing(let record): "its last good state before deployment \(record.number)"
+            case .unfinished(let record):
+                "its state before the deployment that \(record.progress.author) started at \(record.progress.startedAt.toTheSecond.rfc3339)"
+            case .unrecorded: "its state before the last deployment, which skep did not record"
+            }
+        return "Stack \(scope.stack) returns to \(target):"
+    }
+}
+
+extension StackRollbackRequest.Rejection {
+    package func text(stack: String) -> LocalizedText {
+        switch self {
+        case .impossible(let reason), .unclear(let reason, _):
+            "cannot roll back stack \(stack): \(reason)"
+        case .notAdmitted(let refusal): "\(refusal.reason) \(refusal.remedy)"
+        }
+    }
+}
+
+extension RollbackSteps.Step {
+    /// The step as a line of a plan and of the history.
+    package func line(in store: Store) -> LocalizedText {
+        switch action {
+        case .remove: return "- service \(name) is removed"
+        case .create: return "+ service \(name) is created again"
+        case .resume, .clearStatus: return "~ service \(name) continues its rollback"
+        case .restore:
+            let current = store.service(named: name)?.userSpec ?? spec
+            let fields = SpecDifference.between(current, spec) {
+                store.network($0)?.name ?? $0.short
+            }
+            .filter { !$0.field.hasSuffix(StackLabel.image) }.map(\.summary)
+            if fields.isEmpty { return "~ service \(name) is no longer paused" }
+            return "~ service \(name): \(fields.joined(separator: "; "))"
+        }
+    }
+}
+
+extension [String: RollbackScope.KeepReason] {
+    /// One sentence for each reason.
+    package var sentences: [LocalizedText] {
+        RollbackScope.KeepReason.allCases.filter(values.contains).map { reason in
+            let names = Amount.list(filter { $0.value == reason }.keys.sorted(), limit: 20)
+            return switch reason {
+            case .laterRelease: "Not rolled back because of a later release: \(names)"
+            case .job: "Jobs are not rerun, and their migrations are not undone: \(names)"
+            case .noGoodRelease:
+                "Not rolled back, because no earlier release is known to be good: \(names)"
+            case .addedByOtherClient:
+                "Kept, because skep removes only the services of its own deployments: \(names)"
+            }
+        }
+    }
+}
+
+extension StackRollback {
+    /// The result of a complete rollback.
+    package var summary: [LocalizedText] {
+        let result: LocalizedText =
+            scope.kept.values.contains(.laterRelease)
+            ? "The deployment of stack \(scope.stack) has ended."
+            : "Stack \(scope.stack) is back at its last good release."
+        return [result] + scope.kept.sentences
+    }
+}

@@ -1,0 +1,103 @@
+import Basics
+import SwarmModel
+package import SwarmStore
+
+/// Hides the credentials in successive states of a cluster, and reads only the changed objects.
+package struct StoreMask: Sendable {
+    private static let maximumTemplates = 10_000
+
+    private var mask = CredentialMask(numbersValues: true)
+    private var last: Store?
+    /// The objects that have a credential, without it.
+    private var services: [ServiceID: Service] = [:]
+    private var tasks: [TaskID: SwarmTask] = [:]
+    private var configs: [ConfigID: Config] = [:]
+    private var templates: [TaskSpec: Shared<TaskSpec>] = [:]
+
+    package init() {}
+
+    package mutating func apply(to store: Store) -> Store {
+        let differences = store.differences(from: last ?? Store(cluster: store.cluster))
+        last = store
+        // An object can come back at another position, so all removals come first.
+        for service in differences.services.compactMap(\.before) { services[service.id] = nil }
+        for task in differences.tasks.compactMap(\.before) { tasks[task.id] = nil }
+        for config in differences.configs.compactMap(\.before) { configs[config.id] = nil }
+        for service in differences.services.compactMap(\.after) { add(service) }
+        for task in differences.tasks.compactMap(\.after) { add(task) }
+        for config in differences.configs.compactMap(\.after) { add(config) }
+        var masked = store
+        if !services.isEmpty {
+            masked.mirror(services: store.services.map { services[$0.id] ?? $0 })
+        }
+        if !configs.isEmpty { masked.mirror(configs: store.configs.map { configs[$0.id] ?? $0 }) }
+        masked.mirror(tasks: Array(tasks.values), insteadOf: [])
+        return masked
+    }
+
+    private mutating func add(_ service: Service) {
+        var copy = service
+        copy.spec = masked(service.spec)
+        copy.previousSpec = service.previousSpec.map { masked($0) }
+        if copy != service { services[service.id] = copy }
+    }
+
+    private mutating func add(_ task: SwarmTask) {
+        let spec = masked(task.spec.value)
+        let labels = masked(task.serviceLabels)
+        guard spec != task.spec || labels != task.serviceLabels else { return }
+        tasks[task.id] = SwarmTask(
+            id: task.id,
+            meta: task.meta,
+            serviceID: task.serviceID,
+            serviceName: task.serviceName,
+            serviceAnnotations: Shared(Annotations(name: task.serviceName, labels: labels)),
+            slot: task.slot,
+            nodeID: task.nodeID,
+            spec: spec,
+            specVersion: task.specVersion,
+            status: task.status,
+            desiredState: task.desiredState,
+            networks: task.networks,
+            endpoint: task.endpoint,
+            assignedGenericResources: task.assignedGenericResources,
+            jobIteration: task.jobIteration,
+            milestones: task.milestones
+        )
+    }
+
+    private mutating func add(_ config: Config) {
+        var copy = config
+        copy.spec.labels = masked(config.spec.labels)
+        if config.isInternal {
+            // A part of a large record cannot be parsed alone, so it is left out.
+            copy.spec.data = Array((mask.record(config.spec.data) ?? "").utf8)
+        } else if let text = String(validating: config.spec.data, as: UTF8.self) {
+            copy.spec.data = Array(mask.file(text).utf8)
+        }
+        if copy != config { configs[config.id] = copy }
+    }
+
+    private mutating func masked(_ spec: ServiceSpec) -> ServiceSpec {
+        var copy = spec
+        copy.labels = masked(spec.labels)
+        copy.task = masked(spec.task).value
+        return copy
+    }
+
+    private mutating func masked(_ labels: [String: String]) -> [String: String] {
+        Dictionary(uniqueKeysWithValues: labels.map { ($0, mask.label($1, named: $0)) })
+    }
+
+    private mutating func masked(_ template: TaskSpec) -> Shared<TaskSpec> {
+        if let known = templates[template] { return known }
+        if templates.count >= Self.maximumTemplates { templates = [:] }
+        let json = (try? JSONValue(encoding: template)) ?? .null
+        let masked = mask.json(json)
+        let result = Shared(
+            masked == json ? template : (try? masked.decoded(TaskSpec.self)) ?? TaskSpec()
+        )
+        templates[template] = result
+        return result
+    }
+}

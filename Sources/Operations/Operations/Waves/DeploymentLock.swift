@@ -1,0 +1,69 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+
+/// Keeps a stack's ``DeploymentRecord`` up to date for the operation that holds it.
+struct DeploymentLock: Sendable {
+    static let lossMessage = "another client has taken over, aborted or removed the deployment"
+
+    let stack: String
+    var progress: DeploymentRecord.Progress {
+        didSet { progressText = nil }
+    }
+    private(set) var isHeld = false
+    private let owner: OperationOwner
+    private let planText: String?
+    private var progressText: String?
+
+    init(of stack: String, _ plan: DeploymentPlan? = nil, owner: OperationOwner) {
+        self.stack = stack
+        self.owner = owner
+        planText = plan.flatMap { try? OrderedJSON.compact($0) }
+        progress = .init(author: owner.author, startedAt: owner.startedAt)
+        progress.waves = plan?.waves.count ?? 0
+    }
+
+    func isLost(in store: Store) -> Bool { isHeld && ownConfig(in: store) == nil }
+
+    /// The record of another deployment, which the first ``renewal(in:)`` overwrites.
+    func foreignRecord(in store: Store) -> DeploymentRecord? {
+        ownConfig(in: store) == nil ? DeploymentRecord(of: stack, in: store) : nil
+    }
+
+    /// Returns the command that takes or updates the record, or `nil` if the record is current.
+    mutating func renewal(in snapshot: ClusterSnapshot) -> ClusterCommand? {
+        let text = progressText ?? progress.text
+        progressText = text
+        let config = ownConfig(in: snapshot.store)
+        isHeld = config != nil
+        if let config, labels.text(of: config) == text,
+            !labels.lease(of: config).needsRenewal(at: snapshot.now)
+        {
+            return nil
+        }
+        return DeploymentRecord.write(
+            text,
+            plan: planText,
+            owner: owner.id,
+            of: stack,
+            in: snapshot.store
+        )
+    }
+
+    /// Returns the command that unlocks the stack, or `nil` if it needs none.
+    func release(keepsRecord: Bool, in store: Store) -> ClusterCommand? {
+        guard let config = ownConfig(in: store) else { return nil }
+        guard keepsRecord, let text = labels.text(of: config) else {
+            return .removeConfig(config.id)
+        }
+        return DeploymentRecord.write(text, plan: planText, owner: "", of: stack, in: store)
+    }
+
+    private var labels: RecordLabels { DeploymentRecord.labels }
+
+    private func ownConfig(in store: Store) -> Config? {
+        store.config(named: DeploymentRecord.name(of: stack))
+            .flatMap { labels.lease(of: $0).owner == owner.id ? $0 : nil }
+    }
+}
