@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Operations
 import StackDeployment
 import SwarmModel
@@ -144,7 +145,7 @@ struct StackUndoTests {
     }
 
     @Test(arguments: [false, true])
-    mutating func `restores a replica count only if nobody has scaled since`(isScaled: Bool) throws
+    mutating func `restores a replica count unless it was scaled since`(isScaled: Bool) throws
     {
         try deploy(web: "1")
         try cluster.deploy(Self.service("web", "2", "replicas: 2"))

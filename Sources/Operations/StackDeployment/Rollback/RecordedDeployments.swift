@@ -143,7 +143,7 @@ struct RecordedDeployments {
         )
     }
 
-    /// Reverts each change of a deployment that nobody has changed again.
+    /// Reverts each change of a deployment that no client has changed again.
     private func undo(_ deployment: Deployment, in later: State, after previous: Deployment?)
         -> State
     {

@@ -46,7 +46,7 @@ struct HistoryStep {
     /// Which earlier changes the command may revert.
     enum Reverts: Equatable {
         case nothing
-        /// Those of the failed deployments that nobody has repaired.
+        /// Those of the failed deployments that no client has repaired.
         case unrepaired
         /// Those of any deployment that did not finish.
         case unfinished
