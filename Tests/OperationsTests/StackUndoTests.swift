@@ -145,8 +145,7 @@ struct StackUndoTests {
     }
 
     @Test(arguments: [false, true])
-    mutating func `restores a replica count unless it was scaled since`(isScaled: Bool) throws
-    {
+    mutating func `restores a replica count unless it was scaled since`(isScaled: Bool) throws {
         try deploy(web: "1")
         try cluster.deploy(Self.service("web", "2", "replicas: 2"))
         if isScaled { try scale(to: 4) }

@@ -82,8 +82,8 @@ extension FuzzedParser {
         var commands = [UpdatePause.resume(service, in: store, now: now)]
         for var operation in operations { commands += operation.step(snapshot) }
         commands += Canary(of: service, in: store, now: now)?.promotion() ?? []
-        commands += DeploymentRecord.all(in: store).flatMap(\.progress.baselines).compactMap {
-            $0.undo(in: store)
+        commands += UnfinishedDeployment.all(in: store, now: now).flatMap {
+            RollbackSteps($0.scope, in: store, now: now).all.map(\.command)
         }
         if let rollback = try? Rollback(of: service, in: store, now: now) {
             commands.append(rollback.command)
