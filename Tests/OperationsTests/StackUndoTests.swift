@@ -307,4 +307,33 @@ struct StackUndoTests {
             try StackRollbackRequest("s").plan(in: snapshot)
         }
     }
+
+    @Test mutating func `remembers a rollback whose tasks Swarm has removed`() throws {
+        for tag in ["1", "2"] { try deploy(web: tag) }
+        try undoService()
+        for tag in ["3", "crash"] { try updateWithDocker(tag) }
+        for expected in ["3", "1"] {
+            try undoService()
+            #expect(cluster.tags() == expected)
+        }
+    }
+
+    @Test(arguments: [("2", true), ("3", false)])
+    mutating func `an abort reverts docker's deployment only if that shipped the canary`(
+        tag: String,
+        isReverted: Bool
+    ) throws {
+        try cluster.deploy(Self.service("web", "1", "replicas: 2"))
+        try cluster.deploy(Self.service("web", "2", "replicas: 2"), steps: "1")
+        var spec = try cluster.service("s_web").userSpec
+        spec.task.container.image = "plain:" + tag
+        try cluster.docker(try cluster.service("s_web").updating(to: spec))
+        cluster.run(.seconds(60))
+        let history = ReleaseHistory(
+            of: try cluster.service("s_web"),
+            in: cluster.store,
+            now: cluster.now
+        )
+        #expect((history.releaseBeforeBypassedCanary(now: cluster.now) != nil) == isReverted)
+    }
 }

@@ -205,7 +205,7 @@ struct SwarmCheckTests {
         #expect(found(.unpinnedVolume, in: builder) == [])
     }
 
-    @Test func `notes a completed task that a health check may have stopped`() {
+    @Test func `warns about a completed task that a health check may have stopped`() {
         var (builder, nodes, _) = swarm()
         for name in ["api", "migrate"] {
             let service = builder.service(name, replicas: 1) {
@@ -218,8 +218,8 @@ struct SwarmCheckTests {
         }
         let findings = SwarmChecks(builder.snapshot, at: builder.wall).all
             .filter { $0.check == "replicas" }
-        #expect(findings.map(\.severity) == [.note])
-        #expect(findings.first?.reason.english.hasSuffix("health check: skep why api") == true)
+        #expect(findings.map(\.severity) == [.warning])
+        #expect(findings.first?.reason.english.contains("health check") == true)
     }
 
     @Test func `flags images that use the latest tag without a digest`() {

@@ -22,7 +22,7 @@ struct RollbackChecklistTests {
 
     @Test mutating func `rolls back the selected services of an unclear deployment`() throws {
         live.command("rollout undo s")
-        #expect(live.text.contains("[x]  s_web") && live.text.contains("[ ]  s_api"))
+        #expect(live.text.contains("[x] s_web") && live.text.contains("[ ] s_api"))
         live.type(" <down> <enter>")
         #expect(live.text.contains("Roll back service s_api"))
         live.type("<enter>")

@@ -34,7 +34,7 @@ package struct Workload: Hashable, Sendable {
     ]
     /// A task that has lasted this long belongs to a server.
     private static let longestRun = Duration.seconds(6 * 3_600)
-    /// Nobody stops a server this soon after its creation.
+    /// A server is rarely stopped this soon after its creation.
     private static let shortRun = Duration.seconds(30)
     /// How long a task may outlast the last completed one before it counts as a server's.
     private static let longestOverrun = Duration.seconds(600)

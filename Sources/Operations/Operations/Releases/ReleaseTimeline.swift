@@ -30,6 +30,7 @@ struct ReleaseTimeline {
     mutating func finish() -> Release {
         let isRollback =
             service.updateStatus?.state.isRollback == true || service.spec.marker?.kind == .rollback
+            || previous == nil && service.previousSpec?.marker?.kind == .rollback
         var runs = taskRuns()
         var start = runs.last?.spec == current ? runs.popLast()?.start : nil
         for run in runs { observe(run.spec, since: run.start) }
@@ -107,11 +108,21 @@ struct ReleaseTimeline {
             if spec == current || spec == previous { releases[last].spec = spec }
             return
         }
+        // Swarm can forget a rollback, and the release that it undid must not become good again.
+        if let next = record?.next, next.restores != nil,
+            next.number == (releases.last?.number ?? 0) + 1,
+            !next.spec.isSameRelease(as: spec)
+        {
+            observe(next.spec, since: nil)
+        }
+        // A deployment of another image replaces a canary, and does not continue it.
+        let images = [spec, previous ?? spec].map { ImageMessages.short($0.task.container.image) }
+        let replacesCanary = spec == current && service.spec.canary == nil && images[0] != images[1]
         let number = (releases.last?.number ?? 0) + 1
         var release = Release(number: number, spec: spec, startedAt: since)
         if isRollback {
             release.restores = releases.last { $0.spec.isSameRelease(as: spec) }?.number
-        } else if releases.last?.canary == .open,
+        } else if releases.last?.canary == .open, !replacesCanary,
             service.spec.canary ?? service.previousSpec?.canary != nil
         {
             // Another client has changed the service during the canary.

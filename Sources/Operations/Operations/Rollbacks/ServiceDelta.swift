@@ -17,7 +17,7 @@ package struct ServiceDelta: Hashable, Sendable {
         self.after = after
     }
 
-    /// Returns a later spec without the settings that the deployment changed and nobody has since.
+    /// Returns a later spec without the settings that the deployment changed, unless they have changed again.
     package func revertingSettings(of later: ServiceSpec) -> ServiceSpec {
         guard let before, let after else { return later }
         var spec = later

@@ -69,11 +69,13 @@ struct InferredDeployment {
             time = min(history.current.startedAt ?? entry.lastUpdate, entry.lastUpdate)
         }
         var update = Update(entry: entry, time: time, author: origin.author)
-        update.earlier =
-            history.lastGood(before: origin).map(history.spec(restoring:))
-            ?? recorded.lastGoodSpec(of: name, among: recorded.effective[...]).map(
-                history.current.spec.withRelease
-            )
+        let good = history.lastGood(before: origin)
+        update.earlier = good.map(history.spec(restoring:))
+        if good.map({ isAfterHistory(entry.start(of: $0)) }) != true,
+            let forgotten = recorded.lastGoodSpec(of: name, among: recorded.effective[...])
+        {
+            update.earlier = history.current.spec.withRelease(of: forgotten)
+        }
         if update.earlier == nil {
             update.keepReason = origin.number == 1 ? .addedByOtherClient : .noGoodRelease
         }
@@ -135,6 +137,16 @@ struct InferredDeployment {
         let plan = StackRollbackPlan(scope, .unrecorded, in: recorded.snapshot)
         if plan.steps.changes.isEmpty {
             throw rejection("its last deployment has left nothing that skep can restore", plan)
+        }
+        // If Swarm has removed the tasks of a release, any other release may be the newer one.
+        let hasUnknownTime = plan.steps.releases.compactMap { releases[$0.name]?.history }.contains
+        { $0.origin(of: $0.current).startedAt == nil && $0.current.restores != nil }
+        let revertible = updates.filter { $0.earlier != nil }.map(\.name).uniqued()
+        if hasUnknownTime, revertible.count > 1 {
+            throw rejection(
+                "it is unclear whether its last deployment includes \(Amount.list(revertible))",
+                plan
+            )
         }
         let doubtful = related.filter { $0.earlier != nil && start - $0.time < Self.shortestBreak }
             .map(\.name)

@@ -66,6 +66,8 @@ struct HistoryJudge {
         case .lastDeployment:
             let known = seen.before.services.flatMap { releases[$0.shortName] ?? [] }
             let actions = Set(known.map(\.action)).subtracting(undone).sorted(by: >)
+            // Without its records, skep cannot tell an earlier rollback from a deployment.
+            if actions.first ?? 0 <= forgotten { return Set(0...forgotten) }
             return Set(actions.prefix(1) + actions.dropFirst().prefix(while: unfinished.contains))
         }
     }
@@ -130,7 +132,7 @@ struct HistoryJudge {
         if let skipped = known[index...].dropFirst().dropLast().last(where: {
             !mayRevert($0) && $0.tag != old?.release
         }),
-            skipped.action > forgotten
+            skipped.action > forgotten, !undone.contains(skipped.action)
         {
             throw seen.violation(
                 .rollbackTooFar,
