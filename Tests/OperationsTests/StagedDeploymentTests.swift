@@ -1,8 +1,9 @@
 import Basics
-import Operations
 import SwarmModel
 import SwarmStore
 import Testing
+
+@testable import Operations
 
 struct StagedDeploymentTests {
     private var cluster: TestCluster
@@ -334,6 +335,18 @@ struct StagedDeploymentTests {
             cluster.store.service(named: "web")?.spec.task.container.image
                 == (isRemoved ? nil : "plain:9.0")
         )
+    }
+
+    @Test mutating func `a lost response does not make a wave revert a scale`() throws {
+        let web = try cluster.service("web")
+        var spec = web.spec
+        spec.mode = .replicated(replicas: 1)
+        var sender = WaveSender([DeploymentPlan.Item(name: "web", spec: spec, replacing: web)])
+        for command in sender.next(in: cluster.store) ?? [] { try cluster.docker(command) }
+        sender.noteFailure()
+        try cluster.docker(try cluster.update("web") { $0.mode = .replicated(replicas: 6) })
+        let commands = sender.next(in: cluster.store)
+        #expect(commands == nil)
     }
 
     @Test mutating func `an atomic rollback changes nothing if an old build is gone`() throws {

@@ -141,7 +141,17 @@ extension RolloutResult {
         if let failure { notes.append("skep: \(failure)") }
         guard let rollback, rollback.isComplete else { return }
         isRolledBack = rollback.outcome == .done
-        notes += rollback.summary.map(\.english)
+        var summary = rollback.summary.map(\.english)
+        let (stack, store) = (rollback.scope.stack, snapshot.store)
+        let failing = store.services(of: .stack(stack)).filter {
+            rollback.scope.kept[$0.name] == nil && rollback.sent[$0.name] == nil
+                && ReleaseHistory(of: $0, in: store, now: snapshot.now).current.outcome == .failed
+        }
+        if !failing.isEmpty {
+            summary[0] =
+                "The deployment of stack \(stack) has ended. Still on a failed release: \(Amount.list(failing.map(\.name)))"
+        }
+        notes += summary
     }
 }
 

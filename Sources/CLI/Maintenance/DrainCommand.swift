@@ -106,7 +106,9 @@ struct DrainCommand: AsyncParsableCommand {
                 progress.warn("stopped without a replacement: \(obstacle)")
             }
             if drain.isLost { progress.warn("\(drain.name): \(drain.summary)") }
-            progress.note("\(drain.name) is drained\(drain.blocked.isEmpty ? ", safely" : "")")
+            progress.note(
+                "\(drain.name) is drained\(drain.blocked.isEmpty && !drain.isLost ? ", safely" : "")"
+            )
             return .done
         case .canceled where drain.blocked.isEmpty:
             progress.warn("skep: another client canceled the drain of \(drain.name)")

@@ -59,7 +59,11 @@ struct WaveSender: Sendable {
         if service.spec.mode.isJob {
             return service.jobStatus?.iteration != before.jobStatus?.iteration
         }
+        // Another client can have scaled the service since, which a second update would revert.
+        let spec = request.spec.withoutMarker
+        var expected = service.userSpec.withRelease(of: spec)
+        ServiceSettings(before.userSpec).revert(&expected, to: spec)
         return service.meta.version != before.meta.version
-            && service.userSpec.hasNoDifferences(from: request.spec.withoutMarker)
+            && service.userSpec.hasNoDifferences(from: expected)
     }
 }

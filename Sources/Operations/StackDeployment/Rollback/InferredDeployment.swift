@@ -138,9 +138,12 @@ struct InferredDeployment {
         if plan.steps.changes.isEmpty {
             throw rejection("its last deployment has left nothing that skep can restore", plan)
         }
-        // If Swarm has removed the tasks of a release, any other release may be the newer one.
+        // If the start of a restored release is no longer known, any other release may be the newer one.
         let hasUnknownTime = plan.steps.releases.compactMap { releases[$0.name]?.history }.contains
-        { $0.origin(of: $0.current).startedAt == nil && $0.current.restores != nil }
+        {
+            let origin = $0.origin(of: $0.current)
+            return origin.restores != nil || origin.startedAt == nil && $0.current.restores != nil
+        }
         let revertible = updates.filter { $0.earlier != nil }.map(\.name).uniqued()
         if hasUnknownTime, revertible.count > 1 {
             throw rejection(

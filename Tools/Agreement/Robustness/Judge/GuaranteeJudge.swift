@@ -227,6 +227,15 @@ final class GuaranteeJudge {
         guard let before = running.before, let after = cluster[subject],
             let index = releases.firstIndex(where: { $0.service == subject })
         else { return }
+        // An abort must not revert another client's release, even a bad one (G9).
+        let isKept =
+            after.image == before.image && after.release == "crash"
+            && conditions.updatedByDocker.contains(subject)
+        if isKept, running.step.subcommand != "rollout undo",
+            !running.output.contains("last good release.")
+        {
+            return
+        }
         try releases[index].checkRollback(
             by: running.step,
             from: before.image,

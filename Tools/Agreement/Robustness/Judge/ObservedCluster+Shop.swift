@@ -53,7 +53,9 @@ extension ObservedCluster {
         case .release(let service), .replicas(let service): return isConverged(service)
         case .migration: return hasCompleted(.migrate) && hasCompleted(.setup)
         case .availability(let name) where goal == "drain":
-            return !tasks.contains { $0.state == "running" && node(of: $0)?.name == name }
+            // The managers keep listing the tasks of a node that is down.
+            return node(named: name)?.isReady == false
+                || !tasks.contains { $0.state == "running" && node(of: $0)?.name == name }
         case .role(let name): return node(named: name)?.isManager == (goal == "manager")
         case .debugLevel, .pause, .location, .availability, .label: return true
         }
