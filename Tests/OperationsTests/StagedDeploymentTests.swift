@@ -349,6 +349,20 @@ struct StagedDeploymentTests {
         #expect(commands == nil)
     }
 
+    @Test mutating func `an atomic rollback keeps the fix of a service that had never worked`()
+        throws
+    {
+        try cluster.create("extra", replicas: 1) {
+            $0.labels[StackLabel.namespace] = "s"
+            $0.task.container.image = "plain:crash"
+        }
+        let result = run(deployment(web: "plain:crash"))
+        #expect(result.rollback?.scope.kept["extra"] == .noGoodRelease)
+        #expect(
+            cluster.images("extra") == ["plain:2.0"] && cluster.images("db").first == "plain:1.0"
+        )
+    }
+
     @Test mutating func `an atomic rollback changes nothing if an old build is gone`() throws {
         var first = deployment(web: "plain:crash")
         first.checksImages = true

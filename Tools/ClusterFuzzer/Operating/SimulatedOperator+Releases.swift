@@ -78,7 +78,11 @@ extension SimulatedOperator {
 
     private static func reports(from before: StackRollback?, to after: StackRollback?) -> [Report] {
         guard let after, after.isComplete, before?.isComplete != true else { return [] }
-        return [.deploymentUndone(after.scope.baselines)]
+        return [
+            .deploymentUndone(
+                after.scope.baselines.filter { after.scope.kept[$0.name] != .noGoodRelease }
+            )
+        ]
     }
 }
 

@@ -70,7 +70,7 @@ extension StackRollback {
     /// The result of a complete rollback.
     package var summary: [LocalizedText] {
         let result: LocalizedText =
-            scope.kept.values.contains(.laterRelease)
+            scope.kept.values.contains { $0 != .job }
             ? "The deployment of stack \(scope.stack) has ended."
             : "Stack \(scope.stack) is back at its last good release."
         return [result] + scope.kept.sentences

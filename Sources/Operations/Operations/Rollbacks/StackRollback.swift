@@ -159,7 +159,7 @@ package struct StackRollback: RolloutFollowing {
         notes += watch.look(at: snapshot)
         if watch.outcome == .done {
             isComplete = true
-            let hasRestoredNothing = sent.isEmpty && scope.kept.values.contains(.laterRelease)
+            let hasRestoredNothing = sent.isEmpty && scope.kept.values.contains { $0 != .job }
             stage = .ending(hasRestoredNothing ? .superseded : .done)
         } else if let reason = watch.failureReason(in: snapshot.store) {
             failure = "the rollback failed: \(reason)"

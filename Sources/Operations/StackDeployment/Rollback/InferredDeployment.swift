@@ -71,7 +71,9 @@ struct InferredDeployment {
         var update = Update(entry: entry, time: time, author: origin.author)
         let good = history.lastGood(before: origin)
         update.earlier = good.map(history.spec(restoring:))
-        if good.map({ isAfterHistory(entry.start(of: $0)) }) != true,
+        // A service that was created again can have had other releases since the record.
+        if !isAfterHistory(entry.service.meta.createdAt),
+            good.map({ isAfterHistory(entry.start(of: $0)) }) != true,
             let forgotten = recorded.lastGoodSpec(of: name, among: recorded.effective[...])
         {
             update.earlier = history.current.spec.withRelease(of: forgotten)

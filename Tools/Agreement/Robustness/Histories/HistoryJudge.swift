@@ -139,6 +139,9 @@ struct HistoryJudge {
                 "\(change), but the last good release is \(skipped.tag)"
             )
         }
+        if seen.step.reverts == .lastDeployment {
+            undone.formUnion(known[(index + 1)...].map(\.action))
+        }
         known.removeSubrange((index + 1)...)
     }
 
