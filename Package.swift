@@ -48,7 +48,7 @@ let nio = [nioCore, .product(name: "NIOPosix", package: "swift-nio")]
 let http = nio + [.product(name: "NIOHTTP1", package: "swift-nio")]
 let model: [Target.Dependency] = ["SwarmModel", "Basics"]
 let store = model + ["SwarmStore"]
-let session = store + ["ClusterSession"]
+let session = store + ["ClusterSession", "UncheckedWrites"]
 
 /// The commit and date that `--version` prints.
 ///
@@ -102,7 +102,8 @@ let core = layer(
     [
         library("SwarmModel", ["GoTemplate", "Basics"]),
         library("SwarmStore", model + [hashTrees]),
-        library("ClusterSession", store),
+        library("UncheckedWrites", model),
+        library("ClusterSession", store + ["UncheckedWrites"]),
         library("RaftCore", ["Basics"]),
         library("Scheduling", store + [heap]),
         library("Allocation", store),
@@ -171,6 +172,7 @@ let operations = layer(
             session + ["EmbeddedFiles", "Localization", "Scheduling", "YAMLText", hashTrees]
         ),
         library("StackDeployment", session + ["Compose", "Localization", "Operations"]),
+        library("Grammar", session + ["Compose", "Operations", argumentParser]),
         library("NodeCalls", store + ["Localization", "Operations"]),
         library(
             "NodeAccess",
@@ -207,15 +209,15 @@ let console = layer(
         library(
             "Console",
             session + [
-                "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls", "Operations",
-                "Reports", "Scheduling", "StackDeployment",
+                "Cells", "DockerCommands", "Grammar", "Lessons", "Localization", "NodeCalls",
+                "Operations", "Reports", "Scheduling", "StackDeployment",
             ]
         ),
         library(
             "ConsoleLoop",
             session + [
                 "Console", "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls",
-                "POSIX", "Reports", "StackDeployment",
+                "Operations", "POSIX", "Reports", "StackDeployment",
             ]
         ),
         library(
@@ -401,7 +403,7 @@ let package = Package(
 /// or request of a large cluster.
 let unoptimized: Set = [
     "CLI", "Classroom", "Compose", "ConfigFile", "ContainerShell", "DockerCommands", "Lessons",
-    "Machines", "NodeAccess", "StackDeployment",
+    "Grammar", "Machines", "NodeAccess", "StackDeployment",
     "Agreement", "CastCommand", "FuzzCommand", "JourneyKit", "ProgramKit", "ScreenReview",
 ]
 /// The targets that get Swift's optimizations, but not LLVM's.

@@ -1,3 +1,4 @@
+import Grammar
 import Synchronization
 import ArgumentParser
 import Glibc

@@ -40,13 +40,15 @@ struct Skep: AsyncParsableCommand {
                 name: "Deploy",
                 subcommands: [
                     PlanCommand.self, DeployCommand.self, ScaleCommand.self, WaitCommand.self,
-                    RolloutCommand.self, SetCommand.self, PullCommand.self, StackCommand.self,
+                    RollbackCommand.self, RestartCommand.self, RolloutCommand.self, SetCommand.self,
+                    LabelCommand.self, PullCommand.self, StackCommand.self,
                 ]
             ),
             CommandGroup(
                 name: "Inspect",
                 subcommands: [
-                    StatusCommand.self, WhyCommand.self, WhatIfCommand.self, EventsCommand.self,
+                    StatusCommand.self, NodesCommand.self, ServicesCommand.self, TasksCommand.self,
+                    WhyCommand.self, WhatIfCommand.self, EventsCommand.self,
                     LogsCommand.self,
                     TopCommand.self, WatchCommand.self, ExecCommand.self, ForwardCommand.self,
                     AccessCommand.self, NetworkCommand.self,

@@ -45,7 +45,7 @@ struct CommonFormTests {
             "rollout status --read-only --context=prod web"
         ),
         ("-H tcp://a:1", "attach -H tcp://a:1"),
-        ("-H tcp://a:1 maintenance n -- ssh -H x", "maintenance -H tcp://a:1 n -- ssh -H x"),
+        ("-H tcp://a:1 maintenance n -- ssh -H x", "maintenance -H tcp://a:1 n -- -- ssh -H x"),
         ("--state dir", "--state dir"),
     ])
     func `the engine can be named before the subcommand`(typed: String, parsed: String) {
@@ -54,9 +54,9 @@ struct CommonFormTests {
     }
 
     @Test(arguments: [
-        ("stauts", "status"), ("rollback web", "rollout undo"),
+        ("stauts", "status"), ("service rollback web", "rollback"),
         ("stack deploy -c a.yml shop", "deploy"),
-        ("rollout udno web", "rollout undo"), ("restart web", "rollout restart"),
+        ("rollout udno web", "rollout undo"), ("pause web", "rollout pause"),
         ("whatif x", "what-if"),
         ("-H tcp://a:1 service scale web=1", "scale"),
     ])
@@ -64,4 +64,12 @@ struct CommonFormTests {
         let error = TypedCommand(typed.split(separator: " ").map(String.init)).unknownCommand
         #expect(error?.message.hasSuffix("Did you mean `skep \(meant)`?") == true)
     }
+
+@Test func `every subcommand that uses a cluster runs at the prompt`() throws {
+for path in Self.writers + ReadOnlyTests.readers.keys {
+let words = path.split(separator: " ").map(String.init)
+#expect(Subcommands.contains(words), "\(path)")
+#expect(Subcommands.contains(words, in: Subcommands.changing) == Self.writers.contains(path), "\(path)")
+}
+}
 }

@@ -109,8 +109,8 @@ struct DrainRiskTests {
         }
         swarm.run(.seconds(10))
         let service = try #require(swarm.world.store.service(named: "web"))
-        let hold = ServiceChange(.pause, of: service, in: swarm.snapshot)
-        try swarm.perform(try #require(hold.command))
+        let hold = ServiceRequest(.pause, of: service.id).plan(in: swarm.snapshot)
+        try swarm.perform(try #require(hold.commands.first))
         swarm.run(.seconds(10))
         #expect(
             try swarm.risks(of: "node2") == [
@@ -122,8 +122,8 @@ struct DrainRiskTests {
             SafeDrain(try swarm.node("node2"), .init(), in: swarm.world.store)
         )
         let paused = try #require(swarm.world.store.service(service.id))
-        let resume = ServiceChange(.resume, of: paused, in: swarm.snapshot)
-        try swarm.perform(try #require(resume.command))
+        let resume = ServiceRequest(.resume, of: paused.id).plan(in: swarm.snapshot)
+        try swarm.perform(try #require(resume.commands.first))
         swarm.run(.seconds(1))
         try step(&drain, &swarm)
         #expect(drain.step(swarm.snapshot) == [])

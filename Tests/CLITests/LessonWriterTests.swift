@@ -1,3 +1,4 @@
+import UncheckedWrites
 import Agents
 @testable import CLI
 import ClusterSession

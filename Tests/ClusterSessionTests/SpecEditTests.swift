@@ -1,3 +1,4 @@
+import SwarmModel
 import ClusterSession
 import Testing
 

@@ -1,3 +1,4 @@
+import UncheckedWrites
 import ClusterSession
 import ProgramKit
 import SwarmModel

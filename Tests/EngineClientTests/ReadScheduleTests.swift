@@ -155,11 +155,11 @@ import Testing
         #expect(schedule.due(at: now + .seconds(20)).contains(.list(.tasks)))
     }
 
-    @Test func `limits polling to a small share of a slow engine's time`() {
+    @Test func `polls a slow engine less often, but pauses for at most five seconds`() {
         var schedule = settled()
         schedule.wasRead(.list(.services), at: start, took: .seconds(1), differs: false)
-        #expect(!schedule.due(at: start + .seconds(19)).contains(.list(.services)))
-        #expect(schedule.due(at: start + .seconds(20)).contains(.list(.services)))
+        #expect(!schedule.due(at: start + .seconds(5)).contains(.list(.services)))
+        #expect(schedule.due(at: start + .seconds(6)).contains(.list(.services)))
     }
 
     @Test func `backs off after failures, up to five seconds`() {

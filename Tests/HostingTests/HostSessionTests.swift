@@ -1,3 +1,4 @@
+import UncheckedWrites
 import Basics
 import ClusterSession
 import Hosting

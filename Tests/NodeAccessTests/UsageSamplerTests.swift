@@ -1,3 +1,4 @@
+import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession

@@ -30,19 +30,23 @@ struct AdmissionTests {
     /// Decides on a spec without markers, as a stack file has it.
     private func decide(accepting risk: RiskKind? = nil, _ change: (inout ServiceSpec) -> Void)
         throws
-        -> Admission.Decision
+        -> ChangePlan
     {
         let service = try cluster.service("db")
         var spec = service.userSpec
         change(&spec)
         let accepted = risk.map { [RiskAcceptance($0)] } ?? []
-        return Admission(cluster.snapshot, accepting: accepted).decide(service.updating(to: spec))
+        return ChangePlan(
+            [service.updating(to: spec)],
+            by: Requester(accepting: accepted),
+            in: cluster.snapshot
+        )
     }
 
     private func refusal(ofChanging node: Node, _ change: (inout NodeSpec) -> Void) throws
         -> Refusal?
     {
-        Admission(cluster.snapshot).decide(try cluster.node(node.displayName).updating(change))
+        ChangePlan([try cluster.node(node.displayName).updating(change)], in: cluster.snapshot)
             .refusal
     }
 
@@ -114,11 +118,11 @@ struct AdmissionTests {
         cluster.run(.seconds(61))
         #expect(claims == ["volume-move/db interrupted"])
         #expect(try decide { _ in }.refusal?.message.contains("operations resume") == true)
-        #expect(Admission(cluster.snapshot).decide(.removeService(move.service)).refusal != nil)
+        #expect(ChangePlan([.removeService(move.service)], in: cluster.snapshot).refusal != nil)
         for node in [home, other] {
             #expect(try refusal(ofChanging: node) { $0.availability = .drain } != nil)
             #expect(try refusal(ofChanging: node) { $0.labels["rack"] = "1" } == nil)
-            #expect(Admission(cluster.snapshot).refusal(ofPruning: node.id) != nil)
+            #expect(ChangePlan(using: [.disk(node.id)], in: cluster.snapshot).refusal != nil)
         }
     }
 
@@ -154,12 +158,7 @@ struct AdmissionTests {
 
     @Test mutating func `a new release during maintenance keeps the pin`() throws {
         try startMaintenance(of: home)
-        guard case .keep(let command, _) = try decide({ $0.task.container.image = "plain:2.0" })
-        else {
-            Issue.record("the pin was not kept")
-            return
-        }
-        try cluster.skep(command)
+        try cluster.skep(try decide { $0.task.container.image = "plain:2.0" }.admitted()[0].command)
         cluster.run(.seconds(30))
         #expect(cluster.running("db").isEmpty)
         try cluster.set(.active, of: home.displayName)

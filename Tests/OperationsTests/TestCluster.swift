@@ -165,7 +165,9 @@ struct TestCluster {
     }
 
     mutating func step<Work>(_ runner: inout OperationRunner<Work>) {
-        for command in runner.step(snapshot) { runner.receive(recorded(command), now: now) }
+        for command in runner.step(snapshot).map(\.command) {
+            runner.receive(recorded(command), now: now)
+        }
     }
 
     /// Does what a console does for the rollout of `web`.
@@ -203,4 +205,8 @@ extension OperationOwner {
     static func named(_ author: String) -> OperationOwner {
         OperationOwner(author: author, startedAt: WallTime(nanoseconds: 0))
     }
+}
+
+extension ChangePlan {
+    var refusal: Refusal? { refusals.first }
 }

@@ -113,7 +113,7 @@ struct VolumeMoveTests {
         try killAtStart(&move)
         let onSource = "node.id == \(source.id)"
         let update = try cluster.update("db") { $0.task.placement.constraints = [onSource] }
-        let refusal = Admission(cluster.snapshot, for: .deployment).decide(update).refusal
+        let refusal = ChangePlan([update], by: Requester(.deployment), in: cluster.snapshot).refusal
         #expect(refusal?.message.contains("has a stale copy of volume data") == true)
     }
 

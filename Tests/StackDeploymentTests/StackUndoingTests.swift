@@ -1,3 +1,4 @@
+import UncheckedWrites
 import Operations
 import ClusterSession
 import Compose

@@ -1,3 +1,4 @@
+import UncheckedWrites
 import Basics
 import ClusterSession
 import Compose
@@ -127,7 +128,7 @@ actor StubSession: ClusterSession {
         let word = String("\(command)".prefix { $0 != "(" })
         if silent.contains(word) {
             for await _ in AsyncStream<Never>.makeStream().stream {}
-            throw .calledOff
+            throw .canceled
         }
         if let error = rejections[word] { throw error }
         if let rejection = single, rejection.command == word {

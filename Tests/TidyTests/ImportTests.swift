@@ -57,7 +57,7 @@ import Testing
     @Test(arguments: TidyTests.pure + ["Compose", "DockerCommands", "StackDeployment", "Replicas"])
     func `targets without I/O import no module that has it`(target: String) throws {
         let allowed = Self.pureLibraries.union(TidyTests.pure).union([
-            "Compose", "DockerCommands", "EmbeddedFiles", "MirrorKit", "Replicas",
+            "Compose", "DockerCommands", "EmbeddedFiles", "Grammar", "MirrorKit", "Replicas",
             "StackDeployment", "YAMLText",
         ])
         // An asciicast needs the styles of a theme.

@@ -8,7 +8,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep backup -o FILE`: saves a swarm's objects and settings.
-struct BackupCommand: AsyncParsableCommand {
+struct BackupCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "backup",
         abstract: "Save the swarm's services, networks, configs and settings.",
@@ -41,8 +41,8 @@ struct BackupCommand: AsyncParsableCommand {
 
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = ProgressLine(isQuiet: quiet)
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(isQuiet: quiet, in: console)
         let output = StackFiles.expanded(output)
         if keepsExisting, FileManager.default.fileExists(atPath: output) {
             throw Failure("\(output) exists. Choose another name.")

@@ -1,3 +1,4 @@
+import Grammar
 import Reports
 import ArgumentParser
 import Basics
@@ -7,7 +8,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep restore FILE`: adds the objects of a backup to a swarm.
-struct RestoreCommand: AsyncParsableCommand {
+struct RestoreCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "restore",
         abstract: "Create the objects of a backup that the swarm lacks.",
@@ -57,6 +58,8 @@ struct RestoreCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
+    var asksFirst: Bool { true }
+
     func validate() throws {
         guard nodes == nil || rehearse else { throw ValidationError("--nodes requires --rehearse") }
         guard (1...1_000).contains(nodes ?? 1) else {
@@ -67,8 +70,9 @@ struct RestoreCommand: AsyncParsableCommand {
         }
     }
 
-    func run() async throws {
-        let (progress, backup) = (output.progress, try BackupFile.read(StackFiles.expanded(file)))
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
+        let backup = try BackupFile.read(StackFiles.expanded(file))
         for damage in backup.damage { progress.warn("skep: the backup is damaged: \(damage)") }
         var options = RestorePlan.Options()
         options.runsJobs = runJobs
@@ -79,10 +83,11 @@ struct RestoreCommand: AsyncParsableCommand {
             return try (rehearsal.problems.isEmpty ? CommandEnd.done : .failed).finish()
         }
         try await ScriptRun(
-            changing: target,
-            progress,
+            target: target,
+            progress: progress,
             timeout: waiting.timeout,
-            isDryRun: isDryRun
+            onlyReads: isDryRun,
+            reportsOutcome: true
         ).run {
             [options] session in
             var options = options
@@ -104,7 +109,7 @@ struct RestoreCommand: AsyncParsableCommand {
             if isDryRun, backup.hasLostServices { return .failed }
             if isDryRun { return plan.hasChanges ? .changes : .done }
             try await session.writeGate.check()
-            if plan.hasChanges { try await HostingConsole.current?.confirm("Restore \(file)?") }
+            if plan.hasChanges { try await progress.confirm("Restore \(file)?") }
             var restore = OperationRunner(SwarmRestore(backup, options), accepted: options.accepted)
             try await OperationLoop(session: session, progress: progress).run(&restore)
             for name in restore.pinned {

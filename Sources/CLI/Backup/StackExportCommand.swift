@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import ClusterSession
 import Compose
@@ -6,7 +7,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep stack export STACK`: writes a running stack as a Compose file.
-struct StackExportCommand: AsyncParsableCommand {
+struct StackExportCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "export",
         abstract: "Write a running stack as a Compose file.",
@@ -32,8 +33,8 @@ struct StackExportCommand: AsyncParsableCommand {
 
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = ProgressLine()
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
             try snapshot.requireAccess(to: ["network", "config"])

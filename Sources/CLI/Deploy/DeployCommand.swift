@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -7,7 +8,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep deploy -c FILE STACK`: deploys a stack, and optionally waits for it to converge.
-struct DeployCommand: AsyncParsableCommand {
+struct DeployCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "deploy",
         abstract: "Deploy or update a stack.",
@@ -28,7 +29,7 @@ struct DeployCommand: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var stack: StackDeployOptions
+    @OptionGroup var arguments: DeployArguments
 
     @Option(
         help: ArgumentHelp(
@@ -62,39 +63,36 @@ struct DeployCommand: AsyncParsableCommand {
     )
     var wait = false
 
-    @Flag(help: "Return all services to the last good release if any service fails.")
-    var atomic = false
-
-    @Flag(help: "Take over from a deployment of this stack that is still running.")
-    var force = false
-
     @Flag(
         name: .customLong("dry-run"),
         help: "Print the plan, as `skep plan` does. Exits with 2 if there are changes."
     )
     var isDryRun = false
 
-    @OptionGroup var gates: GateOptions
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    private var stack: StackDeployOptions { arguments.stack }
+
+    func validate() throws { try arguments.gates.checkURLs() }
+
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         var request = try stack.request(progress)
         request.expected = checkIndex.map { PlanIndex($0) }
-        (request.rollout.gates, request.rollout.isAtomic, request.rollout.isForced) = (
-            gates.gates, atomic, force
-        )
+        request.rollout = arguments.rollout
+        request.rollout.owner = .current()
         request.rollout.hasProbe = probe.maxErrors != nil
         let ready = request
         if isDryRun {
             let run = ScriptRun(
-                changing: target,
-                progress,
+                target: target,
+                progress: progress,
                 timeout: waiting.timeout,
-                isDryRun: true
+                onlyReads: true,
+                reportsOutcome: true
             )
             return try await PlanCommand.show(ready, hasForecast: true, output, run)
         }

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -6,33 +7,6 @@ import NodeAccess
 import Operations
 import Reports
 import SwarmModel
-
-/// The `--gate` option.
-struct GateOptions: ParsableArguments {
-    @Option(
-        name: .customLong("gate"),
-        parsing: .singleValue,
-        help: ArgumentHelp(
-            "Check that each canary step must pass after its bake time. Can be repeated.",
-            discussion: """
-                A shell command must exit with 0, and an http:// or https:// URL must return 2xx \
-                from the new tasks. A command gets their address in SKEP_CANARY_URL. \
-                With `manual`, the step also waits for `skep rollout promote`.
-                """,
-            valueName: "gate"
-        )
-    )
-    var gates: [String] = []
-
-    func validate() throws {
-        for gate in gates where GateRunner.isURL(gate) {
-            do { _ = try HTTPEndpoint(gate, for: "gate") } catch {
-                throw ValidationError(error.description)
-            }
-        }
-        if gates.contains("") { throw ValidationError("--gate needs a command, a URL or manual") }
-    }
-}
 
 /// Runs the gates of a canary step.
 struct GateRunner {
@@ -159,5 +133,15 @@ extension Service {
             $0.key.hasPrefix("traefik.http.") && $0.key.hasSuffix(".loadbalancer.server.port")
         }
         return labels.min { $0.key < $1.key }.flatMap { UInt16($0.value) }.map(Int.init)
+    }
+}
+
+extension GateOptions {
+    func checkURLs() throws {
+        for gate in gates where GateRunner.isURL(gate) {
+            do { _ = try HTTPEndpoint(gate, for: "gate") } catch {
+                throw ValidationError(error.description)
+            }
+        }
     }
 }

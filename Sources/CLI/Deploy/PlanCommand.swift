@@ -1,3 +1,4 @@
+import Grammar
 import Compose
 import ArgumentParser
 import Basics
@@ -8,7 +9,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep plan -c FILE STACK`: shows the changes of a deployment without applying them.
-struct PlanCommand: AsyncParsableCommand {
+struct PlanCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan",
         abstract: "Preview the changes of a deployment.",
@@ -33,8 +34,8 @@ struct PlanCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         let run = ScriptRun(target: target, progress: progress, onlyReads: true)
         try await Self.show(try stack.request(progress), hasForecast: !leavesForecast, output, run)
     }

@@ -77,17 +77,6 @@ struct ProbeOptions: ParsableArguments {
     }
 }
 
-extension ScriptRun {
-    func run(
-        probing probe: ProbeOptions,
-        _ work: @escaping @Sendable (any ClusterSession) async throws -> CommandEnd
-    ) async throws {
-        try await run { [progress] session in
-            try await probe.run(in: session, progress) { _ in try await work(session) }
-        }
-    }
-}
-
 /// A running probe.
 struct ProbeRun: Sendable {
     /// How long the probe continues after the last old task has stopped.

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -7,7 +8,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep pull IMAGE`: pulls an image on the nodes ahead of an update.
-struct PullCommand: AsyncParsableCommand {
+struct PullCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "pull",
         abstract: "Pull an image on the nodes before an update.",
@@ -48,24 +49,14 @@ struct PullCommand: AsyncParsableCommand {
     )
     var parallel: Int?
 
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var timeout: TimeoutOption
-
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
 
     func validate() throws {
         guard parallel ?? 1 > 0 else { throw ValidationError("--parallel must be at least 1") }
     }
 
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(
-            changing: target,
-            progress,
-            timeout: timeout.limit,
-            isDryRun: dryRun.isSet
-        ).run { session in
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(in: console) { session, progress in
             let store = await session.snapshot().store
             let desired = try service.map { try ServiceSelection.one($0, in: store) }
             let order = try PullOrder(
@@ -77,13 +68,13 @@ struct PullCommand: AsyncParsableCommand {
             guard !order.nodes.isEmpty else {
                 throw Failure("no available node can run a task that uses \(order.image)")
             }
-            if dryRun.isSet {
+            if change.isDryRun {
                 let names = order.nodes.compactMap { store.node($0)?.displayName }
                 progress.note("would pull \(order.image) on \(names.joined(separator: ", "))")
                 return .done
             }
             let run = try await PullWork(session: session, progress: progress).pull(order)
-            try output.print(Self.response(run, in: store), after: progress)
+            try change.output.print(Self.response(run, in: store), after: progress)
             return run.isComplete ? .done : .failed
         }
     }

@@ -1,3 +1,4 @@
+import Grammar
 import Basics
 import ClusterSession
 import Localization
@@ -33,15 +34,14 @@ struct RollbackWork: Sendable {
             progress.note(note.english)
         }
         try await session.checkBuilds(of: releases, accepting: request.accepted, progress)
-        // Do not delay a rollback with a forecast unless it can separate a task from its volume.
-        guard withAllWarnings || releases.contains(where: \.hasVolumes) else { return plan }
+        for warning in plan.warnings { progress.warn(warning.english) }
+        guard withAllWarnings else { return plan }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
             try await session.rehearse(
                 OperationDryRun(accepted: request.accepted) { _ in StackRollback(plan.scope) }
             )
         }
-        for warning in expected?.warnings ?? []
-        where withAllWarnings || [.data, .unknown].contains(warning.kind) {
+        for warning in expected?.warnings ?? [] {
             progress.warn(warning.message)
         }
         return plan
@@ -89,13 +89,7 @@ struct RollbackWork: Sendable {
         let rollback = try await loop.run(StackRollback(plan.scope), accepting: request.accepted)
         if let failure = rollback.failure { throw Failure(failure) }
         let after = await session.snapshot()
-        // The stack no longer has the state that an unfinished deployment could be undone from.
-        if let record = DeploymentRecord(of: stack, in: after.store),
-            !record.isActive(at: after.now)
-                || request.accepted.accepts(.operation, service: stack, node: stack)
-        {
-            _ = try? await session.perform(record.removal)
-        }
+        await request.removeUnfinishedRecord(in: session)
         let watches = after.store.services(of: .stack(stack)).map { service in
             ServiceWatch(
                 service,
@@ -132,6 +126,20 @@ struct RollbackWork: Sendable {
             }
             return Failure("\(text). Run the commands above for the services that you mean.")
         }
+    }
+}
+
+extension ChangeWork {
+    func rollBack(stack: String, to target: StackRollbackRequest.Target) async throws -> CommandEnd
+    {
+        let work = RollbackWork(
+            request: StackRollbackRequest(stack, to: target, accepting: accepted),
+            wait: wait
+        )
+        let plan = try await work.preview(withAllWarnings: isDryRun || progress.needsConfirmation)
+        if isDryRun { return .done }
+        try await progress.confirm("Roll back stack \(stack)?")
+        return try await work.run(plan, waits: waits, output)
     }
 }
 

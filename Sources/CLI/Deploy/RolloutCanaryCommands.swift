@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -9,7 +10,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep rollout promote NAME`: advances a canary.
-struct RolloutPromoteCommand: AsyncParsableCommand {
+struct RolloutPromoteCommand: RequestCommand {
     static let configuration = CommandConfiguration(
         commandName: "promote",
         abstract: "Advance a canary to its next step.",
@@ -32,30 +33,30 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
     @Flag(help: "Skip all remaining steps, bake times and gates.")
     var full = false
 
-    @OptionGroup var dryRun: DryRunOption
     @OptionGroup var probe: ProbeOptions
-    @OptionGroup var waiting: WaitOptions
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var options: UpdateOptions
 
-    func run() async throws {
-        let progress = output.progress
-        try await waiting.run(on: target, progress, probe) { session, wait in
-            if let silence = wait.probe?.silence {
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console, probing: probe) { work, snapshot in
+            if let silence = work.wait.probe?.silence {
                 throw Failure("cannot promote \(name), because \(silence)")
             }
-            let work = ServiceWork(session: session, progress: progress)
-            if dryRun.isSet {
-                return try await work.previewCanaries(of: name, .promote(isFull: full))
+            let subject = try ServiceSelection.subject(name, in: snapshot.store)
+            return try await work.run(
+                "Promote",
+                [CanaryRequest(.promote(isFull: full), of: subject)]
+            ) { watch, _ in
+                let store = await work.session.snapshot().store
+                for service in watch.services.compactMap({ snapshot.store.service($0.id) })
+                where Self.hasLostRelease(service, in: store) {
+                    throw Failure(
+                        "\(service.name): another client has aborted or replaced the canary"
+                    )
+                }
+                var watch = watch
+                watch.stopsAtCanaryStep = !full
+                return try await work.output.finish(watch, waits: true, work.wait)
             }
-            let services = try await work.changeCanaries(of: name, .promote(isFull: full))
-            var watch = try await work.watch(services)
-            let store = await session.snapshot().store
-            for service in services where Self.hasLostRelease(service, in: store) {
-                throw Failure("\(service.name): another client has aborted or replaced the canary")
-            }
-            watch.stopsAtCanaryStep = !full
-            return try await output.finish(watch, waits: true, wait)
         }
     }
 
@@ -66,7 +67,7 @@ struct RolloutPromoteCommand: AsyncParsableCommand {
 }
 
 /// `skep rollout abort NAME`: rolls back a canary or an unfinished deployment.
-struct RolloutAbortCommand: AsyncParsableCommand {
+struct RolloutAbortCommand: RequestCommand {
     static let configuration = CommandConfiguration(
         commandName: "abort",
         abstract: "Roll back a canary or an unfinished deployment.",
@@ -86,141 +87,27 @@ struct RolloutAbortCommand: AsyncParsableCommand {
     )
     var name: String
 
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var risks: AcceptOption
     @OptionGroup var probe: ProbeOptions
-    @OptionGroup var waiting: WaitOptions
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var options: UpdateOptions
 
-    func run() async throws {
-        let progress = output.progress
-        try await waiting.run(on: target, progress, probe) { session, wait in
-            let snapshot = await session.snapshot()
-            let deployment = UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)
-            if let deployment, !deployment.hasLaterCanary {
-                let request = StackRollbackRequest(
-                    name,
-                    to: .beforeUnfinished,
-                    accepting: risks.accept
-                )
-                let work = RollbackWork(request: request, wait: wait)
-                let plan = try await work.preview(withAllWarnings: dryRun.isSet)
-                return dryRun.isSet ? .done : try await work.run(plan, waits: true, output)
-            }
-            if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
-            let specs = CanaryChange(
-                .abort,
-                of: ServiceWork.subject(name, in: snapshot.store),
-                in: snapshot
-            )
-            .commands.compactMap { $0.resultingSpec(in: snapshot.store) }
-            try await session.checkBuilds(of: specs, accepting: risks.accept, progress)
-            let work = ServiceWork(session: session, progress: progress, accepted: risks.accept)
-            if dryRun.isSet { return try await work.previewCanaries(of: name, .abort) }
-            return try await output.finish(
-                try await work.watch(try await work.changeCanaries(of: name, .abort)),
-                waits: true,
-                wait
-            )
-        }
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console, probing: probe) { try await $0.abort(name, in: $1) }
     }
 }
 
-extension ServiceWork {
-    fileprivate static func subject(_ name: String, in store: Store) -> ObjectReference {
-        (try? ServiceSelection.one(name, in: store)).map { .service($0.id) } ?? .stack(name)
-    }
-
-    fileprivate func previewCanaries(of name: String, _ kind: CanaryChange.Kind) async throws
-        -> CommandEnd
-    {
-        let snapshot = await session.snapshot()
-        _ = try ServiceSelection.services([name], in: snapshot.store)
-        let change = CanaryChange(kind, of: Self.subject(name, in: snapshot.store), in: snapshot)
-        if let rejection = change.rejection { throw Failure("\(name): \(rejection)") }
-        for line in change.warnings + change.lines { progress.note(line.english) }
-        let admission = Admission(snapshot, accepting: accepted)
-        return await preview(commands: try change.commands.map { try admission.admit($0).command })
-    }
-
-    /// Promotes or aborts the canaries of a service or stack.
-    ///
-    /// - Returns: the services of those canaries.
-    fileprivate func changeCanaries(of name: String, _ kind: CanaryChange.Kind) async throws
-        -> [Service]
-    {
-        var snapshot = await session.snapshot()
-        let selected = try ServiceSelection.services([name], in: snapshot.store)
-        let subject = Self.subject(name, in: snapshot.store)
-        let canaries = Canary.all(of: selected, in: snapshot.store, now: snapshot.now)
-        var pending = canaries.flatMap(\.members).map(\.service)
-        if pending.isEmpty {
-            let commands = CanaryChange(kind, of: subject, in: snapshot).commands
-            pending = commands.compactMap { $0.service.flatMap { snapshot.store.service($0) } }
+extension ChangeWork {
+    func abort(_ name: String, in snapshot: ClusterSnapshot) async throws -> CommandEnd {
+        var work = self
+        work.waits = true
+        if UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)?.hasLaterCanary
+            == false
+        {
+            return try await work.rollBack(stack: name, to: .beforeUnfinished)
         }
-        let services = pending
-        for attempt in 1...Self.attempts {
-            let change = CanaryChange(kind, of: subject, in: snapshot)
-            if let rejection = change.rejection {
-                if attempt == 1 { throw Failure("\(name): \(rejection)") }
-                // Another skep has made the same change.
-                if Canary.all(
-                    of: pending.compactMap { snapshot.store.service($0.id) },
-                    in: snapshot.store,
-                    now: snapshot.now
-                ).isEmpty {
-                    return services
-                }
-            }
-            if attempt == 1 {
-                for line in change.warnings + change.lines + change.details
-                    + change.unpinnedWarnings
-                {
-                    progress.note(line.english)
-                }
-            }
-            let admission = Admission(snapshot, accepting: accepted)
-            let commands = try change.commands.map { try admission.admit($0).command }
-            pending = try await conflicts(sending: commands, for: kind).compactMap {
-                snapshot.store.service($0)
-            }
-            // The wait completes a promotion that any of the services has accepted.
-            if case .promote = kind, pending.count < commands.compactMap(\.service).count {
-                return services
-            }
-            if pending.isEmpty, change.rejection == nil { return services }
-            snapshot = try await session.snapshot(showing: services.map(\.id))
-            if case .promote = kind,
-                pending.contains(where: { snapshot.store.service($0.id)?.spec != $0.spec })
-            {
-                break
-            }
-        }
-        throw Failure(
-            "\(name): another client is changing the canary. Check skep rollout status \(name), and try again."
+        if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
+        return try await work.run(
+            "Abort",
+            [CanaryRequest(.abort, of: ServiceSelection.subject(name, in: snapshot.store))]
         )
-    }
-
-    /// Sends the commands, and returns the services whose version had changed.
-    private func conflicts(sending commands: [ClusterCommand], for kind: CanaryChange.Kind)
-        async throws
-        -> [ServiceID]
-    {
-        var conflicts: [ServiceID] = []
-        for command in commands {
-            do throws(EngineError) {
-                _ = try await session.performRecorded(command)
-                if case .abort = kind { noteSent(command) }
-            } catch {
-                // Another skep has removed the service.
-                if case .removeService = command, error.status == 404 { continue }
-                guard error == .outOfSequence, let service = command.service else {
-                    throw Failure(error.message)
-                }
-                conflicts.append(service)
-            }
-        }
-        return conflicts
     }
 }

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -34,7 +35,7 @@ struct RolloutCommand: AsyncParsableCommand {
 /// `skep rollout status NAME…`: prints the progress of updates.
 ///
 /// Unlike `skep wait`, it does not wait.
-struct RolloutStatusCommand: AsyncParsableCommand {
+struct RolloutStatusCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
         abstract: "Show the status of the latest update.",
@@ -48,21 +49,17 @@ struct RolloutStatusCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"),
-        completion: .servicesAndStacks
-    )
-    var names: [String]
+    @OptionGroup var selection: ServiceNames
 
     @OptionGroup var eligibility: EligibilityOption
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
-            let services = try ServiceSelection.services(names, in: snapshot.store)
+            let services = try selection.services(in: snapshot.store)
             var watch = RolloutWatch(
                 services.map { ServiceWatch($0, after: .lastUpdate, now: snapshot.now) }
             )
@@ -78,7 +75,7 @@ struct RolloutStatusCommand: AsyncParsableCommand {
 }
 
 /// `skep rollout pause NAME…`: pauses updates that are in progress.
-struct RolloutPauseCommand: AsyncParsableCommand {
+struct RolloutPauseCommand: RequestCommand {
     static let configuration = CommandConfiguration(
         commandName: "pause",
         abstract: "Pause updates that are in progress.",
@@ -92,33 +89,30 @@ struct RolloutPauseCommand: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var options: RolloutChangeOptions
-    @OptionGroup var timeout: TimeoutOption
+    @OptionGroup var selection: ServiceNames
+    @OptionGroup var risks: AcceptOption
+    @OptionGroup var options: ChangeOptions
 
-    func run() async throws {
-        let (progress, isDryRun) = (options.output.progress, options.dryRun.isSet)
-        try await ScriptRun(
-            changing: options.target,
-            progress,
-            timeout: timeout.limit,
-            isDryRun: isDryRun
-        ).run { session in
-            let work = ServiceWork(session: session, progress: progress)
-            let services = try await options.services(in: session, where: UpdatePause.canPause)
-            let changes = services.map { ($0, ServiceChange.Kind.pause) }
-            if isDryRun { return try await work.preview(changes) }
-            try await work.confirm(changes, "Pause the update of")
-            for service in services {
-                try await work.change(service, .pause)
-                progress.note("\(service.name) is paused")
-            }
-            return .done
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console) { session, progress in
+            let services = try selection.services(
+                in: await session.snapshot().store,
+                where: UpdatePause.canPause
+            )
+            let requests = services.map { ServiceRequest(.pause, of: $0.id, by: .current()) }
+            let work = ChangeWork(
+                wait: RolloutWait(session: session, progress: progress),
+                output: options.output,
+                accepted: risks.accept,
+                isDryRun: options.isDryRun
+            )
+            return try await work.run("Pause the update of", requests) { _, _ in .done }
         }
     }
 }
 
 /// `skep rollout resume NAME…`: resumes updates that an operator or a failure has paused.
-struct RolloutResumeCommand: AsyncParsableCommand {
+struct RolloutResumeCommand: RequestCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume",
         abstract: "Resume paused updates.",
@@ -133,35 +127,33 @@ struct RolloutResumeCommand: AsyncParsableCommand {
             """
     )
 
-    @Flag(help: "Wait until the updates have finished.")
-    var wait = false
+    @OptionGroup var selection: ServiceNames
+    @OptionGroup var options: UpdateOptions
 
-    @OptionGroup var options: RolloutChangeOptions
-    @OptionGroup var waiting: WaitOptions
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console) { work, snapshot in
+            try await work.resume(
+                selection.services(in: snapshot.store, where: UpdatePause.isPaused),
+                in: snapshot
+            )
+        }
+    }
+}
 
-    func run() async throws {
-        let progress = options.output.progress
-        try await waiting.run(on: options.target, progress) { session in
-            let work = ServiceWork(session: session, progress: progress)
-            let services = try await options.services(in: session, where: UpdatePause.isPaused)
-            let changes = services.map { ($0, ServiceChange.Kind.resume) }
-            if options.dryRun.isSet { return try await work.preview(changes) }
-            try await work.confirm(changes, "Resume the update of")
-            let before = await session.snapshot()
-            for service in services { try await work.change(service, .resume) }
-            var watch = try await work.watch(services)
+extension ChangeWork {
+    func resume(_ services: [Service], in before: ClusterSnapshot) async throws -> CommandEnd {
+        try await run("Resume the update of", services.map { ServiceRequest(.resume, of: $0.id) }) {
+            watch,
+            _ in
+            var watch = watch
             let store = await session.snapshot().store
             let rolledBack = services.filter {
                 store.service($0.id)?.userSpec.isSameRelease(as: $0.userSpec) == false
             }
             for service in rolledBack { watch.noteRollback(of: service, in: before) }
-            for service in services where !rolledBack.contains(service) {
-                progress.note("\(service.name) is resumed")
-            }
-            let wait = waiting.wait(in: session, progress)
             var end = CommandEnd.done
-            if await wait.needsSupervision(watch) || self.wait {
-                end = try options.output.finish(try await wait.wait(for: watch), after: progress)
+            if await wait.needsSupervision(watch) || waits {
+                end = try await output.finish(watch, waits: true, wait)
             } else {
                 for service in rolledBack {
                     progress.warn("\(service.name): the update failed and is being rolled back")
@@ -169,29 +161,5 @@ struct RolloutResumeCommand: AsyncParsableCommand {
             }
             return rolledBack.isEmpty ? end : .failed
         }
-    }
-}
-
-/// The options of commands that change an update in progress.
-struct RolloutChangeOptions: ParsableArguments {
-    @Argument(
-        help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"),
-        completion: .servicesAndStacks
-    )
-    var names: [String]
-
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
-
-    /// The services that the command applies to.
-    ///
-    /// If it applies to none, the first service is returned so that the command reports its error.
-    func services(
-        in session: any ClusterSession,
-        where applies: (Service) -> Bool
-    ) async throws -> [Service] {
-        let all = try ServiceSelection.services(names, in: await session.snapshot().store)
-        return all.contains(where: applies) ? all.filter(applies) : Array(all.prefix(1))
     }
 }

@@ -1,3 +1,4 @@
+import Grammar
 import Localization
 import ArgumentParser
 import Basics
@@ -9,7 +10,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep rollout history NAME`: lists the releases of a service or the deployments of a stack.
-struct RolloutHistoryCommand: AsyncParsableCommand {
+struct RolloutHistoryCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
         abstract: "List the releases of a service or stack.",
@@ -36,8 +37,8 @@ struct RolloutHistoryCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let store = snapshot.store

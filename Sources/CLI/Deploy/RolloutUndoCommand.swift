@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -9,7 +10,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep rollout undo NAME`: returns a service or a stack to its previous good release.
-struct RolloutUndoCommand: AsyncParsableCommand {
+struct RolloutUndoCommand: RequestCommand {
     static let configuration = CommandConfiguration(
         commandName: "undo",
         abstract: "Roll back to the previous good release.",
@@ -45,39 +46,24 @@ struct RolloutUndoCommand: AsyncParsableCommand {
     )
     var to: Int?
 
-    @Flag(help: "Do not exit until the rollback finishes.")
-    var wait = false
-
     /// The console passes this, because a service can have the name of the selected stack.
     @Flag(name: .customLong("stack"), help: .private)
     var isStack = false
 
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var risks: AcceptOption
-    @OptionGroup var waiting: WaitOptions
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var options: UpdateOptions
 
-    func run() async throws {
-        let progress = output.progress
-        try await waiting.run(on: target, progress) { session in
-            let snapshot = await session.snapshot()
-            let wait = waiting.wait(in: session, progress)
-            if let service = try service(in: snapshot) {
-                if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
-                return try await undo(service, wait)
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console) { work, snapshot in
+            guard let service = try service(in: snapshot) else {
+                return try await work.rollBack(
+                    stack: name,
+                    to: to.map { .deployment($0) } ?? .previous
+                )
             }
-            let request = StackRollbackRequest(
-                name,
-                to: to.map { .deployment($0) } ?? .previous,
-                accepting: risks.accept
+            return try await work.run(
+                "Roll back service",
+                [ServiceRequest(.rollback(to: to), of: service.id)]
             )
-            let work = RollbackWork(request: request, wait: wait)
-            let console = HostingConsole.current
-            let plan = try await work.preview(withAllWarnings: dryRun.isSet || console != nil)
-            if dryRun.isSet { return .done }
-            try await console?.confirm("Roll back stack \(name)?")
-            return try await work.run(plan, waits: self.wait, output)
         }
     }
 
@@ -90,31 +76,5 @@ struct RolloutUndoCommand: AsyncParsableCommand {
         if let service = try? ServiceSelection.one(name, in: store) { return service }
         if hasHistory || store.services.contains(where: { $0.stack == name }) { return nil }
         throw Failure("no such service or stack: \(name)")
-    }
-
-    private func undo(_ service: Service, _ wait: RolloutWait) async throws -> CommandEnd {
-        let work = ServiceWork(
-            session: wait.session,
-            progress: wait.progress,
-            accepted: risks.accept
-        )
-        let snapshot = await wait.session.snapshot()
-        if let rollback = try? Rollback(of: service, to: to, in: snapshot.store, now: snapshot.now)
-        {
-            try await wait.session.checkBuilds(
-                of: [rollback.spec],
-                accepting: risks.accept,
-                wait.progress
-            )
-            if let warning = rollback.unpinnedWarning {
-                wait.progress.note("\(service.name): \(warning)")
-            }
-        }
-        if dryRun.isSet { return try await work.preview([(service, .rollback(to: to))]) }
-        try await HostingConsole.current?.confirm("Roll back service \(service.name)?")
-        try await work.change(service, .rollback(to: to))
-        let watch = try await work.watch([service])
-        let mustWait = await wait.needsSupervision(watch)
-        return try await output.finish(watch, waits: self.wait || mustWait, wait)
     }
 }

@@ -1,3 +1,5 @@
+import Reports
+import Grammar
 import Basics
 import ClusterSession
 import Operations
@@ -53,6 +55,13 @@ struct RolloutWait: Sendable {
         return result
     }
 
+    func wait(forUpdatesOf services: [Service]) async throws -> RolloutResult {
+        let now = await session.snapshot().now
+        return try await wait(
+            for: RolloutWatch(services.map { ServiceWatch($0, after: .lastUpdate, now: now) })
+        )
+    }
+
     /// Follows a rollout until it has an outcome, and runs the gates of its canaries.
     func follow<Rollout: RolloutFollowing>(_ runner: inout OperationRunner<Rollout>) async throws
         -> RolloutResult
@@ -81,6 +90,7 @@ struct RolloutWait: Sendable {
                     runner.operation.fail(excess)
                     isOverLimit = runner.failure != nil || !runner.watch.canaries.canaries.isEmpty
                 }
+                progress.console?.report(runner.services)
                 let events = runner.events.filter { !$0.isReason }.map(\.line)
                 progress.show("\(runner.status)  \(Self.clock(.now - start))", changes: events)
             }

@@ -1,3 +1,5 @@
+import Grammar
+import ArgumentParser
 import Basics
 import SwarmModel
 import SwarmStore
@@ -25,6 +27,11 @@ enum ServiceSelection {
         throw Failure("no such service or stack: \(word)")
     }
 
+    static func subject(_ word: String, in store: Store) throws(Failure) -> ObjectReference {
+        _ = try services(word, in: store)
+        return service(word, in: store).map { .service($0.id) } ?? .stack(word)
+    }
+
     /// Returns the single service that `word` refers to.
     ///
     /// - Throws: Docker's error message if there is no match.
@@ -41,5 +48,23 @@ enum ServiceSelection {
         if store.services.contains(where: { $0.stack == word }) { return nil }
         let matches = store.services.filter { !word.isEmpty && "\($0.id)".hasPrefix(word) }
         return matches.count == 1 ? matches[0] : nil
+    }
+}
+
+struct ServiceNames: ParsableArguments {
+    @Argument(
+        help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"),
+        completion: .servicesAndStacks
+    )
+    var names: [String]
+
+    /// The services that the command applies to.
+    ///
+    /// If it applies to none, the first service is returned so that the command reports its error.
+    func services(in store: Store, where applies: (Service) -> Bool = { _ in true }) throws
+        -> [Service]
+    {
+        let all = try ServiceSelection.services(names, in: store)
+        return all.contains(where: applies) ? all.filter(applies) : Array(all.prefix(1))
     }
 }

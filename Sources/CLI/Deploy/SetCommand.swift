@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -9,17 +10,18 @@ import SwarmStore
 struct SetCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "set",
-        abstract: "Change the image of services.",
+        abstract: "Change the image or the environment of services.",
         discussion: """
             Examples:
               skep set image web=nginx:1.27
+              skep set env web LOG_LEVEL=debug
             """,
-        subcommands: [SetImageCommand.self]
+        subcommands: [SetImageCommand.self, SetEnvCommand.self]
     )
 }
 
 /// `skep set image SERVICE=IMAGE…`: releases images without a stack file.
-struct SetImageCommand: AsyncParsableCommand {
+struct SetImageCommand: RequestCommand {
     static let configuration = CommandConfiguration(
         commandName: "image",
         abstract: "Change the image of one or more services.",
@@ -35,14 +37,7 @@ struct SetImageCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: ArgumentHelp("Service names and their new images.", valueName: "service=image"),
-        completion: .services
-    )
-    var assignments: [String]
-
-    @Flag(help: "Wait until all tasks are updated and running.")
-    var wait = false
+    @OptionGroup var arguments: SetImageArguments
 
     @Flag(help: "Send registry credentials to the nodes.")
     var withRegistryAuth = false
@@ -50,74 +45,40 @@ struct SetImageCommand: AsyncParsableCommand {
     @Flag(help: "Do not query the registry to resolve the image's digest.")
     var noResolveImage = false
 
-    @OptionGroup var canary: CanaryOptions
     @OptionGroup var gates: GateOptions
     @OptionGroup var probe: ProbeOptions
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var risks: AcceptOption
-    @OptionGroup var waiting: WaitOptions
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var options: UpdateOptions
 
-    func validate() throws { _ = try requests() }
+    func validate() throws { try gates.checkURLs() }
 
-    private func requests() throws -> [(name: String, image: String)] {
-        try assignments.map { word in
-            let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
-            guard parts.count == 2, ImageReference(parts[1]) != nil else {
-                throw ValidationError(
-                    "invalid argument \(word): expected SERVICE=IMAGE, such as web=nginx:1.27"
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console, probing: probe) { work, snapshot in
+            var work = work
+            work.options.sendsRegistryAuth = withRegistryAuth
+            work.wait.gates = gates.gates
+            return try await work.run("Update", requests(work, in: snapshot.store)) {
+                watch,
+                mustWait in
+                let result = try await work.wait.follow(
+                    watch.services,
+                    toEnd: mustWait || probe.url != nil
                 )
+                return try work.output.finish(result, after: work.progress)
             }
-            return (parts[0], parts[1])
         }
     }
 
-    func run() async throws {
-        let progress = output.progress
-        try await waiting.run(on: target, progress, probe) { session, wait in
-            let options = RequestOptions(sendsRegistryAuth: withRegistryAuth)
-            let work = ServiceWork(
-                session: session,
-                progress: progress,
-                accepted: risks.accept,
-                options: options
-            )
-            let changes = try await changes(in: session, options, progress)
-            try await work.checkWithVolumes(changes)
-            if dryRun.isSet { return try await work.preview(changes) }
-            for (service, kind) in changes {
-                let isNew = try await work.change(service, kind)
-                progress.note(
-                    isNew ? "updating \(service.name)" : "\(service.name) already has this image"
-                )
-            }
-            var wait = wait
-            wait.gates = gates.gates
-            let watch = try await work.watch(changes.map(\.0))
-            let result = try await wait.follow(watch.services, toEnd: self.wait || probe.url != nil)
-            return try output.finish(result, after: progress)
-        }
-    }
-
-    private func changes(
-        in session: any ClusterSession,
-        _ options: RequestOptions,
-        _ progress: ProgressLine
-    )
-        async throws -> [(Service, ServiceChange.Kind)]
-    {
-        let store = await session.snapshot().store
-        var rollout = canary.rollout
+    private func requests(_ work: ChangeWork, in store: Store) async throws -> [ServiceRequest] {
+        var rollout = arguments.canary.rollout
         rollout.gates = gates.gates
         rollout.hasProbe = probe.maxErrors != nil
         var releases: [(service: Service, image: String, plan: CanaryPlan?)] = []
-        for request in try requests() {
-            let service = try ServiceSelection.one(request.name, in: store)
+        for request in arguments.images {
+            let service = try ServiceSelection.one(request.service, in: store)
             guard !releases.contains(where: { $0.service.id == service.id }) else {
                 throw Failure("\(service.name) is listed more than once")
             }
-            let image = await resolved(request.image, for: service, in: session, options, progress)
+            let image = await resolved(request.value, for: service, work)
             let isNew = image != service.spec.task.container.image
             releases.append(
                 (service, image, isNew ? try rollout.canaryPlan(labels: service.spec.labels) : nil)
@@ -125,26 +86,26 @@ struct SetImageCommand: AsyncParsableCommand {
         }
         let canaries = releases.filter { $0.plan != nil }.map(\.service.name)
         if !gates.gates.isEmpty, canaries.isEmpty {
-            progress.warn("no canary is in progress, so the gates do not run")
+            work.progress.warn("no canary is in progress, so the gates do not run")
         }
-        return releases.map { ($0.service, .image($0.image, $0.plan, with: canaries)) }
+        return releases.map {
+            ServiceRequest(
+                .image($0.image, $0.plan, with: canaries),
+                of: $0.service.id,
+                by: .current()
+            )
+        }
     }
 
     /// Adds the digest first, so that a tag that has not moved is no new release.
-    private func resolved(
-        _ image: String,
-        for service: Service,
-        in session: any ClusterSession,
-        _ options: RequestOptions,
-        _ progress: ProgressLine
-    )
-        async -> String
+    private func resolved(_ image: String, for service: Service, _ work: ChangeWork) async -> String
     {
         if noResolveImage { return image }
         do {
-            return try await session.resolveImage(image, options: options)?.reference ?? image
+            return try await work.session.resolveImage(image, options: work.options)?.reference
+                ?? image
         } catch {
-            progress.warn("\(service.name): \(error.message)")
+            work.progress.warn("\(service.name): \(error.message)")
             // A node that pulled an image by digest has no tag for it.
             let running = service.spec.task.container.image
             return running.hasPrefix((ImageReference(image)?.familiar ?? image) + "@")

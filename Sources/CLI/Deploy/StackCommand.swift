@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import Compose
@@ -19,25 +20,27 @@ struct StackCommand: AsyncParsableCommand {
         subcommands: [StackSpecsCommand.self, StackConfigCommand.self, StackExportCommand.self]
     )
 
-    static func complain(_ text: String) { StandardOutput.writeError(TerminalText(text + "\n")) }
-
-    /// Runs `work`.
+    /// Prints the result of `work`.
     ///
     /// If it throws, prints the error to stderr and exits with 1.
-    fileprivate static func complaining(_ work: () throws -> Void) throws {
+    fileprivate static func complaining(
+        in console: HostingConsole?,
+        _ work: (ProgressLine) throws -> String
+    ) throws {
+        let progress = ProgressLine(in: console)
         do {
-            try work()
+            try progress.write(TerminalText(work(progress)))
         } catch {
-            complain(errorText(error))
+            for line in errorText(error).split(separator: "\n", omittingEmptySubsequences: false) {
+                progress.warn(String(line))
+            }
             throw ExitCode.failure
         }
     }
 }
 
-extension StackRules: ExpressibleByArgument {}
-
 /// `skep stack config -c FILE…`: merges Compose files into one.
-struct StackConfigCommand: AsyncParsableCommand {
+struct StackConfigCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "config",
         abstract: "Merge Compose files and print the result.",
@@ -54,29 +57,15 @@ struct StackConfigCommand: AsyncParsableCommand {
 
     @OptionGroup var input: StackFileOptions
 
-    func run() async throws {
-        try StackCommand.complaining {
-            print(try ComposeLoader.config(StackFiles.input(input.files, .compose)), terminator: "")
+    func run(in console: HostingConsole?) async throws {
+        try StackCommand.complaining(in: console) { _ in
+            try ComposeLoader.config(StackFiles.input(input.files, .compose))
         }
     }
 }
 
-/// The Compose file option of the stack commands.
-struct StackFileOptions: ParsableArguments {
-    @Option(
-        name: [.customShort("c"), .customLong("compose-file")],
-        parsing: .singleValue,
-        help: ArgumentHelp(
-            "Compose file, or `-` for stdin. Can be repeated. Later files override earlier ones.",
-            valueName: "file"
-        ),
-        completion: .file()
-    )
-    var files: [String]
-}
-
 /// `skep stack specs -c FILE… NAME`: prints the objects that a deployment would create.
-struct StackSpecsCommand: AsyncParsableCommand {
+struct StackSpecsCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "specs",
         abstract: "Print the API requests of a deployment as JSON.",
@@ -107,10 +96,13 @@ struct StackSpecsCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("Name of the stack.", valueName: "stack"))
     var name: String
 
-    func run() async throws {
-        try StackCommand.complaining {
+    func run(in console: HostingConsole?) async throws {
+        try StackCommand.complaining(in: console) { progress in
             let stack = try StackFiles.load(input.files, rules: rules)
-            for warning in stack.warnings { StackCommand.complain(warning.message) }
+            for warning in stack.warnings {
+                for line in warning.message.split(separator: "\n", omittingEmptySubsequences: false)
+                { progress.warn(String(line)) }
+            }
             let requests = try stack.requests(of: StackName(name)) { "id-of-\($0)" }
             let list = requests.map { request in
                 JSONValue.object([
@@ -118,7 +110,7 @@ struct StackSpecsCommand: AsyncParsableCommand {
                     .init(key: "body", value: request.body),
                 ])
             }
-            print(try OrderedJSON.indented(JSONValue.array(list).sorted))
+            return try OrderedJSON.indented(JSONValue.array(list).sorted) + "\n"
         }
     }
 }

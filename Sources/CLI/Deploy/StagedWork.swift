@@ -1,3 +1,4 @@
+import Grammar
 import Basics
 import ClusterSession
 import Compose
@@ -17,7 +18,6 @@ extension StackWork {
     {
         let before = await session.snapshot().store
         let (stack, note) = (request.name.text, StackRecord(of: request, message, in: before))
-        await warnOfVolumes(request, in: before)
         let waves = try await explainingFailure { () async throws(StackError) in
             try await StackDeployer(session: session).prepareWaves(request, report: report)
         }

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -7,7 +8,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep wait SERVICE|STACK…`: waits for the latest update to finish.
-struct WaitCommand: AsyncParsableCommand {
+struct WaitCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "wait",
         abstract: "Wait for services to converge.",
@@ -24,11 +25,7 @@ struct WaitCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(
-        help: ArgumentHelp("Names of services or stacks.", valueName: "service|stack"),
-        completion: .servicesAndStacks
-    )
-    var names: [String]
+    @OptionGroup var selection: ServiceNames
 
     @OptionGroup var gates: GateOptions
     @OptionGroup var probe: ProbeOptions
@@ -36,20 +33,18 @@ struct WaitCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func validate() throws { try gates.checkURLs() }
+
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await waiting.run(on: target, progress, probe) { session, wait in
-            let snapshot = await session.snapshot()
-            let services = try ServiceSelection.services(names, in: snapshot.store)
-            let watch = RolloutWatch(
-                services.map { ServiceWatch($0, after: .lastUpdate, now: snapshot.now) }
-            )
+            let services = try selection.services(in: await session.snapshot().store)
             var wait = wait
             wait.gates = gates.gates
             if !gates.gates.isEmpty, services.allSatisfy({ $0.spec.canary == nil }) {
                 progress.warn("no canary is in progress, so the gates do not run")
             }
-            return try output.finish(try await wait.wait(for: watch), after: progress)
+            return try output.finish(try await wait.wait(forUpdatesOf: services), after: progress)
         }
     }
 }
@@ -87,27 +82,11 @@ struct WaitOptions: ParsableArguments {
         )
     }
 
-    /// Runs work that enforces the timeout itself.
-    func run(
-        on target: TargetOptions,
-        _ progress: ProgressLine,
-        _ work: @escaping @Sendable (any ClusterSession) async throws -> CommandEnd
-    ) async throws {
-        let run = ScriptRun(
-            target: target,
-            progress: progress,
-            timeout: timeout,
-            grace: Self.grace,
-            reportsOutcome: true
-        )
-        try await run.run(work)
-    }
-
     /// Runs work that enforces the timeout itself and can roll back afterward, while probing.
     func run(
         on target: TargetOptions,
         _ progress: ProgressLine,
-        _ probe: ProbeOptions,
+        _ probe: ProbeOptions?,
         isStaged: Bool = false,
         _ work: @escaping @Sendable (any ClusterSession, RolloutWait) async throws -> CommandEnd
     ) async throws {
@@ -119,7 +98,8 @@ struct WaitOptions: ParsableArguments {
             grace: grace,
             reportsOutcome: true
         ).run { session in
-            try await probe.run(in: session, progress) { run in
+            guard let probe else { return try await work(session, wait(in: session, progress)) }
+            return try await probe.run(in: session, progress) { run in
                 var wait = wait(in: session, progress)
                 wait.probe = run
                 return try await work(session, wait)

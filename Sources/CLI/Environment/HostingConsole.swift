@@ -1,3 +1,4 @@
+import Reports
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -5,16 +6,14 @@ import Console
 import ConsoleLoop
 import Operations
 
-/// The console in which the current subcommand runs.
+/// The console in which a subcommand runs.
 ///
 /// It replaces the subcommand's session, output and prompts, so both front ends share all logic.
 struct HostingConsole: Sendable {
-    /// The console, or `nil` if the subcommand runs from a shell.
-    @TaskLocal static var current: HostingConsole?
-
     let session: any ClusterSession
-    let arguments: [String]
     let channel: SubcommandChannel
+    /// Whether the user has yet to confirm the change.
+    fileprivate(set) var needsConfirmation: Bool
 
     func print(_ text: String, isWarning: Bool = false) {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -33,8 +32,12 @@ struct HostingConsole: Sendable {
 
     func report(_ plan: MaintenancePlan) { channel.report(.maintenance(plan)) }
 
-    /// Reports the risks that have stopped the subcommand, so that the user can accept them.
-    func report(risks: [RiskAcceptance]) { channel.report(.risks(risks)) }
+    /// Reports the risks that have stopped a maintenance, so that the user can accept them.
+    func report(_ risks: [DrainRisk], on node: String) { channel.report(.risks(risks, node: node)) }
+
+    func report(_ services: [ServiceWatch]) { channel.report(.services(services)) }
+
+    func report(commandOutput line: SafeText) { channel.report(.commandOutput(line)) }
 
     func waitWhilePaused() async throws { try await channel.waitWhilePaused() }
 
@@ -46,14 +49,21 @@ struct HostingConsole: Sendable {
     }
 
     /// Runs the subcommand, and returns its exit code.
-    fileprivate func run() async -> Int32 {
+    fileprivate func run(_ arguments: [String]) async -> Int32 {
         do {
-            var command = try Skep.parseAsRoot(arguments)
-            if var waiting = command as? any AsyncParsableCommand {
-                try await waiting.run()
-            } else {
-                try command.run()
+            var parsed = try Skep.parseAsRoot(TypedCommand(arguments).arguments)
+            guard let command = parsed as? any ScriptCommand else {
+                // These are the requests for help, which throw their text.
+                try parsed.run()
+                return 0
             }
+            var console = self
+            if needsConfirmation, !command.asksFirst {
+                try await showDryRun(of: arguments)
+                try await confirm("Run \(arguments.joined(separator: " "))?")
+                console.needsConfirmation = false
+            }
+            try await command.run(in: console)
             return 0
         } catch {
             if Task.isCancelled { return CommandEnd.interrupted.rawValue }
@@ -62,11 +72,23 @@ struct HostingConsole: Sendable {
             return code.rawValue
         }
     }
+
+    private func showDryRun(of arguments: [String]) async throws {
+        var words = TypedCommand(arguments).arguments
+        words.insert("--dry-run", at: words.firstIndex(of: "--") ?? words.count)
+        do {
+            // Some options, such as --abort, have no dry run.
+            try await (try? Skep.parseAsRoot(words) as? any ScriptCommand)?.run(in: self)
+        } catch let code as ExitCode where code.rawValue == CommandEnd.changes.rawValue {}
+    }
 }
 
 extension SystemEnvironment {
-    func runSubcommand(_ arguments: [String], on channel: SubcommandChannel) async -> Int32 {
-        let console = HostingConsole(session: session, arguments: arguments, channel: channel)
-        return await HostingConsole.$current.withValue(console) { await console.run() }
+    func runSubcommand(_ call: SubcommandCall, on channel: SubcommandChannel) async -> Int32 {
+        await HostingConsole(
+            session: session,
+            channel: channel,
+            needsConfirmation: call.needsConfirmation
+        ).run(call.arguments)
     }
 }

@@ -1,3 +1,4 @@
+import StackDeployment
 import Basics
 import ClusterSession
 import Console
@@ -34,10 +35,10 @@ struct NodeWorkWithoutCommand {
         nodes.progress.note("\(node.displayName): rebooting the simulated machine")
         nodes.progress.show("\(node.displayName): rebooting")
         let end = await nodes.session.snapshot().now + Self.rebootTime
-        _ = try await nodes.session.perform(.fault(.powerOff(node.id)))
+        _ = try await nodes.session.submit(.fault(.powerOff(node.id)))
         try? await nodes.wait { $0.now >= end || $0.store.node(node.id)?.status.state == .down }
         // An interrupted run must not leave the machine off.
-        _ = try await Task { try await nodes.session.perform(.fault(.powerOn(node.id))) }.value
+        _ = try await Task { try await nodes.session.submit(.fault(.powerOn(node.id))) }.value
         try Task.checkCancellation()
     }
 }

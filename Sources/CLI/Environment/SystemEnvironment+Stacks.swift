@@ -157,7 +157,7 @@ extension SystemEnvironment {
             if isStopped() { throw CancellationError() }
             try await work.send(plan)
             for command in steps.objectCommands(in: await session.snapshot().store) {
-                _ = try await session.performUnlessCalledOff(command)
+                _ = try await session.submitUnlessCanceled(command)
             }
             return .done
         } catch is CancellationError {

@@ -52,11 +52,8 @@ final class SystemEnvironment: ConsoleEnvironment {
         await engines.ask(call, report: report)
     }
 
-    func checkBuild(of command: ClusterCommand) async throws(EngineError) -> [String] {
-        guard let spec = command.resultingSpec(in: await session.snapshot().store) else {
-            return []
-        }
-        return try await BuildCheck(session: session, engines: engines).warnings(for: [spec])
+    func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String] {
+        try await BuildCheck(session: session, engines: engines).warnings(for: specs)
     }
 
     func lessons() async -> [LessonEntry] {

@@ -15,21 +15,4 @@ extension CompletionKind {
             ["default"] + DockerContexts(environment: ProcessInfo.processInfo.environment).names
         }
     }
-
-    static var services: CompletionKind { names { $0.services.map(\.name) } }
-    static var stacks: CompletionKind { names { $0.services.compactMap(\.stack) } }
-    static var nodes: CompletionKind { names { $0.nodes.map(\.displayName) } }
-
-    static var servicesAndStacks: CompletionKind {
-        names { $0.services.map(\.name) + $0.services.compactMap(\.stack) }
-    }
-
-    private static func names(_ read: @escaping @Sendable (Store) -> [String]) -> CompletionKind {
-        .custom { words, _, prefix in
-            NameCompletion.requested.withLock {
-                $0 = NameCompletion(words: words, prefix: prefix, read: read)
-            }
-            return []
-        }
-    }
 }

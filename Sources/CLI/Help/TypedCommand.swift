@@ -7,12 +7,13 @@ struct TypedCommand {
 
     /// The names of these jobs in docker, kubectl and earlier versions of the console.
     private static let otherNames = [
-        "rollback": "rollout undo", "service rollback": "rollout undo", "stack deploy": "deploy",
+        "service rollback": "rollback", "stack deploy": "deploy",
         "apply": "deploy", "diff": "plan", "service scale": "scale", "service logs": "logs",
         "service update": "set image", "update": "set image", "canary": "set image --canary",
         "safe-drain": "drain --safe", "node drain": "drain", "node promote": "promote",
         "node demote": "demote", "uncordon": "activate", "netcheck": "network check",
-        "ls": "status", "ps": "status", "service ls": "status", "node ls": "status",
+        "ls": "services", "service ls": "services", "node ls": "nodes", "service ps": "ps",
+        "stack ps": "ps",
         "stats": "top", "ops": "operations", "checks": "status --checks",
     ]
 
@@ -50,6 +51,11 @@ struct TypedCommand {
     /// The arguments with the engine's options after the subcommand, where the parser expects them.
     var arguments: [String] {
         let opensConsole = path.isEmpty && !engine.isEmpty && unknownWord == nil
+        var rest = rest
+        // The parser drops the first --, and the second one shows where the nodes end.
+        if command == MaintenanceCommand.self, let index = rest.firstIndex(of: "--") {
+            rest.insert("--", at: index)
+        }
         return (opensConsole ? ["attach"] : path) + leading + engine + rest
     }
 

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -10,7 +11,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep access`: tests the connection to each node's engine.
-struct AccessCommand: AsyncParsableCommand {
+struct AccessCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "access",
         abstract: "Test the connection to each node's engine.",
@@ -35,8 +36,8 @@ struct AccessCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let nodes = try await nodes(session, progress)
             let engines = NodeEngines.ofUser(session)

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -6,7 +7,7 @@ import Reports
 import SwarmModel
 
 /// `skep events`: streams cluster events, one per line.
-struct EventsCommand: AsyncParsableCommand {
+struct EventsCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "events",
         abstract: "Stream cluster events.",
@@ -58,8 +59,8 @@ struct EventsCommand: AsyncParsableCommand {
         if exitsAfterPast, since == nil { throw ValidationError("--no-stream requires --since") }
     }
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         let form = try output.form
         var run = ScriptRun(target: target, progress: progress, timeout: timeout)
         run.onlyReads = true

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -8,7 +9,7 @@ import Reports
 import SwarmModel
 
 /// `skep port-forward`: forwards local ports to a task's container.
-struct ForwardCommand: AsyncParsableCommand {
+struct ForwardCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "port-forward",
         abstract: "Forward local ports to a task's container.",
@@ -52,8 +53,8 @@ struct ForwardCommand: AsyncParsableCommand {
         }
     }
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         var run = ScriptRun(target: target, progress: progress)
         run.onlyReads = true
         let pairs = try ports.map { try PortPair($0) }

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -6,7 +7,7 @@ import Reports
 import SwarmModel
 
 /// `skep logs`: prints the merged logs of stacks, services, nodes or tasks.
-struct LogsCommand: AsyncParsableCommand {
+struct LogsCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "logs",
         abstract: "Print the merged logs of a stack, service or node.",
@@ -75,8 +76,8 @@ struct LogsCommand: AsyncParsableCommand {
         try since.map(SinceOption.validate)
     }
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         var run = ScriptRun(target: target, progress: progress, timeout: timeout)
         run.onlyReads = true
         try await run.run { session in
@@ -105,7 +106,7 @@ struct LogsCommand: AsyncParsableCommand {
                 return (timestamps ? entry.time.rfc3339 + " " : "")
                     + (output.quiet ? "" : source + " | ") + entry.text.string + "\n"
             }
-            return try StandardOutput.write(TerminalText(lines.joined()))
+            return try progress.write(TerminalText(lines.joined()))
         }
         // A stream never closes a JSON array, so use JSON Lines.
         if output.format == "json" { output.format = "jsonl" }

@@ -21,7 +21,7 @@ struct NetworkCommand: AsyncParsableCommand {
 }
 
 /// `skep network check`: finds out why containers on different nodes cannot communicate.
-struct NetworkCheckCommand: AsyncParsableCommand {
+struct NetworkCheckCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
         abstract: "Find out why containers on different nodes cannot communicate.",
@@ -49,8 +49,8 @@ struct NetworkCheckCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             var call = NetworkCall(probeImage: probe ? image : nil)
             if let network {

@@ -14,7 +14,7 @@ struct PagePrinting {
 
     /// The width at which to render pages.
     var width: Int {
-        let terminal = OutputTerminal.standardOutput
+        let terminal = progress.standardOutput
         return terminal.isTerminal ? max(60, terminal.columns) : Self.usualWidth
     }
 
@@ -27,12 +27,12 @@ struct PagePrinting {
             return
         }
         progress.end()
-        let ink = Ink(isColored: OutputTerminal.standardOutput.isColored && !output.noColor)
+        let ink = Ink(isColored: progress.standardOutput.isColored && !output.noColor)
         let lines = page.map { line in
             let pieces = line.pieces.map { ink.paint($0.text, $0.role.color) }
             return TerminalText(joining: pieces).withoutTrailingSpaces + "\n"
         }
-        try StandardOutput.write(TerminalText(joining: lines))
+        try progress.write(TerminalText(joining: lines))
     }
 }
 

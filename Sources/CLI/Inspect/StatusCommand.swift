@@ -9,7 +9,7 @@ import Reports
 import SwarmModel
 
 /// `skep status`: lists the cluster's problems and their causes.
-struct StatusCommand: AsyncParsableCommand {
+struct StatusCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "status",
         abstract: "Show cluster problems and their causes.",
@@ -38,8 +38,8 @@ struct StatusCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         var run = ScriptRun(target: target, progress: progress)
         run.withoutLeader = { report in
             try output.print(report.status, after: progress)

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -8,7 +9,7 @@ import Reports
 import SwarmModel
 
 /// `skep top`: ranks resource usage across all nodes.
-struct TopCommand: AsyncParsableCommand {
+struct TopCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "top",
         abstract: "Show resource usage across the swarm.",
@@ -72,8 +73,8 @@ struct TopCommand: AsyncParsableCommand {
         if lines < 0 { throw ValidationError("--lines must be 0 (all rows) or greater") }
     }
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         var run = ScriptRun(target: target, progress: progress, timeout: timeout)
         run.onlyReads = true
         try await run.run { session in

@@ -7,7 +7,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep what-if`: forecasts the result of a change or failure without applying it.
-struct WhatIfCommand: AsyncParsableCommand {
+struct WhatIfCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "what-if",
         abstract: "Predict the result of a change or failure.",
@@ -34,8 +34,8 @@ struct WhatIfCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         let line = arguments.count == 1 ? arguments[0] : arguments.joined(separator: " ")
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()

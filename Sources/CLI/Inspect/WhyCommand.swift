@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -8,7 +9,7 @@ import Reports
 import SwarmModel
 
 /// `skep why`: explains why a task failed, is pending or was placed on its node.
-struct WhyCommand: AsyncParsableCommand {
+struct WhyCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
         abstract: "Explain a task's failure or placement.",
@@ -36,8 +37,8 @@ struct WhyCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let question = try WhyQuestion(name, in: snapshot, at: .now)

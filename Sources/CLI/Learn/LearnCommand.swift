@@ -227,7 +227,7 @@ struct LearnCommand: AsyncParsableCommand {
                     LessonProblem(file: file, line: $0.line, message: $0.message).description
                 }
             }
-            for complaint in message { StackCommand.complain(complaint) }
+            for complaint in message { StandardOutput.writeError(TerminalText(complaint + "\n")) }
             count += message.count
             if message.isEmpty {
                 let steps = lesson.steps.count

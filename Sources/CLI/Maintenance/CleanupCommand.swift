@@ -9,7 +9,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep cleanup`: removes the temporary changes that interrupted operations left in the cluster.
-struct CleanupCommand: AsyncParsableCommand {
+struct CleanupCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "cleanup",
         abstract: "Remove leftovers of interrupted operations.",
@@ -30,9 +30,6 @@ struct CleanupCommand: AsyncParsableCommand {
             """
     )
 
-    @Flag(name: .customLong("dry-run"), help: "List the changes without making them.")
-    var isDryRun = false
-
     @Option(
         help: ArgumentHelp(
             "Also delete the earlier releases and deployments (history), or all of skep's records (all).",
@@ -41,52 +38,46 @@ struct CleanupCommand: AsyncParsableCommand {
     )
     var records: RecordCleanup.Extent?
 
-    @OptionGroup var timeout: TimeoutOption
+    @OptionGroup var change: ChangeOptions
 
-    @OptionGroup var output: OutputOptions
-
-    @OptionGroup var target: TargetOptions
-
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
-            .run { session in
-                let snapshot = await session.snapshot()
-                if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
-                let cleanup = MarkerCleanup(snapshot.store)
-                let orphans =
-                    snapshot.unreadable.isEmpty
-                    ? ReleaseRecord.orphans(in: snapshot.store, now: snapshot.now) : []
-                if !isDryRun {
-                    try await session.writeGate.check()
-                    try await OperationLoop(session: session, progress: progress).run(cleanup)
-                    for config in orphans {
-                        _ = try await session.perform(.removeConfig(config.id))
-                    }
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(in: console) { session, progress in
+            let snapshot = await session.snapshot()
+            if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
+            let cleanup = MarkerCleanup(snapshot.store)
+            let orphans =
+                snapshot.unreadable.isEmpty
+                ? ReleaseRecord.orphans(in: snapshot.store, now: snapshot.now) : []
+            if !change.isDryRun {
+                try await session.writeGate.check()
+                try await OperationLoop(session: session, progress: progress).run(cleanup)
+                for config in orphans {
+                    try await session.submit(.removeConfig(config.id))
                 }
-                let (restored, deleted) =
-                    isDryRun ? ("would restore", "would delete") : ("restored", "deleted")
-                let lines =
-                    cleanup.services.map { "\(restored) service \($0.name)" }
-                    + cleanup.nodes.map { "\(restored) node \($0.displayName)" }
-                    + orphans.map { "\(deleted) config \($0.name)" }
-                for line in lines { progress.note(line) }
-                let copies = Self.partialCopies(in: snapshot)
-                if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }
-                var end = CommandEnd.done
-                for (volume, node) in copies {
-                    let name = "the partial copy of volume \(volume) on \(node.displayName)"
-                    do {
-                        if !isDryRun { try await Self.remove(volume, on: node, in: session) }
-                        progress.note("\(deleted) \(name)")
-                    } catch {
-                        progress.warn("skep: cannot delete \(name): \(error)")
-                        end = .failed
-                    }
-                }
-                guard let records, end == .done else { return end }
-                return try await delete(records, in: session, progress)
             }
+            let (restored, deleted) =
+                change.isDryRun ? ("would restore", "would delete") : ("restored", "deleted")
+            let lines =
+                cleanup.services.map { "\(restored) service \($0.name)" }
+                + cleanup.nodes.map { "\(restored) node \($0.displayName)" }
+                + orphans.map { "\(deleted) config \($0.name)" }
+            for line in lines { progress.note(line) }
+            let copies = Self.partialCopies(in: snapshot)
+            if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }
+            var end = CommandEnd.done
+            for (volume, node) in copies {
+                let name = "the partial copy of volume \(volume) on \(node.displayName)"
+                do {
+                    if !change.isDryRun { try await Self.remove(volume, on: node, in: session) }
+                    progress.note("\(deleted) \(name)")
+                } catch {
+                    progress.warn("skep: cannot delete \(name): \(error)")
+                    end = .failed
+                }
+            }
+            guard let records, end == .done else { return end }
+            return try await delete(records, in: session, progress)
+        }
     }
 
     private func delete(
@@ -99,14 +90,14 @@ struct CleanupCommand: AsyncParsableCommand {
         let cleanup = RecordCleanup(extent, in: snapshot)
         for warning in cleanup.warnings { progress.warn(warning) }
         for (subject, commands) in cleanup.removals {
-            for command in commands where !isDryRun {
-                do throws(EngineError) { _ = try await session.perform(command) } catch {
+            for command in commands where !change.isDryRun {
+                do throws(EngineError) { try await session.submit(command) } catch {
                     guard error.status == 404 else {
                         throw Failure("cannot delete \(subject): \(error.message)")
                     }
                 }
             }
-            progress.note("\(isDryRun ? "would delete" : "deleted") \(subject)")
+            progress.note("\(change.isDryRun ? "would delete" : "deleted") \(subject)")
         }
         for obstacle in cleanup.obstacles { progress.warn("skep: \(obstacle)") }
         progress.note("Swarm itself keeps each service's previous spec and stopped tasks.")
@@ -136,7 +127,7 @@ struct CleanupCommand: AsyncParsableCommand {
         }
         let store = await session.snapshot().store
         guard let record = VolumeRecord(of: volume, in: store) else { return }
-        _ = try await session.perform(record.removingPartialCopy(on: node.id, in: store))
+        try await session.submit(record.removingPartialCopy(on: node.id, in: store))
     }
 }
 

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -7,7 +8,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep drain`: moves all tasks off a node, optionally with a safe drain.
-struct DrainCommand: AsyncParsableCommand {
+struct DrainCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "drain",
         abstract: "Move all tasks off a node.",
@@ -24,64 +25,51 @@ struct DrainCommand: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("Node to drain.", valueName: "node"), completion: .nodes)
-    var name: String
-
-    @Flag(help: "Start each replacement task before stopping the old task. Implies --wait.")
-    var safe = false
+    @OptionGroup var arguments: DrainArguments
 
     @Flag(help: "Wait until no tasks run on the node.")
     var wait = false
 
-    @OptionGroup var manner: DrainOptions
-
-    @OptionGroup var dryRun: DryRunOption
-    private var isDryRun: Bool { dryRun.isSet }
-
-    @OptionGroup var timeout: TimeoutOption
-
     @OptionGroup var probe: ProbeOptions
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
+
+    private var safe: Bool { arguments.safe }
+    private var manner: DrainOptions { arguments.manner }
 
     func validate() throws {
-        guard safe || isDryRun || !manner.impliesSafeDrain else {
+        guard safe || change.isDryRun || !manner.impliesSafeDrain else {
             throw ValidationError("--accept and --parallel require --safe or --dry-run")
         }
     }
 
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
-            .run(
-                probing: probe
-            ) { session in
-                let wait = wait || probe.url != nil
-                let nodes = NodeWork(session: session, progress: progress)
-                try await manner.checkNames(in: session)
-                let node = try await nodes.node(called: name)
-                let options = SafeDrain.Options(
-                    for: node,
-                    parallelism: manner.parallel,
-                    accepted: manner.accept
-                )
-                let work = DrainWork(nodes: nodes, options: options)
-                if isDryRun { return try await report(of: node, work, progress) }
-                try await session.writeGate.check()
-                guard node.spec.availability != .drain || node.marker != nil else {
-                    if safe || wait { try await work.waitUntilEmpty(node) }
-                    progress.note("\(node.displayName) is already drained")
-                    return .done
-                }
-                guard safe else {
-                    try await work.drainPlainly(node, waits: wait)
-                    progress.note(
-                        wait ? "\(node.displayName) is drained" : "\(node.displayName) is draining"
-                    )
-                    return .done
-                }
-                return try await Self.drain(node, work)
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(in: console, probing: probe) { session, progress in
+            let wait = wait || probe.url != nil
+            let nodes = NodeWork(session: session, progress: progress)
+            try await manner.checkNames(in: session)
+            let node = try await nodes.node(called: arguments.name)
+            let options = SafeDrain.Options(
+                for: node,
+                parallelism: manner.parallel,
+                accepted: manner.accept
+            )
+            let work = DrainWork(nodes: nodes, options: options)
+            if change.isDryRun { return try await report(of: node, work, progress) }
+            try await session.writeGate.check()
+            guard node.spec.availability != .drain || node.marker != nil else {
+                if safe || wait { try await work.waitUntilEmpty(node) }
+                progress.note("\(node.displayName) is already drained")
+                return .done
             }
+            guard safe else {
+                try await work.drainPlainly(node, waits: wait)
+                progress.note(
+                    wait ? "\(node.displayName) is drained" : "\(node.displayName) is draining"
+                )
+                return .done
+            }
+            return try await Self.drain(node, work)
+        }
     }
 
     /// Drains a node safely, unless there is a risk that the user has not accepted.
@@ -171,37 +159,12 @@ struct DrainCommand: AsyncParsableCommand {
             remarks[0] += "The drain does not start unless you add \(flags)"
         }
         response.remarks = remarks.map { .init($0, .dim) }
-        try output.print(response, after: progress)
+        try change.output.print(response, after: progress)
         return refused.isEmpty ? .done : .failed
     }
 }
 
-/// The options of a safe drain.
-struct DrainOptions: ParsableArguments {
-    @Option(
-        help: ArgumentHelp(
-            "Number of tasks per service to move at the same time. (default: 1)",
-            valueName: "count"
-        )
-    )
-    var parallel: UInt64?
-
-    @Option(
-        parsing: .singleValue,
-        help: ArgumentHelp(
-            "Accept a risk: capacity, constraint, data, job, operation, quorum or service. Add :NAME to limit it to one service or node. Can be repeated.",
-            valueName: "risk"
-        )
-    )
-    var accept: [RiskAcceptance] = []
-
-    func validate() throws {
-        guard parallel != 0 else { throw ValidationError("--parallel must be at least 1") }
-    }
-
-    /// Whether an option was given that only a safe drain has.
-    var impliesSafeDrain: Bool { parallel != nil || accept.contains { $0.kind != .operation } }
-
+extension DrainOptions {
     /// - Throws: an error if `--accept` names an unknown service or node, which is probably a typo.
     func checkNames(in session: any ClusterSession) async throws {
         let store = await session.snapshot().store

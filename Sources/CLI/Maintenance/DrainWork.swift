@@ -41,8 +41,7 @@ struct DrainWork: Sendable {
     private static func request(draining node: Node, in snapshot: ClusterSnapshot)
         -> ForecastRequest
     {
-        let node = snapshot.store.node(node.id) ?? node
-        return ForecastRequest([node.updating { $0.availability = .drain }])
+        ForecastRequest(NodeRequest(.availability(.drain), of: node.id).plan(in: snapshot).commands)
     }
 
     func refused(_ risks: [DrainRisk], on node: Node) -> [DrainRisk] {
@@ -71,11 +70,12 @@ struct DrainWork: Sendable {
     /// Its tasks stop before their replacements run.
     func drainPlainly(_ node: Node, waits: Bool) async throws {
         let snapshot = await nodes.session.snapshot()
-        try nodes.admit(node, accepting: options.accepted, in: snapshot) {
-            $0.availability = .drain
-        }
+        try NodeRequest(.availability(.drain), of: node.id).plan(
+            in: snapshot,
+            accepting: options.accepted
+        ).checked()
         await warnOfHarm(to: node, in: snapshot)
-        try await nodes.update(node.id, accepting: options.accepted) { $0.availability = .drain }
+        try await nodes.update(node.id, .availability(.drain), accepting: options.accepted)
         if waits { try await waitUntilEmpty(node) }
     }
 

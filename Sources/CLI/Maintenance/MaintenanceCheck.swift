@@ -11,8 +11,8 @@ struct MaintenanceCheck {
     /// The command for this node; `nil` if it cannot be built.
     private(set) var command: String?
     /// Problems that `--accept` cannot override.
-    private var errors: [String] = []
-    private var rejected: [DrainRisk] = []
+    private(set) var errors: [String] = []
+    private(set) var rejected: [DrainRisk] = []
     private var warnings: [String] = []
 
     var passes: Bool { errors.isEmpty && rejected.isEmpty }
@@ -58,6 +58,17 @@ struct MaintenanceCheck {
             risks += DrainRisk.runs(on: node, in: snapshot)
         }
         risks.removeAll { risk in stopped.contains { $0.name == risk.service } }
+        // The maintenance waits for a run, unless the service may be a server that never exits.
+        risks.removeAll { risk in
+            guard risk.kind == .job, let service = store.service(named: risk.service ?? "") else {
+                return false
+            }
+            return plan.hasStarted
+                || Workload(of: service, in: store, now: snapshot.now).evidence != .neverRestarts
+        }
+        if let blocker = plan.blocker(of: node, in: snapshot) {
+            warnings.append("the maintenance waits for \(blocker) to end")
+        }
         rejected = work.refused(risks, on: node)
         warnings += risks.filter { $0.kind == .downtime }.map(\.text)
     }
@@ -89,8 +100,7 @@ struct MaintenanceCheck {
         }
         for fix in rejected.compactMap(\.fix) { progress.warn("  \(fix)") }
         guard !rejected.isEmpty else { return }
-        let risks = rejected.map { RiskAcceptance($0.kind, name: $0.service ?? name) }
-        HostingConsole.current?.report(risks: risks)
+        progress.console?.report(rejected, on: name)
         progress.warn(
             "  To continue anyway, add \(DrainRisk.acceptFlags(for: rejected, node: name))"
         )

@@ -1,3 +1,5 @@
+import StackDeployment
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -9,7 +11,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep maintenance`: drains each node in turn, runs a command and reactivates the node.
-struct MaintenanceCommand: AsyncParsableCommand {
+struct MaintenanceCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "maintenance",
         abstract: "Run a command on drained nodes, one at a time.",
@@ -64,9 +66,6 @@ struct MaintenanceCommand: AsyncParsableCommand {
 
     @Flag(help: "Discard an interrupted maintenance without changing the nodes.")
     var forget = false
-
-    @Flag(name: .customLong("dry-run"), help: "Check the nodes for risks without making changes.")
-    var isDryRun = false
 
     @Flag(
         name: .customLong("plain-drain"),
@@ -130,28 +129,21 @@ struct MaintenanceCommand: AsyncParsableCommand {
     )
     var skipsDiscovery = false
 
-    @OptionGroup var timeout: TimeoutOption
-    @OptionGroup var output: OutputOptions
-
     @OptionGroup var probe: ProbeOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
 
     /// The parallelism as stored in a plan, where 0 means Docker's drain.
     private var parallelism: UInt64? { drainsPlainly ? 0 : manner.parallel }
 
-    /// The nodes and the command.
-    ///
-    /// The parser drops the `--` between them and returns a single list.
     private var parts: (names: [String], command: [String]) {
-        let typed = HostingConsole.current?.arguments ?? ProcessInfo.processInfo.arguments
-        let count = typed.firstIndex(of: "--").map { typed.count - $0 - 1 } ?? 0
-        return (Array(arguments.dropLast(count)), Array(arguments.suffix(count)))
+        let names = arguments.prefix { $0 != "--" }
+        return (Array(names), Array(arguments.dropFirst(names.count + 1)))
     }
 
     func validate() throws {
         let (names, command) = parts
         if resume || forget {
-            guard names.isEmpty, command.isEmpty || resume, !isDryRun else {
+            guard names.isEmpty, command.isEmpty || resume, !change.isDryRun else {
                 throw ValidationError(
                     """
                     --resume and --forget apply to the interrupted maintenance: they accept no \
@@ -166,90 +158,45 @@ struct MaintenanceCommand: AsyncParsableCommand {
         guard !names.isEmpty else {
             throw ValidationError("at least one node is required: NODE… -- COMMAND")
         }
-        guard !command.isEmpty || HostingConsole.current != nil else {
+    }
+
+    func run(in console: HostingConsole?) async throws {
+        // A console waits for the user's own work instead.
+        guard resume || forget || !parts.command.isEmpty || console != nil else {
             throw ValidationError("a command is required: NODE… -- COMMAND")
         }
-    }
-
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
-            .run(probing: probe) { session in
-                let nodes = NodeWork(session: session, progress: progress)
-                try await manner.checkNames(in: session)
-                try await session.snapshot().requireAccess(to: ["config"])
-                if isDryRun {
-                    let snapshot = await session.snapshot()
-                    let record = MaintenanceRecord(in: snapshot.store)
-                    try Self.requireInterrupted(record, in: snapshot)
-                    return try await check(try await begin(nodes, besides: record?.plan), nodes)
-                }
-                try await session.writeGate.check()
+        try await change.run(in: console, probing: probe) { session, progress in
+            let nodes = NodeWork(session: session, progress: progress)
+            try await manner.checkNames(in: session)
+            try await session.snapshot().requireAccess(to: ["config"])
+            if change.isDryRun {
                 let snapshot = await session.snapshot()
-                let file = try MaintenanceWork.file(of: snapshot.store)
-                let local = try file.read(version: MaintenancePlan.currentVersion)
                 let record = MaintenanceRecord(in: snapshot.store)
-                // This process holds the lock on the local plan file, so a run that began on this
-                // machine is no longer active.
-                if record?.plan.startedAt != local?.startedAt {
-                    try Self.requireInterrupted(record, in: snapshot)
-                }
-                let left = MaintenancePlan.interrupted(recorded: record?.plan, local: local)
-                if forget {
-                    if let record { _ = try await session.perform(record.removal) }
-                    file.remove()
-                    progress.note(
-                        left.map { "discarded the interrupted maintenance: \($0.remainder)" }
-                            ?? "no interrupted maintenance found"
-                    )
-                    return .done
-                }
-                var plan = try await resume ? resumed(left, nodes) : begin(nodes, besides: left)
-                if let expectedVersion { plan.manner.expectedVersion = "\(expectedVersion)" }
-                if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
-                if let steadiness { plan.manner.steadiness = steadiness.duration }
-                if skipsDiscovery { plan.manner.skipsDiscovery = true }
-                HostingConsole.current?.report(plan)
-                if !plan.hasStarted, try await check(plan, nodes) != .done {
-                    // Save the plan, so that `--resume --accept RISK` can start it later.
-                    try file.write(plan)
-                    progress.warn("skep: maintenance did not start, and no node was changed")
-                    return .failed
-                }
-                return try await MaintenanceWork(nodes: nodes, file: file).run(plan)
+                try MaintenanceWork.requireInterrupted(record, in: snapshot)
+                return try await MaintenanceWork.check(
+                    try await begin(nodes, besides: record?.plan),
+                    nodes,
+                    isDryRun: true
+                )
             }
-    }
-
-    private static func requireInterrupted(
-        _ record: MaintenanceRecord?,
-        in snapshot: ClusterSnapshot
-    )
-        throws
-    {
-        guard record?.isActive(at: snapshot.now) == true,
-            let claim = Claim(ofMaintenanceIn: snapshot.store, now: snapshot.now)
-        else { return }
-        throw Failure(
-            "another skep is running a maintenance: \(claim.progress). It is \(claim.description). \(claim.remedy) "
-                + "If that skep has crashed, try again after \(GoDuration.format(Lease.timeout))."
-        )
-    }
-
-    /// Checks every node before the first one is changed.
-    private func check(_ plan: MaintenancePlan, _ nodes: NodeWork) async throws -> CommandEnd {
-        var end = CommandEnd.done
-        for stop in plan.stops where stop.isSkipped != true {
-            let check = try await MaintenanceCheck(of: stop.id, plan, nodes)
-            if isDryRun, check.passes {
-                nodes.progress.warn("\(check.name): \(check.command ?? "")")
+            let work = try await MaintenanceWork(locking: nodes)
+            let left = work.interrupted
+            if forget {
+                try await session.discardMaintenance()
+                work.file.remove()
+                progress.note(
+                    left.map { "discarded the interrupted maintenance: \($0.remainder)" }
+                        ?? "no interrupted maintenance found"
+                )
+                return .done
             }
-            // The first node's warnings are printed when its turn comes, which is right away.
-            if isDryRun || !check.passes || stop != plan.stops.first {
-                check.report(to: nodes.progress)
-            }
-            if !check.passes { end = .failed }
+            var plan = try await resume ? resumed(work, nodes) : begin(nodes, besides: left)
+            if let expectedVersion { plan.manner.expectedVersion = "\(expectedVersion)" }
+            if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
+            if let steadiness { plan.manner.steadiness = steadiness.duration }
+            if skipsDiscovery { plan.manner.skipsDiscovery = true }
+            return try await work.run(plan)
         }
-        return end
     }
 
     /// The full names of the services in `--stop-in-place`.
@@ -258,26 +205,10 @@ struct MaintenanceCommand: AsyncParsableCommand {
         return try stoppedInPlace.map { try ServiceSelection.one($0, in: store).name }
     }
 
-    private func resumed(_ left: MaintenancePlan?, _ nodes: NodeWork) async throws
+    private func resumed(_ work: MaintenanceWork, _ nodes: NodeWork) async throws
         -> MaintenancePlan
     {
-        guard var plan = left else {
-            throw Failure(
-                """
-                this cluster has no interrupted maintenance. Start one with skep maintenance \
-                NODE… -- COMMAND.
-                """
-            )
-        }
-        if !parts.command.isEmpty { plan.command = parts.command }
-        guard !plan.command.isEmpty || HostingConsole.current != nil else {
-            let store = await nodes.session.snapshot().store
-            let names = plan.stops.map { NodeID($0.id).flatMap(store.node)?.displayName ?? $0.name }
-            throw Failure(
-                "this machine has no command for the maintenance of \(names.joined(separator: ", ")). "
-                    + "Run skep maintenance --resume -- COMMAND."
-            )
-        }
+        var plan = try await work.interruptedPlan(command: parts.command)
         if skipsNode { plan.skipNode() } else { plan.resume(isCommandDone: skipsCommand) }
         // Merge in options such as `--accept`, which the error from the previous attempt may have
         // suggested.

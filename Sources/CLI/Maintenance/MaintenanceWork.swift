@@ -1,3 +1,4 @@
+import Reports
 import Basics
 import ClusterSession
 import Operations
@@ -11,7 +12,9 @@ struct MaintenanceWork: Sendable {
     /// This machine's copy of the plan, which also has the command.
     let file: StateRecord<MaintenancePlan>
 
-    private var progress: ProgressLine { nodes.progress }
+    let interrupted: MaintenancePlan?
+
+    var progress: ProgressLine { nodes.progress }
 
     /// Locks this machine's copy of the plan.
     static func file(of store: Store) throws -> StateRecord<MaintenancePlan> {
@@ -23,6 +26,13 @@ struct MaintenanceWork: Sendable {
     }
 
     func run(_ plan: MaintenancePlan) async throws -> CommandEnd {
+        progress.console?.report(plan)
+        if !plan.hasStarted, try await Self.check(plan, nodes, isDryRun: false) != .done {
+            // Save the plan, so that `--resume --accept RISK` can start it later.
+            try file.write(plan)
+            progress.warn("skep: maintenance did not start, and no node was changed")
+            return .failed
+        }
         var runner = OperationRunner(
             Maintenance(plan, owner: .current()),
             accepted: plan.acceptances
@@ -35,7 +45,7 @@ struct MaintenanceWork: Sendable {
             guard maintenance.plan != saved else { return }
             try file.write(maintenance.plan)
             reportSteps(from: saved, to: maintenance.plan)
-            HostingConsole.current?.report(maintenance.plan)
+            progress.console?.report(maintenance.plan)
             saved = maintenance.plan
         }
         loop.report = { runner, _ in
@@ -48,7 +58,7 @@ struct MaintenanceWork: Sendable {
         do {
             try await loop.run(&runner)
         } catch {
-            if HostingConsole.current == nil {
+            if progress.console == nil {
                 progress.warn("skep: \(runner.plan.remainder); use --resume to continue")
             }
             throw error
@@ -88,7 +98,7 @@ struct MaintenanceWork: Sendable {
             case .checkRisks(let id):
                 // Only this step is followed by new checks of the risks and the quorum.
                 if plan.current?.step == .waiting {
-                    try await HostingConsole.current?.waitWhilePaused()
+                    try await progress.console?.waitWhilePaused()
                 }
                 // Maintaining the earlier nodes has changed the cluster since the first check.
                 let check = try await MaintenanceCheck(of: id.description, plan, nodes)
@@ -110,7 +120,7 @@ struct MaintenanceWork: Sendable {
     private func runCommand(of plan: MaintenancePlan, on id: NodeID) async throws -> Int32 {
         let store = await nodes.session.snapshot().store
         guard let node = store.node(id) else { throw Failure("the node no longer exists") }
-        if let console = HostingConsole.current, plan.command.isEmpty {
+        if let console = progress.console, plan.command.isEmpty {
             try await NodeWorkWithoutCommand(node: node, nodes: nodes, channel: console.channel)
                 .run()
             return 0
@@ -125,10 +135,10 @@ struct MaintenanceWork: Sendable {
         progress.end()
         var command = ChildCommand(arguments: line.arguments, variables: line.environment)
         let status: Int32
-        if let console = HostingConsole.current {
+        if let console = progress.console {
             command.input = []
             status = try await command.run {
-                console.print("  " + StyledText(sanitizing: $0).text.string)
+                console.report(commandOutput: StyledText(sanitizing: $0).text)
             }
         } else {
             status = try await command.run()
@@ -145,8 +155,9 @@ struct MaintenanceWork: Sendable {
         let name = maintenance.plan.current?.name ?? ""
         switch failure {
         case .quorum:
-            HostingConsole.current?.report(risks: [RiskAcceptance(.quorum, name: name)])
-            progress.warn("skep: the managers would lose their quorum without \(name)")
+            let risk = DrainRisk(.quorum, "the managers would lose their quorum without \(name)")
+            progress.console?.report([risk], on: name)
+            progress.warn("skep: \(risk.text)")
             progress.warn("Bring the other managers back, or use --accept quorum:\(name).")
         case .cannotPin(let service, let rejection):
             progress.warn("skep: \(service): \(rejection.message)")
@@ -171,7 +182,7 @@ struct MaintenanceWork: Sendable {
         }
         progress.warn("skep: \(maintenance.plan.remainder)")
         // The board has keys for these choices.
-        guard HostingConsole.current == nil else { return }
+        guard progress.console == nil else { return }
         let isBroken = maintenance.plan.current?.step == .broken
         progress.warn(
             "Run skep maintenance --resume to continue"

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -8,7 +9,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep activate`: makes nodes available for new tasks.
-struct ActivateCommand: AsyncParsableCommand {
+struct ActivateCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "activate",
         abstract: "Make nodes available for new tasks.",
@@ -25,30 +26,23 @@ struct ActivateCommand: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("Nodes to activate.", valueName: "node"), completion: .nodes)
     var names: [String]
 
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var timeout: TimeoutOption
     @OptionGroup var risks: AcceptOption
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
 
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(
-            changing: target,
-            progress,
-            timeout: timeout.limit,
-            isDryRun: dryRun.isSet
-        ).run { session in
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(in: console) { session, progress in
             let nodes = NodeWork(session: session, progress: progress)
             // Resolve all names before changing any node.
             var found: [Node] = []
             for name in names { found.append(try await nodes.node(called: name)) }
-            let admission = Admission(await session.snapshot(), accepting: risks.accept)
-            for node in found where node.spec.availability != .active {
-                if let refusal = admission.refusal(ofActivating: node.id) { throw refusal }
-            }
+            let inactive = found.filter { $0.spec.availability != .active }
+            try ChangePlan(
+                using: inactive.map { .availability($0.id) },
+                by: Requester(accepting: risks.accept),
+                in: await session.snapshot()
+            ).checked()
             for node in found {
-                if dryRun.isSet {
+                if change.isDryRun {
                     progress.note(
                         "\(node.displayName): availability \(node.spec.availability.rawValue) → active"
                     )
@@ -57,9 +51,7 @@ struct ActivateCommand: AsyncParsableCommand {
                 // Remove temporary constraints first. Otherwise Swarm would evict the tasks that
                 // violate them once the node is active.
                 try await nodes.cancelMoves(from: node)
-                try await nodes.update(node.id, accepting: risks.accept) {
-                    $0.availability = .active
-                }
+                try await nodes.update(node.id, .availability(.active), accepting: risks.accept)
                 progress.note("\(node.displayName) is active")
             }
             return .done
@@ -68,7 +60,7 @@ struct ActivateCommand: AsyncParsableCommand {
 }
 
 /// `skep promote`: promotes workers to managers.
-struct PromoteCommand: AsyncParsableCommand {
+struct PromoteCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "promote",
         abstract: "Promote nodes to managers.",
@@ -83,11 +75,13 @@ struct PromoteCommand: AsyncParsableCommand {
 
     @OptionGroup var change: RoleOptions
 
-    func run() async throws { try await change.run(to: .manager) }
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(to: .manager, in: console)
+    }
 }
 
 /// `skep demote`: demotes managers to workers, unless the swarm would lose its quorum.
-struct DemoteCommand: AsyncParsableCommand {
+struct DemoteCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "demote",
         abstract: "Demote managers to workers.",
@@ -103,7 +97,9 @@ struct DemoteCommand: AsyncParsableCommand {
 
     @OptionGroup var change: RoleOptions
 
-    func run() async throws { try await change.run(to: .worker) }
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(to: .worker, in: console)
+    }
 }
 
 /// The options and logic that `promote` and `demote` share.
@@ -114,39 +110,34 @@ struct RoleOptions: ParsableArguments {
     )
     var names: [String]
 
-    @OptionGroup var dryRun: DryRunOption
-    private var isDryRun: Bool { dryRun.isSet }
-
-    @OptionGroup var timeout: TimeoutOption
-
     @OptionGroup var risks: AcceptOption
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
 
     /// Changes the role of each node, waiting for each change before starting the next.
-    func run(to role: NodeRole) async throws {
-        let progress = output.progress
-        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
-            .run { session in
-                let nodes = NodeWork(session: session, progress: progress)
-                var found: [Node] = []
-                for name in names { found.append(try await nodes.node(called: name)) }
-                found = found.filter { node in
-                    if node.spec.role != role { return true }
-                    progress.note("\(node.displayName) is already a \(role.rawValue)")
-                    return false
-                }
-                let snapshot = await session.snapshot()
-                for node in found {
-                    try nodes.admit(node, accepting: risks.accept, in: snapshot) { $0.role = role }
-                }
-                if isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
-                for node in found {
-                    guard await check([node], to: role, nodes) else { return .failed }
-                    try await change(node, to: role, nodes)
-                }
-                return .done
+    func run(to role: NodeRole, in console: HostingConsole?) async throws {
+        try await change.run(in: console) { session, progress in
+            let nodes = NodeWork(session: session, progress: progress)
+            var found: [Node] = []
+            for name in names { found.append(try await nodes.node(called: name)) }
+            found = found.filter { node in
+                if node.spec.role != role { return true }
+                progress.note("\(node.displayName) is already a \(role.rawValue)")
+                return false
             }
+            let snapshot = await session.snapshot()
+            for node in found {
+                try NodeRequest(.role(role), of: node.id).plan(
+                    in: snapshot,
+                    accepting: risks.accept
+                ).checked()
+            }
+            if change.isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
+            for node in found {
+                guard await check([node], to: role, nodes) else { return .failed }
+                try await set(node, to: role, nodes)
+            }
+            return .done
+        }
     }
 
     /// Prints the expected result of changing the nodes in order, and returns whether to continue.
@@ -163,16 +154,16 @@ struct RoleOptions: ParsableArguments {
             () throws(EngineError) in
             try await nodes.session.rehearse(RoleChange(of: changed, to: role))
         }
-        guard let expected else { return !isDryRun }
+        guard let expected else { return !change.isDryRun }
         let names = changed.map(\.displayName).joined(separator: ", ")
         progress.note("\(names): \(RoleChange.summary(of: expected.forecast))")
         for warning in expected.warnings { progress.warn("\(names): \(warning.message)") }
-        return !isDryRun || expected.forecast.rejections.isEmpty
+        return !change.isDryRun || expected.forecast.rejections.isEmpty
     }
 
-    private func change(_ node: Node, to role: NodeRole, _ nodes: NodeWork) async throws {
+    private func set(_ node: Node, to role: NodeRole, _ nodes: NodeWork) async throws {
         let name = node.displayName
-        try await nodes.update(node.id, accepting: risks.accept) { $0.role = role }
+        try await nodes.update(node.id, .role(role), accepting: risks.accept)
         nodes.progress.show("\(name): becoming a \(role.rawValue)")
         try await nodes.wait { snapshot in
             guard let now = snapshot.store.node(node.id) else {

@@ -11,9 +11,6 @@ struct NodeWork: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
 
-    /// The maximum number of attempts when an update conflicts with another client's change.
-    private static let attempts = 5
-
     /// Looks up a node in the current snapshot.
     ///
     /// - Throws: an error if the name is unknown or ambiguous.
@@ -21,46 +18,15 @@ struct NodeWork: Sendable {
         try await session.snapshot().node(called: name, at: .now)
     }
 
-    /// - Throws: the refusal if another operation is in the way of a change.
-    func admit(
-        _ node: Node,
-        accepting accepted: [RiskAcceptance],
-        in snapshot: ClusterSnapshot,
-        _ change: (inout NodeSpec) -> Void
-    ) throws(Refusal) {
-        _ = try Admission(snapshot, accepting: accepted).admit(node.updating(change))
-    }
-
     /// Applies a change to the node's current spec.
     ///
     /// - Throws: a refusal, or the engine's error.
-    func update(
-        _ id: NodeID,
-        accepting accepted: [RiskAcceptance],
-        _ change: (inout NodeSpec) -> Void
-    )
+    func update(_ id: NodeID, _ change: NodeRequest.Kind, accepting accepted: [RiskAcceptance] = [])
         async throws
     {
-        for attempt in 1...Self.attempts {
-            let snapshot = await session.snapshot()
-            guard let node = snapshot.store.node(id) else {
-                throw Failure("the node no longer exists")
-            }
-            try admit(node, accepting: accepted, in: snapshot, change)
-            var spec = node.spec
-            change(&spec)
-            guard spec != node.spec else { return }
-            do throws(EngineError) {
-                _ = try await session.perform(
-                    .updateNode(id, version: node.meta.version, spec: spec)
-                )
-                return
-            } catch {
-                let isLate = error.message.contains("out of sequence")
-                guard isLate, attempt < Self.attempts else { throw error }
-            }
-            try await pause()
-        }
+        let request = NodeRequest(change, of: id)
+        let plan = request.plan(in: await session.snapshot(), accepting: accepted)
+        try await session.send(plan, of: request, accepting: accepted, progress)
     }
 
     /// Polls the cluster until the condition holds.

@@ -9,7 +9,7 @@ import SwarmStore
 import Synchronization
 
 /// `skep prune`: frees disk space on all nodes.
-struct PruneCommand: AsyncParsableCommand {
+struct PruneCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "prune",
         abstract: "Remove unused images and containers from all nodes.",
@@ -26,9 +26,6 @@ struct PruneCommand: AsyncParsableCommand {
             """
     )
 
-    @Flag(name: .customLong("dry-run"), help: "List the items without removing them.")
-    var isDryRun = false
-
     @Option(
         name: .customLong("volume"),
         parsing: .singleValue,
@@ -37,7 +34,6 @@ struct PruneCommand: AsyncParsableCommand {
     var volumes: [String] = []
 
     @OptionGroup var yes: YesOption
-    @OptionGroup var timeout: TimeoutOption
 
     @Option(
         help: ArgumentHelp(
@@ -47,48 +43,50 @@ struct PruneCommand: AsyncParsableCommand {
     )
     var parallel: Int?
 
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
+
+    var asksFirst: Bool { !yes.isSet }
 
     func validate() throws {
         guard parallel ?? 1 > 0 else { throw ValidationError("--parallel must be at least 1") }
     }
 
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
-            .run { session in
-                // Fail before the user is asked to confirm.
-                if !isDryRun { try await session.writeGate.check() }
-                let work = PruneWork(session: session, progress: progress)
-                let (found, silent) = try await work.plan(volumes: volumes)
-                var plan = found
-                if let parallel { plan.parallelism = parallel }
-                let store = await session.snapshot().store
-                try output.print(PruneResponse(plan: plan, store: store).response, after: progress)
-                for (node, reason) in silent {
-                    progress.warn("skep: cannot load the disk usage of \(node): \(reason)")
-                }
-                for name in plan.missing {
-                    progress.warn("skep: volume \(name) was not found on any node")
-                }
-                let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
-                if isDryRun || plan.isEmpty { return end }
-                if !yes.isSet, try await !agrees(to: plan) {
-                    progress.note("nothing was removed")
-                    return .failed
-                }
-                return try await work.carryOut(plan, in: store) ? end : .failed
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(in: console) { session, progress in
+            // Fail before the user is asked to confirm.
+            if !change.isDryRun { try await session.writeGate.check() }
+            let work = PruneWork(session: session, progress: progress)
+            let (found, silent) = try await work.plan(volumes: volumes)
+            var plan = found
+            if let parallel { plan.parallelism = parallel }
+            let store = await session.snapshot().store
+            try change.output.print(
+                PruneResponse(plan: plan, store: store).response,
+                after: progress
+            )
+            for (node, reason) in silent {
+                progress.warn("skep: cannot load the disk usage of \(node): \(reason)")
             }
+            for name in plan.missing {
+                progress.warn("skep: volume \(name) was not found on any node")
+            }
+            let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
+            if change.isDryRun || plan.isEmpty { return end }
+            if !yes.isSet, try await !agrees(to: plan, progress) {
+                progress.note("nothing was removed")
+                return .failed
+            }
+            return try await work.carryOut(plan, in: store) ? end : .failed
+        }
     }
 
     /// Prompts for confirmation.
     ///
     /// The user must type the volume names, because their data cannot be recovered.
-    private func agrees(to plan: PrunePlan) async throws -> Bool {
+    private func agrees(to plan: PrunePlan, _ progress: ProgressLine) async throws -> Bool {
         let names = plan.volumeNames.joined(separator: " ")
-        guard !names.isEmpty else { return try await Confirmation.ask("Remove these items?") }
-        return try await Confirmation.response(
+        guard !names.isEmpty else { return try await progress.ask("Remove these items?") }
+        return try await progress.response(
             to: "Type \(names) to confirm the removal:",
             flag: "--yes"
         ) == names

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -9,7 +10,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep rebalance`: moves as few tasks as possible to balance the nodes.
-struct RebalanceCommand: AsyncParsableCommand {
+struct RebalanceCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "rebalance",
         abstract: "Spread tasks evenly across nodes.",
@@ -31,29 +32,28 @@ struct RebalanceCommand: AsyncParsableCommand {
     @Argument(help: "Service to rebalance. (default: all services)", completion: .services)
     var service: String?
 
-    @Flag(name: .customLong("dry-run"), help: "List the moves without making them.")
-    var isDryRun = false
-
-    @OptionGroup var timeout: TimeoutOption
-
     @OptionGroup var probe: ProbeOptions
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
 
-    func run() async throws {
-        let progress = output.progress
-        try await ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
-            .run(
-                probing: probe
-            ) { session in
-                let nodes = NodeWork(session: session, progress: progress)
-                let work = try await plan(in: session)
-                let end = try await carryOut(work, nodes)
-                // If this pass restored services from an interrupted rebalance, plan again, because
-                // those services can move now.
-                guard work.hasLeftovers, end == .done, !isDryRun else { return end }
-                return try await carryOut(try await plan(in: session), nodes)
-            }
+    func run(in console: HostingConsole?) async throws {
+        try await change.run(in: console, probing: probe) { session, progress in
+            let nodes = NodeWork(session: session, progress: progress)
+            return try await RebalanceWork(service: service, change: change).run(nodes)
+        }
+    }
+}
+
+struct RebalanceWork {
+    let service: String?
+    let change: ChangeOptions
+
+    func run(_ nodes: NodeWork) async throws -> CommandEnd {
+        let work = try await plan(in: nodes.session)
+        let end = try await carryOut(work, nodes)
+        // If this pass restored services from an interrupted rebalance, plan again, because
+        // those services can move now.
+        guard work.hasLeftovers, end == .done, !change.isDryRun else { return end }
+        return try await carryOut(try await plan(in: nodes.session), nodes)
     }
 
     private func plan(in session: any ClusterSession) async throws -> RebalancePlan {
@@ -67,10 +67,10 @@ struct RebalanceCommand: AsyncParsableCommand {
         progress.show("computing the forecast: \(plan.response)")
         let dryRun = OperationDryRun { _ in Rebalance(plan) }
         let forecast = plan.isEmpty ? nil : try await nodes.session.rehearse(dryRun)
-        if isDryRun {
+        if change.isDryRun {
             let store = await nodes.session.snapshot().store
             let expected = forecast.map { ExpectedResult($0, before: store) }
-            try output.print(Self.response(plan, expected, in: store), after: progress)
+            try change.output.print(Self.response(plan, expected, in: store), after: progress)
             let isPossible = forecast.map { Self.problems($0, of: plan).isEmpty }
             return isPossible ?? (service == nil || plan.rejections.isEmpty) ? .done : .failed
         }

@@ -10,7 +10,7 @@ import SwarmModel
 import SwarmStore
 
 /// `skep recover`: explains and repairs a lost quorum.
-struct RecoverCommand: AsyncParsableCommand {
+struct RecoverCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover",
         abstract: "Recover from a lost quorum.",
@@ -59,10 +59,9 @@ struct RecoverCommand: AsyncParsableCommand {
     var dataPathAddr: String?
 
     @OptionGroup var yes: YesOption
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var timeout: TimeoutOption
-    @OptionGroup var output: OutputOptions
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
+
+    var asksFirst: Bool { !yes.isSet }
 
     func validate() throws {
         if confirm ?? listenAddr ?? dataPathAddr != nil, survivor == nil {
@@ -72,14 +71,10 @@ struct RecoverCommand: AsyncParsableCommand {
         }
     }
 
-    func run() async throws {
-        let progress = output.progress
-        var run = ScriptRun(
-            changing: target,
-            progress,
-            timeout: timeout.limit,
-            isDryRun: survivor == nil || dryRun.isSet
-        )
+    func run(in console: HostingConsole?) async throws {
+        var run = change.script(in: console)
+        let progress = run.progress
+        run.onlyReads = survivor == nil || change.isDryRun
         run.needsState = false
         try await run.run { session in
             try await NodeEngines.using(session) { engines in
@@ -88,7 +83,7 @@ struct RecoverCommand: AsyncParsableCommand {
                 try Task.checkCancellation()
                 let text = RecoveryText(plan, store: await session.snapshot().store)
                 guard let survivor else {
-                    let printing = PagePrinting(output: output, progress: progress)
+                    let printing = PagePrinting(output: change.output, progress: progress)
                     try printing.print(
                         text.page(width: printing.width),
                         or: Self.response(plan, text)
@@ -96,7 +91,7 @@ struct RecoverCommand: AsyncParsableCommand {
                     return plan.isHealthy ? .done : .failed
                 }
                 let manager = try await agreedManager(survivor, plan, text, progress)
-                if dryRun.isSet { return .done }
+                if change.isDryRun { return .done }
                 let listen =
                     try await address(
                         listenAddr,
@@ -147,7 +142,7 @@ struct RecoverCommand: AsyncParsableCommand {
         let question =
             "Docker resets the \(kind) address. Enter the manager's, or nothing for \(usual):"
         return String(
-            try await Confirmation.response(to: question, flag: flag).filter { !$0.isWhitespace }
+            try await progress.response(to: question, flag: flag).filter { !$0.isWhitespace }
         )
     }
 
@@ -179,10 +174,10 @@ struct RecoverCommand: AsyncParsableCommand {
         progress.warn(
             "If the swarm uses autolock, stop here: Docker fails, and \(name) then needs a restart and the unlock key."
         )
-        if confirm == nil, yes.isSet || dryRun.isSet { return manager }
+        if confirm == nil, yes.isSet || change.isDryRun { return manager }
         let typed =
             if let confirm { confirm } else {
-                try await Confirmation.response(
+                try await progress.response(
                     to: "Type \(name) to confirm:",
                     flag: "--confirm \(name)"
                 )

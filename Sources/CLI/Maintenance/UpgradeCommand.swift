@@ -1,3 +1,4 @@
+import POSIX
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -19,7 +20,7 @@ struct UpgradeCommand: AsyncParsableCommand {
 }
 
 /// `skep upgrade plan`: lists the known problems of an engine version, and orders the nodes.
-struct UpgradePlanCommand: AsyncParsableCommand {
+struct UpgradePlanCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan",
         abstract: "List the known problems of an upgrade, and propose an order.",
@@ -44,11 +45,19 @@ struct UpgradePlanCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let store = await session.snapshot().store
-            try output.print(response(try UpgradePlan(to: to, in: store), store), after: progress)
+            let plan = try UpgradePlan(to: to, in: store)
+            var report = response(plan, store)
+            if output.format == "table", !output.quiet {
+                report.remarks += try await commands(
+                    for: plan.order,
+                    NodeWork(session: session, progress: ProgressLine(isQuiet: true))
+                )
+            }
+            try output.print(report, after: progress)
             return .done
         }
     }
@@ -89,7 +98,7 @@ struct UpgradePlanCommand: AsyncParsableCommand {
                 ]
             )
         }
-        response.remarks = remarks(plan) + commands(response.rows.map(\.name))
+        response.remarks = remarks(plan)
         return response
     }
 
@@ -120,24 +129,63 @@ struct UpgradePlanCommand: AsyncParsableCommand {
         return lines
     }
 
-    private func commands(_ names: [String]) -> [CommandReport.Cell] {
-        func command(_ names: ArraySlice<String>) -> CommandReport.Cell {
-            let nodes = names.map(QuotedCommand.quoted).joined(separator: " ")
-            return .init(
-                "  skep maintenance \(nodes) --expect-version \(to) -- ssh {} UPGRADE-COMMAND"
+    /// Suggests only commands that pass the checks of a maintenance now.
+    private func commands(for order: [Node], _ nodes: NodeWork) async throws -> [CommandReport.Cell]
+    {
+        let store = await nodes.session.snapshot().store
+        var lines: [CommandReport.Cell] = [.init("")]
+        var ready: [(name: String, options: [String])] = []
+        for node in order {
+            var plan = MaintenancePlan(
+                nodes: [node],
+                command: ["ssh", "{}"],
+                manner: .init(parallelism: 1, accepted: [], stoppedInPlace: []),
+                lame: [],
+                cluster: "",
+                at: .now
+            )
+            var check = try await MaintenanceCheck(of: "\(node.id)", plan, nodes)
+            let stopped = check.rejected.compactMap(\.service).uniqued()
+            // With one or two managers, there is no other way to restart one.
+            let quorum = check.rejected.filter {
+                $0.kind == .quorum && store.nodes.count { $0.manager != nil } < 3
+            }
+            plan.manner.stoppedInPlace = stopped
+            plan.manner.accepted = quorum.map { _ in "quorum:\(check.name)" }
+            if !check.passes { check = try await MaintenanceCheck(of: "\(node.id)", plan, nodes) }
+            guard check.passes else {
+                lines += (check.errors + check.rejected.map(\.text)).map {
+                    .init("✗ \(check.name) cannot be upgraded yet: \($0)", .bad)
+                }
+                continue
+            }
+            lines += stopped.map {
+                .init("▲ \($0) stops on \(check.name) until that node is back", .warning)
+            }
+            lines += quorum.map { .init("▲ \($0.text)", .warning) }
+            ready.append(
+                (
+                    store.argument(for: node.id),
+                    stopped.map { "--stop-in-place=\($0)" }
+                        + plan.manner.accepted.map { "--accept=\($0)" }
+                )
             )
         }
-        guard !names.isEmpty else { return [] }
-        let first = [
-            .init(""), .init("Upgrade one node first:", .accent), command(names.prefix(1)),
-        ]
-        return first
-            + (names.count == 1
-                ? []
-                : [
-                    .init("If its tasks work, upgrade the others:", .accent),
-                    command(names.dropFirst()),
-                ])
+        for (title, group) in [
+            ("Upgrade one node first:", ready.prefix(1)),
+            ("If its tasks work, upgrade the others:", ready.dropFirst()),
+        ] where !group.isEmpty {
+            let words = (group.map(\.name) + group.flatMap(\.options).uniqued()).map(
+                QuotedCommand.quoted
+            ).joined(separator: " ")
+            lines += [
+                .init(title, .accent),
+                .init(
+                    "  skep maintenance \(words) --expect-version \(to) -- ssh {} UPGRADE-COMMAND"
+                ),
+            ]
+        }
+        return lines
     }
 }
 

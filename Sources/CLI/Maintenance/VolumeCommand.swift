@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -20,7 +21,7 @@ struct VolumeCommand: AsyncParsableCommand {
 }
 
 /// `skep volume move`: moves a service to another node together with its data.
-struct VolumeMoveCommand: AsyncParsableCommand {
+struct VolumeMoveCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "move",
         abstract: "Move a volume and its service to another node.",
@@ -68,32 +69,25 @@ struct VolumeMoveCommand: AsyncParsableCommand {
     )
     var ignoresBinds = false
 
-    @Flag(
-        name: .customLong("dry-run"),
-        help: "Check the move and estimate the downtime without making changes."
-    )
-    var isDryRun = false
-
     @OptionGroup var yes: YesOption
-    @OptionGroup var timeout: TimeoutOption
-
-    @OptionGroup var output: OutputOptions
 
     @OptionGroup var risks: AcceptOption
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var change: ChangeOptions
+
+    var asksFirst: Bool { !abort && !yes.isSet }
 
     func validate() throws {
-        guard abort ? to == nil && from == nil && !isDryRun : to != nil else {
+        guard abort ? to == nil && from == nil && !change.isDryRun : to != nil else {
             throw ValidationError("specify either --to NODE, or --abort without other options")
         }
     }
 
-    func run() async throws {
-        let progress = output.progress
-        var run = ScriptRun(changing: target, progress, timeout: timeout.limit, isDryRun: isDryRun)
+    func run(in console: HostingConsole?) async throws {
+        var run = change.script(in: console)
+        let progress = run.progress
         run.shutdownTime = VolumeWork.abortTime
         try await run.run { session in
-            if !isDryRun { try await session.writeGate.check() }
+            if !change.isDryRun { try await session.writeGate.check() }
             try await session.snapshot().requireAccess(to: ["config"])
             guard await !session.snapshot().hasRealReplicas else {
                 throw Failure(
@@ -117,21 +111,7 @@ struct VolumeMoveCommand: AsyncParsableCommand {
                     ignoresBinds: ignoresBinds,
                     in: await session.snapshot().store
                 )
-                let admission = Admission(
-                    await session.snapshot(),
-                    for: .volumeMove,
-                    accepting: risks.accept
-                )
-                if !plan.isSwitched, let refusal = admission.refusal(of: plan) { throw refusal }
-                let size = plan.isSwitched ? nil : try await work.describe(plan)
-                if isDryRun { return .done }
-                if !yes.isSet, !plan.isSwitched,
-                    try await !Confirmation.ask("Stop \(plan.service.name) and move it?")
-                {
-                    progress.note("nothing was changed")
-                    return .failed
-                }
-                return try await work.move(plan, size: size)
+                return try await work.move(plan, isDryRun: change.isDryRun, asks: !yes.isSet)
             }
         }
     }

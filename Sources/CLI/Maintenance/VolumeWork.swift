@@ -63,7 +63,23 @@ struct VolumeWork: Sendable {
         return bytes
     }
 
-    func move(_ plan: VolumeMovePlan, size: Int64?) async throws -> CommandEnd {
+    func move(_ plan: VolumeMovePlan, isDryRun: Bool, asks: Bool) async throws -> CommandEnd {
+        if plan.isSwitched { return isDryRun ? .done : try await move(plan, size: nil) }
+        try ChangePlan(
+            using: [.volumes(plan)],
+            by: Requester(.volumeMove, accepting: accepted),
+            in: await nodes.session.snapshot()
+        ).checked()
+        let size = try await describe(plan)
+        if isDryRun { return .done }
+        if asks, try await !progress.ask("Stop \(plan.service.name) and move it?") {
+            progress.note("nothing was changed")
+            return .failed
+        }
+        return try await move(plan, size: size)
+    }
+
+    private func move(_ plan: VolumeMovePlan, size: Int64?) async throws -> CommandEnd {
         let copy = VolumeCopy(plan, owner: owner.id, engines: engines)
         if !plan.isSwitched { try await copy.prepare() }
         let start = ContinuousClock.now

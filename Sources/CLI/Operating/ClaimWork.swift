@@ -1,3 +1,5 @@
+import NodeAccess
+import StackDeployment
 import Basics
 import ClusterSession
 import Localization
@@ -5,36 +7,22 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Resumes or cancels one operation, with its own subcommand if it has one.
+/// Resumes or cancels one operation.
 struct ClaimWork: Sendable {
-    /// A skep command line.
-    ///
-    /// The operands come from the cluster, so they follow `--`.
-    struct Subcommand: Sendable {
-        let options: [String]
-        let operands: [String]
-    }
-
-    enum Next: Sendable {
-        case end(CommandEnd)
-        case run(Subcommand)
-
-        fileprivate init(_ options: [String], _ operands: [String] = []) {
-            self = .run(Subcommand(options: options, operands: operands))
-        }
-    }
-
     /// How long a pinned service gets to be scheduled on its node again.
     private static let unpinTimeout = Duration.seconds(60)
 
     let claim: Claim
     let snapshot: ClusterSnapshot
-    let nodes: NodeWork
+    let options: ChangeOptions
+    let work: ChangeWork
+
+    private var nodes: NodeWork { NodeWork(session: work.session, progress: progress) }
 
     private var store: Store { snapshot.store }
-    private var progress: ProgressLine { nodes.progress }
+    private var progress: ProgressLine { work.progress }
     private var service: Service? { claim.service.flatMap { store.service($0) } }
-    private var serviceName: [String] { [service?.name ?? claim.subject] }
+    private var services: [Service] { [service].compactMap(\.self) }
     private var node: Node? { claim.nodes.first.flatMap { store.node($0) } }
 
     private var deployment: UnfinishedDeployment? {
@@ -42,25 +30,41 @@ struct ClaimWork: Sendable {
             .first { Claim(of: $0.record, now: snapshot.now) == claim }
     }
 
-    func resume(gates: [String], command: [String]) async throws -> Next {
+    func resume(gates: [String], command: [String]) async throws -> CommandEnd {
         guard command.isEmpty || claim.kind == .maintenance else {
             throw Failure("only a maintenance has a command")
         }
-        let wait = ["wait"] + gates.map { "--gate=\($0)" }
         switch claim.kind {
-        case .maintenance: return Next(["maintenance", "--resume"], command)
+        case .maintenance:
+            let maintenance = try await MaintenanceWork(locking: nodes)
+            var plan = try await maintenance.interruptedPlan(command: command)
+            plan.resume(isCommandDone: false)
+            plan.manner.accepted += work.accepted.map(\.description)
+            return try await maintenance.run(plan)
         case .drain:
-            let accepted = (node?.marker?.run?.acceptances ?? []).map { "--accept=\($0)" }
-            return Next(["drain", "--safe"] + accepted, claim.nodes.map(\.description))
+            guard let node else { throw Failure("the node no longer exists") }
+            let accepted = (node.marker?.run?.acceptances ?? []) + work.accepted
+            return try await DrainCommand.drain(
+                node,
+                DrainWork(
+                    nodes: nodes,
+                    options: .init(for: node, parallelism: nil, accepted: accepted)
+                )
+            )
         case .rebalance:
             let only = node?.marker?.run?.service.flatMap { store.service($0) }
-            return Next(["rebalance"], [only?.name].compactMap(\.self))
+            return try await RebalanceWork(service: only?.name, change: options).run(nodes)
         case .volumeMove:
-            let target = service?.spec.marker?.destination ?? node?.id
-            return Next(
-                ["volume", "move", "--force", "--to=\(target?.description ?? "")"],
-                localVolume
-            )
+            guard let id = service?.spec.marker?.destination ?? node?.id,
+                let target = store.node(id)
+            else { throw Failure("the node no longer exists") }
+            return try await withVolume {
+                try await $0.move(
+                    VolumeMovePlan(volume: $0.volume, to: target, in: store),
+                    isDryRun: false,
+                    asks: false
+                )
+            }
         case .deployment: return try await resumeDeployment(gates: gates)
         case .canary:
             guard claim.state != .paused else {
@@ -74,36 +78,55 @@ struct ClaimWork: Sendable {
                 )
             }
             try requireGates(gates, isNeeded: conditions.contains(.gates))
-            return Next(wait, serviceName)
-        case .pause: return Next(["rollout", "resume"], serviceName)
-        case .rollout: return Next(wait, serviceName)
-        case .pin: return .end(try await unpin([service].compactMap(\.self)))
+            return try await waitForUpdate(gates: gates)
+        case .pause: return try await work.resume(services, in: snapshot)
+        case .rollout: return try await waitForUpdate(gates: gates)
+        case .pin: return try await unpin(services)
         }
     }
 
-    func cancel() async throws -> Next {
+    func cancel() async throws -> CommandEnd {
         switch claim.kind {
-        case .maintenance: return .end(try await cancelMaintenance())
+        case .maintenance: return try await cancelMaintenance()
         case .drain, .rebalance:
             if let node { try await nodes.cancelMoves(from: node) }
             progress.note("\(claim.name) is canceled")
-            return .end(.done)
-        case .volumeMove: return Next(["volume", "move", "--abort"], localVolume)
-        case .deployment:
-            return Next(["rollout", "abort"], [deployment?.record.stack ?? claim.subject])
-        case .canary: return Next(["rollout", "abort"], serviceName)
+            return .done
+        case .volumeMove: return try await withVolume { try await $0.abort() }
+        case .deployment, .canary:
+            return try await work.abort(deployment?.record.stack ?? claim.subject, in: snapshot)
         // A rollback is already the way back, so canceling it can only complete it.
         case .rollout where service?.spec.marker?.kind == .rollback:
-            return Next(["wait"], serviceName)
-        case .pause, .rollout: return Next(["rollout", "undo", "--wait"], serviceName)
-        case .pin: return .end(try await unpin([service].compactMap(\.self)))
+            return try await waitForUpdate(gates: [])
+        case .pause, .rollout:
+            var work = work
+            work.waits = true
+            return try await work.run(
+                "Roll back service",
+                services.map { ServiceRequest(.rollback(to: nil), of: $0.id) }
+            )
+        case .pin: return try await unpin(services)
         }
     }
 
     /// Any of a service's local volumes selects its move.
-    private var localVolume: [String] {
-        guard let service, let node else { return [] }
-        return Array(DataUse.namedLocalVolumes(of: service.spec, on: node.id, in: store).prefix(1))
+    private func withVolume(_ body: (VolumeWork) async throws -> CommandEnd) async throws
+        -> CommandEnd
+    {
+        guard let service, let node = claim.nodes.first,
+            let volume = DataUse.namedLocalVolumes(of: service.spec, on: node, in: store).first
+        else { throw Failure("\(claim.subject) no longer has a local volume") }
+        return try await NodeEngines.using(work.session) {
+            try await body(
+                VolumeWork(nodes: nodes, engines: $0, volume: volume, accepted: work.accepted)
+            )
+        }
+    }
+
+    private func waitForUpdate(gates: [String]) async throws -> CommandEnd {
+        var wait = work.wait
+        wait.gates = gates
+        return try work.output.finish(try await wait.wait(forUpdatesOf: services), after: progress)
     }
 
     private func requireGates(_ gates: [String], isNeeded: Bool) throws {
@@ -113,7 +136,7 @@ struct ClaimWork: Sendable {
         )
     }
 
-    private func resumeDeployment(gates: [String]) async throws -> Next {
+    private func resumeDeployment(gates: [String]) async throws -> CommandEnd {
         guard let deployment else { throw Failure("\(claim.name) has ended") }
         let record = deployment.record
         guard claim.state != .running else {
@@ -122,7 +145,9 @@ struct ClaimWork: Sendable {
                     + "If that skep has crashed, try again after \(GoDuration.format(Lease.timeout))."
             )
         }
-        if record.progress.isUndoing == true { return Next(["rollout", "abort"], [record.stack]) }
+        if record.progress.isUndoing == true {
+            return try await work.abort(record.stack, in: snapshot)
+        }
         guard let plan = deployment.plan else {
             throw Failure(
                 "the specs of \(claim.name) are not stored in the swarm. Run its skep deploy command again."
@@ -138,13 +163,13 @@ struct ClaimWork: Sendable {
             .deploy(plan, of: record.stack, isForced: false, wait)
         for line in result.reasons + result.notes { progress.warn(line) }
         if result.outcome == .done { progress.note("stack \(record.stack) is deployed") }
-        return .end(result.outcome.end)
+        return result.outcome.end
     }
 
     /// Discards the record, and returns the current node to service if it is ready.
     private func cancelMaintenance() async throws -> CommandEnd {
         guard let record = MaintenanceRecord(in: store) else { return .done }
-        _ = try await nodes.session.perform(record.removal)
+        try await work.session.discardMaintenance()
         // The lock is held if the maintenance is running on this machine, and that skep now stops.
         try? MaintenanceWork.file(of: store).remove()
         progress.note("canceled the maintenance: \(record.plan.remainder)")
@@ -161,9 +186,7 @@ struct ClaimWork: Sendable {
         let pinned = store.services.filter { PinnedService.isPinned($0, to: node.id) }
         try await nodes.cancelMoves(from: node)
         let end = try await unpin(pinned)
-        try await nodes.update(node.id, accepting: []) {
-            $0.availability = stop.availability ?? .active
-        }
+        try await nodes.update(node.id, .availability(stop.availability ?? .active))
         return end
     }
 
@@ -171,7 +194,7 @@ struct ClaimWork: Sendable {
     private func unpin(_ services: [Service]) async throws -> CommandEnd {
         for marker in services.compactMap(\.spec.marker) where marker.kind == .maintenance {
             guard let node = marker.node else { continue }
-            try await nodes.update(node, accepting: []) { $0.availability = .active }
+            try await nodes.update(node, .availability(.active))
         }
         func waiting(in store: Store) -> [Service] {
             services.compactMap { store.service($0.id) }

@@ -89,7 +89,7 @@ struct OperationLoop<Work: ClusterOperation> {
     }
 
     /// An unstructured task is not canceled, so an interrupted operation can still clean up.
-    private func send(_ commands: [ClusterCommand], options: RequestOptions) async -> [Result<
+    private func send(_ commands: [AdmittedCommand], options: RequestOptions) async -> [Result<
         CommandOutcome, EngineError
     >] {
         if commands.isEmpty { return [] }
@@ -98,7 +98,7 @@ struct OperationLoop<Work: ClusterOperation> {
                 index -> Result<CommandOutcome, EngineError> in
                 do throws(EngineError) {
                     return .success(
-                        try await session.performRecorded(
+                        try await session.send(
                             commands[index],
                             options: options,
                             removesOrphans: index == 0

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -6,7 +7,7 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 
-struct OperationsResumeCommand: AsyncParsableCommand {
+struct OperationsResumeCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume",
         abstract: "Resume an operation with its original options.",
@@ -30,14 +31,16 @@ struct OperationsResumeCommand: AsyncParsableCommand {
     )
     var command: [String] = []
 
-    func run() async throws {
-        try await operation.run("resume") {
+    func validate() throws { try gates.checkURLs() }
+
+    func run(in console: HostingConsole?) async throws {
+        try await operation.run("resume", in: console) {
             try await $0.resume(gates: gates.gates, command: command)
         }
     }
 }
 
-struct OperationsCancelCommand: AsyncParsableCommand {
+struct OperationsCancelCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
         abstract: "Cancel an operation, and revert its changes.",
@@ -53,7 +56,9 @@ struct OperationsCancelCommand: AsyncParsableCommand {
 
     @OptionGroup var operation: OperationSelection
 
-    func run() async throws { try await operation.run("cancel") { try await $0.cancel() } }
+    func run(in console: HostingConsole?) async throws {
+        try await operation.run("cancel", in: console) { try await $0.cancel() }
+    }
 }
 
 /// The arguments that `resume` and `cancel` share.
@@ -61,25 +66,22 @@ struct OperationSelection: ParsableArguments {
     @Argument(help: ArgumentHelp("Operation from `skep operations`.", valueName: "operation"))
     var name: String
 
-    @OptionGroup var dryRun: DryRunOption
-    @OptionGroup var timeout: TimeoutOption
-    @OptionGroup var output: OutputOptions
+    @OptionGroup var change: ChangeOptions
 
-    @OptionGroup var target: TargetOptions
+    @OptionGroup var risks: AcceptOption
 
-    /// Finds the operation, and runs the subcommand that `work` chooses for it.
-    func run(_ verb: String, _ work: @escaping @Sendable (ClaimWork) async throws -> ClaimWork.Next)
-        async throws
-    {
-        let progress = output.progress
-        let next = Mutex<ClaimWork.Subcommand?>(nil)
-        try await ScriptRun(
-            changing: target,
-            progress,
-            timeout: timeout.limit,
-            isDryRun: dryRun.isSet
-        ).run { session in
-            if !dryRun.isSet { try await session.writeGate.check() }
+    /// Finds the operation, and passes it to `body`.
+    func run(
+        _ verb: String,
+        in console: HostingConsole?,
+        _ body: @escaping @Sendable (ClaimWork) async throws -> CommandEnd
+    ) async throws {
+        var script = change.script(in: console)
+        if name.hasPrefix(Claim.Kind.volumeMove.rawValue) {
+            script.shutdownTime = VolumeWork.abortTime
+        }
+        try await script.run { [progress = script.progress] session in
+            if !change.isDryRun { try await session.writeGate.check() }
             let snapshot = await session.snapshot()
             let claims = Claim.all(in: snapshot.store, now: snapshot.now)
             guard let claim = claims.first(where: { $0.name == name }) else {
@@ -92,40 +94,18 @@ struct OperationSelection: ParsableArguments {
                             : "The operations are \(names).")
                 )
             }
-            if dryRun.isSet {
+            if change.isDryRun {
                 progress.note("would \(verb) \(claim.description): \(claim.progress)")
                 return .done
             }
-            let nodes = NodeWork(session: session, progress: progress)
-            switch try await work(ClaimWork(claim: claim, snapshot: snapshot, nodes: nodes)) {
-            case .end(let end): return end
-            case .run(let subcommand):
-                next.withLock { $0 = subcommand }
-                // The subcommand prints the report.
-                progress.markReported()
-                return .done
-            }
+            let work = ChangeWork(
+                wait: RolloutWait(session: session, progress: progress),
+                output: change.output,
+                accepted: risks.accept
+            )
+            return try await body(
+                ClaimWork(claim: claim, snapshot: snapshot, options: change, work: work)
+            )
         }
-        guard let subcommand = next.withLock({ $0 }) else { return }
-        let common = [
-            "--format=\(output.format)", output.quiet ? "--quiet" : nil,
-            output.noColor ? "--no-color" : nil, timeout.limit.map { "--timeout=\($0)" },
-        ]
-        let options = subcommand.options + target.arguments + common.compactMap(\.self)
-        let operands = subcommand.operands.isEmpty ? [] : ["--"] + subcommand.operands
-        var command = try Skep.parseAsRoot(options + operands) as? any AsyncParsableCommand
-        try await command?.run()
-    }
-}
-
-extension TargetOptions {
-    /// The arguments that select the same cluster.
-    fileprivate var arguments: [String] {
-        let values = [
-            host.map { "--host=\($0)" }, context.map { "--context=\($0)" },
-            cluster.statePath.map { "--state=\($0)" },
-            cluster.speed == 1 ? nil : "--speed=\(cluster.speed)",
-        ]
-        return values.compactMap(\.self)
     }
 }

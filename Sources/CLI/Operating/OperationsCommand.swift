@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -27,7 +28,7 @@ struct OperationsCommand: AsyncParsableCommand {
     )
 }
 
-struct OperationsListCommand: AsyncParsableCommand {
+struct OperationsListCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "list",
         abstract: "List the operations that are running or were interrupted.",
@@ -44,8 +45,8 @@ struct OperationsListCommand: AsyncParsableCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    func run() async throws {
-        let progress = output.progress
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
             let claims = Claim.all(in: snapshot.store, now: snapshot.now)
@@ -85,7 +86,7 @@ struct OperationsListCommand: AsyncParsableCommand {
     }
 }
 
-struct OperationsWaitCommand: AsyncParsableCommand {
+struct OperationsWaitCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "wait",
         abstract: "Wait until an operation has ended.",
@@ -127,8 +128,8 @@ struct OperationsWaitCommand: AsyncParsableCommand {
         throw ValidationError("invalid operation \(name): use a name from skep operations")
     }
 
-    func run() async throws {
-        let progress = ProgressLine(isQuiet: quiet)
+    func run(in console: HostingConsole?) async throws {
+        let progress = ProgressLine(isQuiet: quiet, in: console)
         let run = ScriptRun(target: target, progress: progress, timeout: timeout, onlyReads: true)
         try await run.run { session in
             try await session.snapshot().requireAccess(to: ["config"])

@@ -31,12 +31,12 @@ enum StandardOutput {
     /// - Returns: 0 on success, or an `errno` value.
     static func send(_ text: TerminalText) -> Int32 {
         flush()
-        return send(text, to: STDOUT_FILENO)
+        return send(Array(text.string.utf8), to: STDOUT_FILENO)
     }
 
     /// Writes an archive, which cannot be escaped and must therefore never reach a terminal.
     static func write(archive bytes: [UInt8]) throws(Failure) {
-        guard isatty(STDOUT_FILENO) == 0, HostingConsole.current == nil else {
+        guard isatty(STDOUT_FILENO) == 0 else {
             throw Failure("cannot write an archive to a terminal: redirect the output")
         }
         let error = send(bytes, to: STDOUT_FILENO)
@@ -46,14 +46,8 @@ enum StandardOutput {
     }
 
     /// Writes all of the text to stderr.
-    static func writeError(_ text: TerminalText) { _ = send(text, to: STDERR_FILENO) }
-
-    private static func send(_ text: TerminalText, to stream: Int32) -> Int32 {
-        guard let console = HostingConsole.current else {
-            return send(Array(text.string.utf8), to: stream)
-        }
-        console.print(text.string, isWarning: stream == STDERR_FILENO)
-        return 0
+    static func writeError(_ text: TerminalText) {
+        _ = send(Array(text.string.utf8), to: STDERR_FILENO)
     }
 
     private static func send(_ bytes: [UInt8], to stream: Int32) -> Int32 {

@@ -1,3 +1,5 @@
+import ClusterSession
+import Grammar
 import ArgumentParser
 
 // The options that every command that changes a cluster spells the same way.
@@ -7,15 +9,77 @@ struct DryRunOption: ParsableArguments {
     var isSet = false
 }
 
-struct TimeoutOption: ParsableArguments {
+/// The options of a command that changes nodes or their disks.
+struct ChangeOptions: ParsableArguments {
+    @OptionGroup private var dryRun: DryRunOption
+
     @Option(
-        name: .customLong("timeout"),
         help: ArgumentHelp(
             "Time out after this long, such as 90s or 5m. (default: no limit)",
             valueName: "duration"
         )
     )
-    var limit: TimeLimit?
+    var timeout: TimeLimit?
+
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    var isDryRun: Bool { dryRun.isSet }
+
+    func script(in console: HostingConsole?) -> ScriptRun {
+        ScriptRun(
+            target: target,
+            progress: ProgressLine(output, in: console),
+            timeout: timeout,
+            onlyReads: isDryRun,
+            reportsOutcome: true
+        )
+    }
+
+    func run(
+        in console: HostingConsole?,
+        probing probe: ProbeOptions? = nil,
+        _ work: @escaping @Sendable (any ClusterSession, ProgressLine) async throws -> CommandEnd
+    ) async throws {
+        let script = script(in: console)
+        try await script.run { [progress = script.progress] session in
+            guard let probe else { return try await work(session, progress) }
+            return try await probe.run(in: session, progress) { _ in
+                try await work(session, progress)
+            }
+        }
+    }
+}
+
+/// The options of a command that updates services.
+struct UpdateOptions: ParsableArguments {
+    @Flag(help: "Wait until all tasks are updated and running.")
+    var wait = false
+
+    @OptionGroup var dryRun: DryRunOption
+    @OptionGroup var risks: AcceptOption
+    @OptionGroup var waiting: WaitOptions
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    func run(
+        in console: HostingConsole?,
+        probing probe: ProbeOptions? = nil,
+        _ work: @escaping @Sendable (ChangeWork, ClusterSnapshot) async throws -> CommandEnd
+    ) async throws {
+        try await waiting.run(on: target, ProgressLine(output, in: console), probe) {
+            session,
+            rollout in
+            let change = ChangeWork(
+                wait: rollout,
+                output: output,
+                accepted: risks.accept,
+                isDryRun: dryRun.isSet,
+                waits: wait
+            )
+            return try await work(change, await session.snapshot())
+        }
+    }
 }
 
 struct YesOption: ParsableArguments {

@@ -19,6 +19,8 @@ struct OutputTerminal {
     static var standardOutput: OutputTerminal { OutputTerminal(STDOUT_FILENO) }
     static var standardError: OutputTerminal { OutputTerminal(STDERR_FILENO) }
 
+    static let none = OutputTerminal(-1)
+
     let isTerminal: Bool
     /// Whether the terminal supports control sequences.
     let isCapable: Bool
@@ -28,9 +30,7 @@ struct OutputTerminal {
 
     init(_ descriptor: Int32) {
         let environment = ProcessInfo.processInfo.environment
-        // A console keeps its terminal for itself.
-        isTerminal =
-            isatty(descriptor) == 1 && (descriptor == STDIN_FILENO || HostingConsole.current == nil)
+        isTerminal = isatty(descriptor) == 1
         isCapable = isTerminal && environment["TERM"].map { $0 != "dumb" && !$0.isEmpty } ?? false
         isColored = isCapable && environment["NO_COLOR"]?.isEmpty ?? true
         var size = winsize()

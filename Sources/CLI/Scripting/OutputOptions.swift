@@ -49,9 +49,6 @@ struct OutputOptions: ParsableArguments {
         }
     }
 
-    /// The destination for messages and progress.
-    var progress: ProgressLine { ProgressLine(isQuiet: quiet, output: self) }
-
     /// Clears the progress line and prints the output to stdout.
     ///
     /// - Returns: false if the reader has closed the pipe.
@@ -60,14 +57,14 @@ struct OutputOptions: ParsableArguments {
     func print(_ response: CommandReport, after progress: ProgressLine) throws -> Bool {
         progress.end()
         progress.markReported()
-        let terminal = OutputTerminal.standardOutput
+        let terminal = progress.standardOutput
         let ink = Ink(isColored: terminal.isColored && !noColor)
         let text = try response.text(
             quiet && format == "table" ? .names : form,
             ink: ink,
             isShown: terminal.isTerminal
         )
-        return try StandardOutput.write(text)
+        return try progress.write(text)
     }
 }
 

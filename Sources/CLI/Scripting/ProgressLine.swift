@@ -24,16 +24,24 @@ final class ProgressLine: Sendable {
     private let isQuiet: Bool
     private let terminal: OutputTerminal
     private let state = Mutex(State())
-    private let console = HostingConsole.current
+    /// The console that shows the output, or `nil` in a shell.
+    let console: HostingConsole?
 
-    init(
-        isQuiet: Bool = false,
-        output: OutputOptions? = nil,
-        terminal: OutputTerminal = .standardError
-    ) {
+    init(_ output: OutputOptions? = nil, isQuiet: Bool = false, in console: HostingConsole? = nil) {
         self.output = output
-        self.isQuiet = isQuiet
-        self.terminal = terminal
+        self.console = console
+        self.isQuiet = output?.quiet ?? isQuiet
+        terminal = console == nil ? .standardError : .none
+    }
+
+    var standardOutput: OutputTerminal { console == nil ? .standardOutput : .none }
+
+    /// Writes a command's result, and returns false if the reader has closed the pipe.
+    @discardableResult
+    func write(_ text: TerminalText) throws(Failure) -> Bool {
+        guard let console else { return try StandardOutput.write(text) }
+        console.print(text.string)
+        return true
     }
 
     /// Creates a destination that prints nothing, for work that runs in the console.
@@ -72,8 +80,9 @@ final class ProgressLine: Sendable {
 
     /// Shows `text` on a terminal, and otherwise prints the `changes` since the last call.
     func show(_ text: String, changes: [String]) {
-        if terminal.isCapable, state.withLock({ $0.collected == nil }) { return show(text) }
-        console?.show(SafeText(sanitizing: text), fraction: nil)
+        if console != nil || terminal.isCapable, state.withLock({ $0.collected == nil }) {
+            return show(text)
+        }
         state.withLock { state in
             state.status = SafeText(sanitizing: text)
             if isQuiet { return }

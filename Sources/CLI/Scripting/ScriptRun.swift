@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -44,7 +45,7 @@ struct ScriptRun {
         // The reader can close the pipe at any time.
         signal(SIGPIPE, SIG_IGN)
         // A console handles signals itself, and cancels this task.
-        let handlesSignals = HostingConsole.current == nil
+        let handlesSignals = progress.console == nil
         if Termination.isRequested { return try CommandEnd.interrupted.finish() }
         if handlesSignals { Termination.intercept() }
         defer { if handlesSignals, !Termination.isRequested { Termination.release() } }
@@ -79,7 +80,7 @@ struct ScriptRun {
     private func open(
         _ work: @Sendable (any ClusterSession) async throws -> CommandEnd
     ) async throws -> CommandEnd {
-        if let console = HostingConsole.current {
+        if let console = progress.console {
             try target.requireNone()
             return try await work(console.session)
         }
@@ -128,30 +129,12 @@ struct ScriptRun {
         let last = progress.last.isEmpty ? "" : " (\(progress.last))"
         let rest = onlyReads ? "" : ". The cluster continues to apply any changes already sent."
         progress.warn("skep: \(message)\(last)\(rest)")
-        guard HostingConsole.current == nil else { return }
+        guard progress.console == nil else { return }
         let code = Self.end(of: outcome).rawValue
         // Force an exit, so that an unresponsive engine cannot block the shutdown.
         Task.detached { [shutdownTime] in
             try? await Task.sleep(for: shutdownTime)
             _exit(code)
         }
-    }
-}
-
-extension ScriptRun {
-    /// Prepares a command that changes the cluster, unless it is a dry run.
-    init(
-        changing target: TargetOptions,
-        _ progress: ProgressLine,
-        timeout: TimeLimit?,
-        isDryRun: Bool
-    ) {
-        self.init(
-            target: target,
-            progress: progress,
-            timeout: timeout,
-            onlyReads: isDryRun,
-            reportsOutcome: true
-        )
     }
 }

@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -80,7 +81,7 @@ struct WatchCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let progress = output.progress
+        let progress = ProgressLine(output)
         let location = slotName
         let record = try StateRecord<WatchState>(
             directory: "watch",

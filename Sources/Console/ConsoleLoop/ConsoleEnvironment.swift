@@ -36,7 +36,7 @@ package protocol ConsoleEnvironment: Sendable {
     ) async -> Int32
 
     /// Runs a skep subcommand on this console's cluster, and returns its exit code.
-    func runSubcommand(_ arguments: [String], on channel: SubcommandChannel) async -> Int32
+    func runSubcommand(_ call: SubcommandCall, on channel: SubcommandChannel) async -> Int32
 
     /// Returns the files that complete a word. A directory ends with a slash.
     func paths(startingWith word: String) -> [String]
@@ -119,8 +119,8 @@ package protocol ConsoleEnvironment: Sendable {
     /// Queries the nodes' engines and passes replies to `report` until done or canceled.
     func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async
 
-    /// Returns the warnings about the build that a rollback returns to, or throws if it is gone.
-    func checkBuild(of command: ClusterCommand) async throws(EngineError) -> [String]
+    /// Returns the warnings about the builds that a rollback returns to, or throws if one is gone.
+    func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String]
 
     /// Opens an address in the user's browser, if a browser is available.
     func browse(_ address: String)
@@ -143,12 +143,12 @@ extension ConsoleEnvironment {
         EngineError(status: 501, message: "lessons are only available in skep learn")
     }
 
-    package func runSubcommand(_ arguments: [String], on channel: SubcommandChannel) async -> Int32
+    package func runSubcommand(_ call: SubcommandCall, on channel: SubcommandChannel) async -> Int32
     { 1 }
     package func paths(startingWith word: String) -> [String] { [] }
     package func lessons() async -> [LessonEntry] { [] }
 
-    package func checkBuild(of command: ClusterCommand) async throws(EngineError) -> [String] { [] }
+    package func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String] { [] }
 
     package func browse(_ address: String) {}
 

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import Console
@@ -45,7 +46,7 @@ struct DataRotating {
         do throws(EngineError) {
             let bytes = try contents.get()
             guard begins() else { return end() }
-            let made = try await session.performUnlessCalledOff(
+            let made = try await session.submitUnlessCanceled(
                 rotation.creation(with: bytes, in: store)
             )
             guard let id = made.createdID else {
@@ -59,7 +60,7 @@ struct DataRotating {
                 do throws(EngineError) {
                     try await move(service.id, to: id)
                 } catch {
-                    if error == .calledOff { throw error }
+                    if error == .canceled { throw error }
                     throw EngineError(
                         status: error.status,
                         message:
@@ -70,19 +71,16 @@ struct DataRotating {
             }
             return .done
         } catch {
-            return error == .calledOff ? end(unanswered: lines[next - 1]) : .failed(error)
+            return error == .canceled ? end(unanswered: lines[next - 1]) : .failed(error)
         }
     }
 
     /// Uses the latest spec, because another client may change the service at the same time.
     private func move(_ id: ServiceID, to object: String) async throws(EngineError) {
         guard let service = await session.snapshot().store.service(id) else { return }
-        _ = try await session.performUnlessCalledOff(
-            .updateService(
-                id,
-                version: service.meta.version,
-                spec: rotation.moved(service.spec, to: object)
-            )
+        _ = try await session.submitUnlessCanceled(
+            service.updating(to: rotation.moved(service.spec, to: object)),
+            by: Requester(accepting: rotation.accepted)
         )
     }
 }

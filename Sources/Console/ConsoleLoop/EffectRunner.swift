@@ -154,21 +154,27 @@ struct EffectRunner {
         case .stopWork(let id, let awaitsStep): works[id]?.stop(awaitsStep: awaitsStep)
 
         case .perform(let command, let id):
-            beside(&group) { $0.inbox.post(.outcome(id, await $0.perform(command))) }
-        case .rollBack(let command, let id):
+            respond(id, in: &group) { session throws(EngineError) in try await session.send(command)
+            }
+        case .rollBack(let command, let id, let specs):
             respond(id, in: &group) { [environment] session throws(EngineError) in
-                let warnings = try await environment.checkBuild(of: command)
-                var outcome = try await session.performRecorded(command)
+                let warnings = try await environment.checkBuilds(of: specs)
+                var outcome = try await session.send(command)
                 outcome.warnings += warnings
                 return outcome
             }
         case .send(let command, let options, let id):
             respond(id, in: &group) { session throws(EngineError) in
-                try await session.performRecorded(command, options: options)
+                try await session.send(command, options: options)
             }
         case .createFromFile(let kind, let name, let path, let id):
-            beside(&group) {
-                $0.inbox.post(.outcome(id, await $0.create(kind, name: name, path: path)))
+            respond(id, in: &group) { [environment] session throws(EngineError) in
+                let bytes = try environment.read(path).get()
+                return try await session.submit(
+                    kind == .config
+                        ? .createConfig(ConfigSpec(name: name, data: bytes))
+                        : .createSecret(SecretSpec(name: name, data: .plain(bytes)))
+                )
             }
         case .changeSpec(let reference, let version, let edit, let id):
             respond(id, in: &group) { session throws(EngineError) in
@@ -347,10 +353,6 @@ struct EffectRunner {
         return objects.isEmpty ? nil : "[\n" + objects.joined(separator: ",\n") + "\n]"
     }
 
-    private func perform(_ command: ClusterCommand) async -> Result<CommandOutcome, EngineError> {
-        await result { () async throws(EngineError) in try await session.performRecorded(command) }
-    }
-
     private func result<Value>(
         _ body: () async throws(EngineError) -> Value
     ) async -> Result<Value, EngineError> {
@@ -369,19 +371,5 @@ struct EffectRunner {
         else { return .failure(EngineError(status: 404, message: "the object no longer exists")) }
         return await environment.edit(before + "\n", named: "spec.json")
             .map { SpecEdit(before: before, edited: $0) }
-    }
-
-    private func create(
-        _ kind: FileObjectKind,
-        name: String,
-        path: String
-    ) async -> Result<CommandOutcome, EngineError> {
-        switch (environment.read(path), kind) {
-        case (.failure(let error), _): .failure(error)
-        case (.success(let bytes), .config):
-            await perform(.createConfig(ConfigSpec(name: name, data: bytes)))
-        case (.success(let bytes), .secret):
-            await perform(.createSecret(SecretSpec(name: name, data: .plain(bytes))))
-        }
     }
 }

@@ -49,7 +49,7 @@ extension EffectRunner {
         let request = StopRequest()
         let task = Task { [environment] in
             await previous?.task.value
-            channel.report(.ended(await environment.runSubcommand(call.arguments, on: channel)))
+            channel.report(.ended(await environment.runSubcommand(call, on: channel)))
             request.end()
         }
         works[id] = RunningOperation(task: task, request: request, channel: channel)

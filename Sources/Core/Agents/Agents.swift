@@ -153,15 +153,6 @@ package struct Agents: Codable, Sendable {
         }
     }
 
-    /// Replaces the image catalog.
-    ///
-    /// Existing containers keep their image profiles.
-    package mutating func replaceCatalog(with catalog: ImageCatalog) {
-        self.catalog = catalog
-        newestRecipe = nil
-        images.forgetNames()
-    }
-
     // MARK: - Timers
 
     /// Sets a container's timer to `moment`, replacing any earlier timer.

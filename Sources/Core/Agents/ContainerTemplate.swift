@@ -35,9 +35,6 @@ struct ImageTable: Codable, Sendable {
     func profile(of image: String) -> ImageProfile? {
         positions[image].map { profiles[Int($0)] }
     }
-
-    /// Clears the name cache so that images are looked up again.
-    mutating func forgetNames() { positions = [:] }
 }
 
 /// The container settings that are derived once from a task spec and reused for all of its tasks.

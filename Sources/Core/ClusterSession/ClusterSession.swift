@@ -1,8 +1,9 @@
 package import Basics
 package import SwarmModel
+package import UncheckedWrites
 
 /// The interface that the console and the stack commands use to access an embedded or real cluster.
-package protocol ClusterSession: Sendable {
+package protocol ClusterSession: ClusterWriter {
     /// Returns the latest snapshot.
     func snapshot() async -> ClusterSnapshot
 
@@ -10,19 +11,6 @@ package protocol ClusterSession: Sendable {
     ///
     /// A slow reader skips snapshots and never blocks the cluster.
     func snapshots() async -> AsyncStream<ClusterSnapshot>
-
-    /// Runs a command and returns when the cluster has committed it.
-    ///
-    /// - Throws: the engine's error if the command is rejected.
-    func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome
-
-    /// Runs a command with additional request options.
-    ///
-    /// A cluster that does not use registries ignores the options.
-    func perform(
-        _ command: ClusterCommand,
-        options: RequestOptions
-    ) async throws(EngineError) -> CommandOutcome
 
     /// Resolves an image tag in its registry, using the user's registry login if there is one.
     ///
@@ -52,21 +40,6 @@ package protocol ClusterSession: Sendable {
     ///
     /// - Returns: `nil` if this cluster cannot compare secrets.
     func holds(_ data: [UInt8], in secret: Secret) async -> Bool?
-
-    /// Runs a command through the engine of a specific node.
-    ///
-    /// A session that cannot choose a node uses its usual engine.
-    ///
-    /// - Parameters:
-    ///   - command: the command to run.
-    ///   - node: the node whose engine receives the command. A worker rejects it. `nil` selects an
-    ///     available manager.
-    /// - Returns: the command's outcome.
-    /// - Throws: the engine's error if the command is rejected.
-    func perform(
-        _ command: ClusterCommand,
-        via node: NodeID?
-    ) async throws(EngineError) -> CommandOutcome
 
     /// Streams the log lines of a task or service in batches, oldest first.
     ///
@@ -113,23 +86,6 @@ package protocol ClusterSession: Sendable {
     /// - Throws: an error on a live cluster, which runs in real time.
     func setClock(_ clock: ClockState) async throws(EngineError)
 
-    /// Applies the edits that the user made to a copy of a spec's JSON.
-    ///
-    /// Concurrent changes by other clients and fields that skep does not model are preserved.
-    ///
-    /// - Parameters:
-    ///   - reference: a service or node.
-    ///   - version: the version that the user saw. The edit is rejected if the current version
-    ///     differs (OBJ-4).
-    ///   - edit: the JSON before and after the edit.
-    /// - Returns: the command's outcome.
-    /// - Throws: the engine's error if the edit is rejected.
-    func changeSpec(
-        of reference: ObjectReference,
-        version: UInt64,
-        by edit: SpecEdit
-    ) async throws(EngineError) -> CommandOutcome
-
     /// Unlocks the engine that the session is attached to (LCK-3).
     ///
     /// - Throws: an error if the key is wrong or the engine is not locked.
@@ -174,13 +130,6 @@ extension ClusterSession {
     /// recordings.
     package func restricted(by gate: WriteGate) async -> any ClusterSession { self }
 
-    package func perform(
-        _ command: ClusterCommand,
-        options: RequestOptions
-    ) async throws(EngineError) -> CommandOutcome {
-        try await perform(command)
-    }
-
     package func resolveImage(_ image: String) async throws(EngineError) -> ResolvedImage? { nil }
 
     package func resolveImage(
@@ -190,24 +139,9 @@ extension ClusterSession {
         try await resolveImage(image)
     }
 
-    package func perform(
-        _ command: ClusterCommand,
-        via node: NodeID?
-    ) async throws(EngineError) -> CommandOutcome {
-        try await perform(command)
-    }
-
     package func swarmJSON() async -> String? { nil }
 
     package func pastEvents(since start: WallTime) async -> [PastEngineEvent] { [] }
-
-    package func changeSpec(
-        of reference: ObjectReference,
-        version: UInt64,
-        by edit: SpecEdit
-    ) async throws(EngineError) -> CommandOutcome {
-        throw EngineError(status: 501, message: "this cluster does not support editing specs")
-    }
 
     /// The default implementation fails, because in a simulated cluster the user must name the
     /// manager to unlock.

@@ -74,34 +74,20 @@ package enum Flaw: String, Hashable, CaseIterable, Sendable {
     /// A Raft peer appends entries without checking the preceding entry.
     case appendsWithoutCheck = "appends-without-check"
 
-    // Bugs in skep's own operations.
+    // Bugs in skep's own operations, which the fuzzer puts into their commands.
 
     /// A rollback returns to Swarm's previous spec, whatever it contains.
     case rollsBackToPreviousSpec = "rolls-back-to-previous-spec"
-    /// A rollback does not skip failed releases.
-    case rollsBackToFailedRelease = "rolls-back-to-failed-release"
     /// Swarm's automatic rollback stays enabled after a pause overwrote the previous spec.
     case keepsAutomaticRollback = "keeps-automatic-rollback"
     /// Resuming an update resets its update config to the default.
     case resumeResetsUpdateConfig = "resume-resets-update-config"
-    /// A temporary spec change that skep made (a marker) is not cleaned up after `docker service
-    /// rollback` restores it.
-    case missesLeftoverMarkers = "misses-leftover-markers"
     /// When skep moves a task with writable data to another node, the new task starts before the
     /// old task stops.
     case movesDataStartFirst = "moves-data-start-first"
     /// After moving tasks off a node, skep also removes the user's own constraint against that
     /// node.
     case removesUserConstraint = "removes-user-constraint"
-    /// A rebalance moves a task by scaling up and down.
-    case rebalancesByScaling = "rebalances-by-scaling"
-    /// A rebalance does not pause the source node.
-    case leavesSourceNodeActive = "leaves-source-node-active"
-    /// While moving a task to another node, skep does not notice that Swarm is replacing tasks on
-    /// other nodes.
-    case ignoresReplacedTasks = "ignores-replaced-tasks"
     /// Maintenance lets a service with local data start on another node.
     case abandonsLocalData = "abandons-local-data"
-    /// Maintenance does not check the quorum again before it runs the command.
-    case skipsQuorumCheck = "skips-quorum-check"
 }

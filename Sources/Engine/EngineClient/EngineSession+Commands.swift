@@ -1,5 +1,5 @@
 import Basics
-package import ClusterSession
+import ClusterSession
 package import SwarmModel
 import SwarmStore
 

@@ -1,4 +1,4 @@
-package import ClusterSession
+import ClusterSession
 package import SwarmModel
 import SwarmStore
 

@@ -131,13 +131,13 @@ struct ReadSchedule: Sendable {
             let isCurrent = changedAt[kind] ?? start <= start
             if isCurrent || kind == .volumes || kind == .containers { marked.remove(kind) }
             switch kind {
-            case .services: servicesDue = start + max(Self.calmPace, took * 20)
-            case .nodes: nodesDue = start + max(Self.nodesPace, took * 20)
+            case .services: servicesDue = start + max(Self.calmPace, Self.backoff(took, times: 20))
+            case .nodes: nodesDue = start + max(Self.nodesPace, Self.backoff(took, times: 20))
             case .volumes:
-                volumesFrom = start + max(Self.volumesPace, took * 20)
+                volumesFrom = start + max(Self.volumesPace, Self.backoff(took, times: 20))
                 volumesDue = isCurrent ? nil : volumesFrom
             case .containers:
-                containersFrom = start + max(Self.volumesPace, took * 20)
+                containersFrom = start + max(Self.volumesPace, Self.backoff(took, times: 20))
                 containersDue = isCurrent ? nil : containersFrom
             case .tasks:
                 allTasksFrom = start + took * 10
@@ -154,13 +154,20 @@ struct ReadSchedule: Sendable {
         }
     }
 
+    /// The time between two requests.
+    ///
+    /// It has a limit, so that one slow response delays no later change.
+    private static func backoff(_ took: Duration, times factor: Int) -> Duration {
+        min(took * factor, took + longestPause)
+    }
+
     private func isTouched(_ service: ServiceID, after time: Instant) -> Bool {
         warm[service].map { $0 > time + Self.warmth } ?? false
     }
 
     private mutating func setPace(at start: Instant, took: Duration, differs: Bool) {
         pace = differs || !warm.isEmpty ? Self.busyPace : min(pace * 2, Self.longestPace)
-        tasksDue = start + max(pace, took * 8)
+        tasksDue = start + max(pace, Self.backoff(took, times: 8))
     }
 
     /// Records the services with tasks in transition, and the tasks whose service no longer exists.

@@ -1,3 +1,4 @@
+import StackDeployment
 import Basics
 import ClusterSession
 import EngineServer
@@ -27,7 +28,7 @@ final class PublishedPages: Sendable {
         for node in nodes(publishing: port, in: store) {
             let target = RequestTarget.published(node: node, port: port)
             do throws(EngineError) {
-                guard let report = try await session.perform(.request(target, count: 1)).requests
+                guard let report = try await session.submit(.request(target, count: 1)).requests
                 else { continue }
                 guard let failure = report.failure else {
                     return (await page(of: report, path, store), "")

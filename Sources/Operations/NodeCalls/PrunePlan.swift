@@ -105,7 +105,8 @@ package struct PrunePlan: Hashable, Sendable {
         _ store: Store
     ) -> Share {
         var share = Share(node: node, items: [], spared: [])
-        if let refusal = Admission(in: store, now: store.now).refusal(ofPruning: node) {
+        if let refusal = ChangePlan(using: [.disk(node)], in: store, now: store.now).refusals.first
+        {
             share.spared = [Spared(name: "everything", reason: refusal.reason)]
             return share
         }

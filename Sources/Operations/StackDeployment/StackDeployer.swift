@@ -79,7 +79,7 @@ package struct StackDeployer: Sendable {
                 let author = record.progress.author
                 report(.warning("this deployment replaces the unfinished one of \(author)"))
             }
-            _ = try? await session.performUnlessCalledOff(record.removal)
+            _ = try? await session.submitUnlessCanceled(record.removal, by: request.requester())
         }
         await forgetAbandonedVolumes(steps)
         return run.services
@@ -101,7 +101,7 @@ package struct StackDeployer: Sendable {
     /// If this fails, `skep status` keeps reporting the service's volumes.
     private func forgetAbandonedVolumes(_ steps: StackSteps) async {
         for removal in steps.abandonedVolumes {
-            _ = try? await session.performUnlessCalledOff(removal)
+            _ = try? await session.submitUnlessCanceled(removal)
         }
     }
 

@@ -93,7 +93,7 @@ package struct StackHistory: Sendable {
             var labels = config.spec.labels
             labels[StackRecord.outcomeLabel] = record.outcome.rawValue
             // Without the label, the outcome is derived again the next time.
-            _ = try? await session.performUnlessCalledOff(
+            _ = try? await session.submitUnlessCanceled(
                 .updateConfig(config.id, version: config.meta.version, labels: labels)
             )
         }
@@ -134,7 +134,7 @@ package struct StackHistory: Sendable {
             do throws(EngineError) {
                 let (config, parts) = record.configs(of: stack)
                 for part in parts { try await create(part, in: session) }
-                _ = try await session.perform(.createConfig(config))
+                try await session.submit(.createConfig(config))
                 break
             } catch {
                 if error.isTransient {
@@ -153,7 +153,7 @@ package struct StackHistory: Sendable {
             }
         }
         for config in history.obsoleteConfigs(after: record.number, in: snapshot) {
-            _ = try? await session.perform(.removeConfig(config.id))
+            _ = try? await session.submit(.removeConfig(config.id))
         }
         return record
     }
@@ -180,7 +180,7 @@ package struct StackHistory: Sendable {
         async throws(EngineError)
     {
         do throws(EngineError) {
-            _ = try await session.perform(.createConfig(part))
+            try await session.submit(.createConfig(part))
         } catch {
             if error.status != 409 { throw error }
         }

@@ -1,3 +1,4 @@
+import Operations
 package import ClusterSession
 import SwarmModel
 import SwarmStore
@@ -35,9 +36,11 @@ package struct StackRemoval: Sendable {
             }
             report(.removing(removal.kind, removal.name))
             do {
-                _ = try await session.performUnlessCalledOff(removal.command)
+                // The dialog has asked the user about the operations that are in the way.
+                let requester = Requester(accepting: [RiskAcceptance(.operation)])
+                _ = try await session.submitUnlessCanceled(removal.command, by: requester)
             } catch {
-                if error == .calledOff {
+                if error == .canceled {
                     let left = removals[(index + 1)...].map(\.line)
                     throw .stopped(left: left, unanswered: removal.line)
                 }

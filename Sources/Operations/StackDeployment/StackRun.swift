@@ -97,7 +97,7 @@ struct StackRun: Sendable {
                     report(.warning(Self.supervisionWarning(spec.name)))
                 }
                 record(step, outcome)
-            case .failure(.calledOff): unanswered.append(step)
+            case .failure(.canceled): unanswered.append(step)
             case .failure(let error):
                 let rejection = StackError.refused(action(of: step), error)
                 let isService = step.item.kind == .service
@@ -121,8 +121,9 @@ struct StackRun: Sendable {
         var command = await renewed(command)
         while true {
             do throws(EngineError) {
-                return try await session.performUnlessCalledOff(
+                return try await session.submitUnlessCanceled(
                     command,
+                    by: request.requester(of: command),
                     options: options,
                     removesOrphans: services.isEmpty
                 )

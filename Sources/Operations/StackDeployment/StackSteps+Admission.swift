@@ -10,8 +10,16 @@ import SwarmStore
 extension StackSteps {
     var now: Moment { request.facts.now ?? store.now }
 
-    var admission: Admission {
-        Admission(in: store, now: now, for: .deployment, accepting: request.rollout.accepted)
+    func changePlan(_ command: ClusterCommand? = nil, using resources: [ClaimedResource] = [])
+        -> ChangePlan
+    {
+        ChangePlan(
+            command.map { [$0] } ?? [],
+            using: resources,
+            by: request.requester(of: command),
+            in: store,
+            now: now
+        )
     }
 
     /// Returns a spec that keeps the service with its moved volumes, if that is possible.
@@ -40,19 +48,12 @@ extension StackSteps {
     /// Applies the admission decision to a step.
     func admitted(_ step: Step) -> Step {
         var step = step
-        let stored = store.service(named: step.item.name)
-        do throws(Refusal) {
-            if let command = step.command {
-                let result = try admission.admit(command)
-                step.command = result.command
-                step.note = result.note?.english ?? step.note
-            } else if step.item.change == .unchanged, let stored,
-                let refusal = admission.refusal(ofChangingMoved: stored)
-            {
-                // The file's constraints are about to become wrong, and the service is stopped.
-                throw refusal
-            }
-        } catch {
+        // During a volume move, even the constraints of an unchanged service are about to become wrong.
+        let unchanged = step.item.change == .unchanged ? store.service(named: step.item.name) : nil
+        let plan = changePlan(step.command, using: unchanged.map { [.service($0.id)] } ?? [])
+        step.command = plan.commands.first
+        step.note = plan.pins.first?.english ?? step.note
+        if let error = plan.refusals.first {
             let rejection = StackError.notAdmitted(error)
             step.command = nil
             step.item.change = .refused(
@@ -66,13 +67,26 @@ extension StackSteps {
     /// The commands that forget a move, after the user has accepted that its service leaves the data.
     var abandonedVolumes: [ClusterCommand] {
         guard !request.rollout.accepted.isEmpty else { return [] }
-        let unaccepted = Admission(in: store, now: now, for: .deployment)
+        let unaccepted = Requester(.deployment, followsDocker: true)
         return services(resolver: nil).compactMap(\.command).flatMap {
             command -> [ClusterCommand] in
-            guard let spec = command.spec, let refusal = unaccepted.decide(command).refusal,
+            guard let spec = command.spec,
+                let refusal = ChangePlan([command], by: unaccepted, in: store, now: now).refusals
+                    .first,
                 refusal.claim == nil
             else { return [] }
             return VolumeRecord.all(of: spec, in: store).map(\.removal)
         }
+    }
+}
+
+extension StackRequest {
+    /// Only a deployment that skep follows can remove a pin again.
+    func requester(of command: ClusterCommand? = nil) -> Requester {
+        Requester(
+            .deployment,
+            accepting: rollout.accepted,
+            followsDocker: !rollout.isStaged && command?.spec?.canary == nil
+        )
     }
 }

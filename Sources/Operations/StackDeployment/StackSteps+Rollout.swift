@@ -1,8 +1,8 @@
 import Compose
 import Localization
 import Operations
-package import SwarmModel
-package import SwarmStore
+import SwarmModel
+import SwarmStore
 
 // The waves and canaries of a deployment.
 extension StackRequest {
@@ -63,7 +63,9 @@ extension StackRequest {
 extension StackSteps {
     /// The error in the rollout flags or in `depends_on`, or another deployment that is running.
     var rolloutRejection: StackError? {
-        if !request.rollout.isForced, let refusal = admission.refusal(ofDeploying: name.text) {
+        if !request.rollout.isForced,
+            let refusal = changePlan(using: [.stack(name.text)]).refusals.first
+        {
             return .notAdmitted(refusal)
         }
         do { _ = try request.waves() } catch { return error }
@@ -88,25 +90,10 @@ extension StackSteps {
             {
                 notes.append(.endsCanary(service: spec.name))
             }
-            if case .change(_, .replaced) = step.item.change { replaced.append(spec.withoutMarker) }
+            if case .change(_, .replaced) = step.item.change { replaced.append(spec) }
             if step.item.change == .add { replaced.append(spec) }
         }
         return notes + canaryWarnings(for: steps)
             + replaced.compactMap(DataUse.overlapWarning).map { .hazard($0.english) }
-    }
-}
-
-extension ClusterCommand {
-    /// The spec of the service that the command creates or updates.
-    package var spec: ServiceSpec? {
-        switch self {
-        case .createService(let spec), .updateService(_, _, let spec): spec
-        default: nil
-        }
-    }
-
-    /// The spec that a service has after the command, which can be Swarm's own rollback.
-    package func resultingSpec(in store: Store) -> ServiceSpec? {
-        spec ?? service.flatMap { store.service($0)?.previousSpec }
     }
 }

@@ -109,7 +109,7 @@ extension StackSteps {
         }
         // Deploying the same file again must not end another operation.
         let claim = keptClaim(on: stored)
-        let kept = claim == nil ? spec : admission.keepingRollout(of: stored, in: spec)
+        let kept = claim == nil ? spec : stored.keepingRollout(in: spec)
         let update = stored.updating(to: protected(kept, replacing: stored, in: store))
         let current = claim == nil ? stored.spec : stored.userSpec
         if let claim, kept.marker != nil, plan == nil {
@@ -147,7 +147,7 @@ extension StackSteps {
 
     /// Whether a restored service may be failing because it lacks the registry credentials.
     private func refreshesPinned(_ service: Service) -> Bool {
-        service.spec.marker?.kind == .restore && PinnedService.isBack(service, in: store)
+        service.spec.marker?.kind == .restore && Readiness(of: service, in: store) > .unplaced
     }
 
     /// Adjusts a spec so that, if its update fails, Swarm does not roll back to a spec that was

@@ -1,3 +1,4 @@
+import UncheckedWrites
 package import Basics
 package import ClusterSession
 package import SwarmModel

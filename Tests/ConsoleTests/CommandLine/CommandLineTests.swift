@@ -394,7 +394,7 @@ struct CommandLineTests {
         )
     }
 
-    @Test(arguments: ["restart --wait", "pause", "resume"])
+    @Test(arguments: ["restart", "pause", "resume"])
     func `a rollout verb runs its subcommand for a stack`(words: String) throws {
         var driver = ConsoleDriver()
         let verb = words.prefix { $0 != " " }
@@ -403,6 +403,6 @@ struct CommandLineTests {
             guard case .runSubcommand(let call, _) = effect else { return nil }
             return call.arguments.joined(separator: " ")
         }
-        #expect(lines == ["rollout \(words) -- shop"])
+        #expect(lines == ["rollout \(words) shop"])
     }
 }

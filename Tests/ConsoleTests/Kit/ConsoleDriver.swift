@@ -83,8 +83,8 @@ struct ConsoleDriver {
     /// Returns the cluster commands sent since the last call.
     mutating func takeCommands() -> [ClusterCommand] {
         takeEffects().compactMap {
-            if case .perform(let command, _) = $0 { return command }
-            if case .rollBack(let command, _) = $0 { return command }
+            if case .perform(let command, _) = $0 { return command.command }
+            if case .rollBack(let command, _, _) = $0 { return command.command }
             return nil
         }
     }

@@ -143,8 +143,8 @@ struct LiveCluster {
         for effect in driver.takeEffects() {
             switch effect {
             case .perform(let command, let id), .send(let command, _, let id),
-                .rollBack(let command, let id):
-                let result = Result { try perform(command) }
+                .rollBack(let command, let id, _):
+                let result = Result { try perform(command.command) }
                     .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
                 driver.send(.outcome(id, result))
             case .forecast(let request, let id):

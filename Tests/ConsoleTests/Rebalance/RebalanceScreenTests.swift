@@ -33,7 +33,8 @@ struct RebalanceScreenTests {
     /// Applies the pending commands and sends the console the resulting snapshot.
     private func follow(_ driver: inout ConsoleDriver, _ builder: inout ClusterBuilder) {
         builder.pass(.seconds(1))
-        for case .perform(let command, let operation) in driver.takeEffects() {
+        for case .perform(let admitted, let operation) in driver.takeEffects() {
+            let command = admitted.command
             builder.apply(command)
             driver.send(.outcome(operation, .success(CommandOutcome())))
         }

@@ -21,7 +21,8 @@ struct DrainScreenTests {
     private func follow(_ driver: inout ConsoleDriver, _ demo: inout DemoCluster) {
         demo.builder.pass(.seconds(1))
         for effect in driver.takeEffects() {
-            guard case .perform(let command, let id) = effect else { continue }
+            guard case .perform(let admitted, let id) = effect else { continue }
+            let command = admitted.command
             switch command {
             case .updateNode(let node, _, let spec):
                 demo.builder.change(node) { $0.spec = spec }

@@ -1,3 +1,4 @@
+import UncheckedWrites
 import Agents
 import ClusterSession
 import EngineAPI

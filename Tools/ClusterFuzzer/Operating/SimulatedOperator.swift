@@ -6,11 +6,11 @@ import SwarmStore
 
 /// Simulates a skep process that a user runs operations with.
 ///
-/// It uses the same ``Admission`` and ``OperationRunner`` as the console and the subcommands.
+/// It uses the same ``ChangePlan`` and ``OperationRunner`` as the console and the subcommands.
 struct SimulatedOperator {
     /// A request, with the context that the invariants need.
     struct Request {
-        let command: ClusterCommand
+        var command: ClusterCommand
         var purpose = OperationWatch.Purpose.operation
         /// The ID of the operation in `jobs` that receives the response, or `nil` if no operation
         /// is waiting for it.
@@ -61,30 +61,27 @@ struct SimulatedOperator {
         switch action {
         case .edit(let name, let change):
             guard let service = store.service(named: name) else { break }
-            var spec = change.applied(to: service.spec)
-            if service.updateStatus?.state == .updating {
-                spec = UpdatePause.supervised(spec, of: service, in: store, now: now)
-            }
+            let spec = change.applied(to: service.spec)
             return send(service.updating(to: spec), .skepEdit(change), about: service, snapshot)
         case .pause(let name):
-            guard let service = store.service(named: name), UpdatePause.canPause(service) else {
-                break
+            let plan = store.service(named: name).map {
+                ServiceRequest(.pause, of: $0.id).plan(in: snapshot)
             }
-            return recorded(
-                Request(command: UpdatePause.pause(service, in: snapshot.store)),
-                snapshot
-            )
+            guard let command = try? plan?.admitted().first?.command else { break }
+            return recorded(Request(command: command), snapshot)
         case .resume(let name): return store.service(named: name).map { resume($0, snapshot) } ?? []
         case .rollBack(let name):
             guard let service = store.service(named: name),
                 let rollback = try? Rollback(of: service, in: store, now: now)
             else { break }
-            guard Admission(snapshot).decide(rollback.command).refusal == nil else { break }
+            guard ChangePlan([rollback.command], in: snapshot).refusals.isEmpty else { break }
             reports.append(.rollbackPlanned(service, image: rollback.spec.task.container.image))
             return send(rollback.command, .rollback, about: service, snapshot)
         case .drain(let name):
             guard let node = NameBindings.node(name, in: store) else { break }
-            if Admission(snapshot).refusal(ofUsing: node.id) == nil { drain(node, snapshot) }
+            if ChangePlan(using: [.node(node.id)], in: snapshot).refusals.isEmpty {
+                drain(node, snapshot)
+            }
         case .rebalance(let name):
             let only = name.flatMap { store.service(named: $0) }?.id
             let rebalance = Rebalance(RebalancePlan(store, only: only), owner: owner)
@@ -107,7 +104,8 @@ struct SimulatedOperator {
         case .moveVolume(let volume, let name):
             guard let node = NameBindings.node(name, in: store),
                 let plan = try? VolumeMovePlan(volume: volume, to: node, in: store),
-                Admission(snapshot, for: .volumeMove).refusal(of: plan) == nil
+                ChangePlan(using: [.volumes(plan)], by: Requester(.volumeMove), in: snapshot)
+                    .refusals.isEmpty
             else { break }
             add(RunningJob(VolumeMove(plan, owner: owner)), now)
         case .backUp:
@@ -240,7 +238,8 @@ struct SimulatedOperator {
         about service: Service,
         _ snapshot: ClusterSnapshot
     ) -> [Request] {
-        guard let command = try? Admission(snapshot).admit(command).command else { return [] }
+        guard let command = try? ChangePlan([command], in: snapshot).admitted().first?.command
+        else { return [] }
         var image = service.previousSpec?.task.container.image ?? ""
         if case .updateService(_, _, let spec) = command { image = spec.task.container.image }
         let isRollback = if case .rollbackPlanned? = reports.last { true } else { false }
@@ -252,6 +251,10 @@ struct SimulatedOperator {
     /// Adds the requests that update the service's release history, and drops the requests that
     /// come after a simulated crash.
     private mutating func recorded(_ request: Request, _ snapshot: ClusterSnapshot) -> [Request] {
+        var request = request
+        if let flaw = snapshot.store.flaw {
+            request.command = flaw.corrupt(request.command, in: snapshot.store)
+        }
         let books = ReleaseBookkeeping(
             around: request.command,
             in: snapshot.store,

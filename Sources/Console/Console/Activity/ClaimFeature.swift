@@ -189,23 +189,14 @@ enum ClaimCommands {
     static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(CommandRejection)
         -> [ConsoleEffect]
     {
+        if ["list", "ls", "wait"].contains(call.word(0)) { return try model.runSubcommand(call) }
         guard call.arguments.count > 1, ["resume", "cancel"].contains(call.word(0)) else {
             throw CommandRejection("usage: operations [resume|cancel NAME]")
         }
         guard let claim = model.claims.all.first(where: { $0.name == call.word(1) }) else {
             throw CommandRejection("no such operation: \(call.word(1))")
         }
-        if call.arguments.count > 2 {
-            return try model.ask(
-                .subcommand(
-                    SubcommandCall(
-                        ["operations"] + call.arguments,
-                        title: LocalizedText(named: claim.name)
-                    )
-                ),
-                call: call
-            )
-        }
+
         return try model.ask(
             call.word(0) == "resume" ? claim.resumption : claim.cancellation,
             call: call

@@ -57,11 +57,12 @@ extension ConsoleModel {
         _ snapshot: ClusterSnapshot,
         title: (ClusterCommand, Work) -> LocalizedText
     ) -> [ConsoleEffect] {
-        tracked.runner.step(snapshot).map { command in
+        tracked.runner.step(snapshot).map { admitted in
+            let command = admitted.command
             var subject = command.service.map(ObjectReference.service)
             if case .updateNode(let id, _, _) = command { subject = .node(id) }
             let effect = start(
-                command,
+                admitted,
                 title: localized(title(command, tracked.runner.operation)),
                 docker: QuotedCommand(step: command, in: snapshot.store),
                 subject: subject,

@@ -1,3 +1,4 @@
+package import Operations
 package import Reports
 package import Basics
 package import ClusterSession
@@ -8,11 +9,11 @@ package import SwarmModel
 /// cluster.
 package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Run the command and reply with ``ConsoleMessage/outcome(_:_:)``.
-    case perform(ClusterCommand, OperationID)
+    case perform(AdmittedCommand, OperationID)
     /// Like `perform`, with additional request options for the engine.
-    case send(ClusterCommand, RequestOptions, OperationID)
-    /// Send a rollback, unless the build that it returns to is gone.
-    case rollBack(ClusterCommand, OperationID)
+    case send(AdmittedCommand, RequestOptions, OperationID)
+    /// Send a rollback, unless the build of any of these specs is gone.
+    case rollBack(AdmittedCommand, OperationID, checking: [ServiceSpec])
     /// Deliver lines with ``ConsoleMessage/logLines(_:_:ended:)`` until closed.
     case openLogs(LogRequest, LogStreamID)
     case closeLogs(LogStreamID)

@@ -7,7 +7,7 @@ extension ConsoleModel {
     /// The operations that stop halfway if this console exits.
     var dependentWork: [LocalizedText] {
         let stepped = operations.operations.filter {
-            $0.hasSteps && $0.state == .pending && subcommands[$0.id]?.isChange != false
+            $0.hasSteps && $0.state == .pending && subcommands[$0.id]?.call.isChange != false
         }
         let rebalance: [LocalizedText] = rebalances.last?.phase.isOver == false ? ["Rebalance"] : []
         return drains.unfinished.map { "Safe drain of node \($0)" } + rebalance

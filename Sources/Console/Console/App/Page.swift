@@ -37,7 +37,6 @@ struct PageStack: Sendable {
 
     var isAtRoot: Bool { path.count == 1 }
     var hasOlder: Bool { position > 0 }
-    var hasNewer: Bool { position + 1 < history.count }
 
     /// Opens a screen on top.
     mutating func push(_ body: PageBody) {

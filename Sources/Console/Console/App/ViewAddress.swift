@@ -229,7 +229,8 @@ enum AddressCommands {
             "open a view by address, such as services/web/logs or tasks?failed",
             aliases: ["at"],
             arguments: [.text],
-            counts: 1...20
+            counts: 1...20,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in
             // Use the raw line, because a filter may contain spaces.
             let text = call.line.drop { $0 != " " }.drop { $0 == " " }

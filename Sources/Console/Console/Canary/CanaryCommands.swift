@@ -34,15 +34,9 @@ enum CanaryCommands {
     static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(CommandRejection)
         -> [ConsoleEffect]
     {
-        let (resolver, name) = (try model.resolver(), call.word(1))
-        let subject =
-            if let stack = resolver.stackIfAny(name) { stack } else {
-                ObjectReference.service(try resolver.service(name).id)
-            }
-        switch call.arguments.count == 2 || call.word(0) == "undo" ? call.word(0) : "" {
-        case "history", "undo": return try ReleaseCommands.run(call, on: subject, in: &model)
-        case "restart", "pause", "resume":
-            return try ReleaseCommands.run(call, onStack: name, in: &model)
+        let subject = try model.resolver().serviceOrStack(call.word(1))
+        switch call.word(0) {
+        case "history": return model.openText(.releases(subject))
         case "status":
             return subject.service.map { model.openRollout($0) } ?? model.openRollout(of: subject)
         case "promote":
@@ -103,7 +97,7 @@ enum CanaryCommands {
         ]
     }
 
-    static func bake(_ text: String) throws(CommandRejection) -> Duration {
+    private static func bake(_ text: String) throws(CommandRejection) -> Duration {
         guard let bake = GoDuration.parse(text), bake >= .zero else {
             throw CommandRejection("invalid bake time \(text): use a duration, such as 2m")
         }

@@ -48,12 +48,9 @@ extension DialogBuilder {
             contents.fieldError = "enter an image other than the current one"
             return contents
         }
-        let kind = ServiceChange.Kind.image(input, plan, with: [service.name])
-        let change = ServiceChange(kind, of: service, by: cluster.owner, in: cluster.snapshot)
-        guard let command = change.command else { return contents }
-        (contents.action, contents.docker) = (
-            .command(command), QuotedCommand(step: command, in: store)
-        )
+        let change = self.plan(.image(input, plan, with: [service.name]), of: service)
+        contents.use(change)
+        contents.docker = .joining(change.commands.map { QuotedCommand(step: $0, in: store) })
         let total = ReplicaCounts(of: service, in: store).slots
         if service.isGlobal {
             contents.warn(
@@ -83,7 +80,7 @@ extension DialogBuilder {
         return contents(
             title,
             verb: "Promote",
-            CanaryChange(.promote(isFull: isFull), of: subject, in: cluster.snapshot)
+            CanaryRequest(.promote(isFull: isFull), of: subject).plan(in: cluster.snapshot)
         )
     }
 
@@ -95,32 +92,11 @@ extension DialogBuilder {
             return undoContents(deployment)
         }
         let title: LocalizedText = "Abort the canary of \(cluster.name(of: subject))"
-        var contents = contents(
+        return contents(
             title,
             verb: "Abort",
-            CanaryChange(.abort, of: subject, in: cluster.snapshot)
+            CanaryRequest(.abort, of: subject).plan(in: cluster.snapshot)
         )
-        contents.checksBuild = hasRegistries
-        return contents
-    }
-
-    private func contents(_ title: LocalizedText, verb: LocalizedText, _ change: CanaryChange)
-        -> DialogContent
-    {
-        var contents = DialogContent(title: title, docker: "", verb: verb)
-        contents.rejection = change.rejection
-        guard change.rejection == nil else { return contents }
-        for warning in change.warnings { contents.warn(warning) }
-        for line in change.lines { contents.addLine(line) }
-        for detail in change.details + (hasRegistries ? change.unpinnedWarnings : []) {
-            contents.addLine(detail, .dim)
-        }
-        contents.action = .commands(change.commands)
-        contents.docker = .joining(
-            change.commands.map { QuotedCommand(step: $0, in: store) },
-            with: " && "
-        )
-        return contents
     }
 
     private func undoContents(_ deployment: UnfinishedDeployment) -> DialogContent {

@@ -44,6 +44,10 @@ struct Command: Sendable {
         var flags: Set<String> = []
         /// Whether the command name ended in `!`, which forces the command.
         var isForced = false
+        /// The words that run the same command in a shell, or `nil` if only the console has it.
+        var shellWords: [String]?
+
+        var hasOptions: Bool { arguments.contains { $0.hasPrefix(shellWords == nil ? "--" : "-") } }
 
         /// The line with `!` appended to the command name.
         var forcedLine: String {
@@ -67,6 +71,8 @@ struct Command: Sendable {
     let counts: ClosedRange<Int>
     /// Whether the name may be followed by `!`.
     let takesForce: Bool
+    /// Whether the command reads options besides its ``flags``, or takes any text.
+    let takesOptions: Bool
     /// Whether an abbreviation that was unique in an earlier release keeps its meaning.
     let yieldsPrefixes: Bool
     let run: @Sendable (inout ConsoleModel, Call) throws(CommandRejection) -> [ConsoleEffect]
@@ -80,6 +86,7 @@ struct Command: Sendable {
         flags: [String] = [],
         counts: ClosedRange<Int> = 0...0,
         takesForce: Bool = false,
+        takesOptions: Bool = false,
         yieldsPrefixes: Bool = false,
         run:
             @escaping @Sendable (inout ConsoleModel, Call) throws(CommandRejection) ->
@@ -94,6 +101,7 @@ struct Command: Sendable {
         self.flags = flags
         self.counts = counts
         self.takesForce = takesForce
+        self.takesOptions = takesOptions
         self.yieldsPrefixes = yieldsPrefixes
         self.run = run
     }
@@ -109,7 +117,7 @@ enum CommandRegistry {
     static let all: [Command] =
         ViewCommands.all + AddressCommands.all + PresenterCommands.all + [ReplayFeature.command]
         + ServiceCommands.all + CanaryCommands.all + [ProbeFeature.command] + NodeCommands.all
-        + LabelCommand.all
+        + LabelCommands.all
         + SwarmCommands.all
         + FaultCommands.all + NetworkCommands.all + ForecastCommands.all + RebalanceCommands.all
         + CheckCommands.all + DiagnosticsFeature.commands + AccessCommands.all + ForwardCommands.all
@@ -156,11 +164,7 @@ extension ConsoleModel {
     /// - Throws: The reason that the command was rejected.
     mutating func run(line: String) throws(CommandRejection) -> [ConsoleEffect] {
         let typed = CommandArguments.split(line)
-        // Only `:rollout` itself takes a stack.
-        let isForStack =
-            typed.count == 3 && typed[0] == "rollout"
-            && (try? resolver())?.stackIfAny(typed[2]) != nil
-        let arguments = isForStack ? typed : SharedName.resolved(typed)
+        let arguments = SharedName.resolved(typed)
         guard let first = arguments.first else { return [] }
         if let alias = settings.aliases.first(where: { $0.name == typed.first }) {
             return try run(
@@ -168,17 +172,28 @@ extension ConsoleModel {
                 of: alias
             )
         }
+        if Subcommands.withoutScreen.contains(first) {
+            return try run(subcommand: typed, line: line)
+        }
         let command = try CommandRegistry.command(first)
+        let isShellName = Subcommands.contains(typed)
+        let shellWords =
+            isShellName
+            ? typed : (command.sharedName?.words ?? [command.name]) + arguments.dropFirst()
         let call = Command.Call(
             arguments: arguments.dropFirst().filter { !command.flags.contains($0) },
             line: line,
             flags: Set(arguments.dropFirst()).intersection(command.flags),
-            isForced: first.hasSuffix("!")
+            isForced: first.hasSuffix("!"),
+            shellWords: Subcommands.contains(shellWords) ? shellWords : nil
         )
-        guard command.counts.contains(call.arguments.count) else {
-            throw CommandRejection("usage: \(command.syntax)")
+        if command.counts.contains(call.arguments.count), command.takesOptions || !call.hasOptions {
+            return try command.run(&self, call)
         }
-        return try command.run(&self, call)
+        guard call.shellWords != nil,
+            call.hasOptions || call.arguments.count > command.counts.upperBound
+        else { throw CommandRejection("usage: \(command.syntax)") }
+        return try runSubcommand(call)
     }
 
     /// Runs an alias's expansion.

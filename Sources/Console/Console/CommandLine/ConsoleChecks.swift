@@ -20,7 +20,7 @@ extension ConsoleModel {
         )
         guard let first = arguments.first else { return "the command is empty" }
         do throws(CommandRejection) {
-            _ = try CommandRegistry.command(first)
+            if !Subcommands.contains(arguments) { _ = try CommandRegistry.command(first) }
             return nil
         } catch {
             return error.message

@@ -146,7 +146,7 @@ struct Completion: Sendable {
     private static func commands(startingWith word: String, model: ConsoleModel) -> [String] {
         let current =
             CommandRegistry.all.map { $0.sharedName?.words.first ?? $0.name }
-            + model.settings.aliases.map(\.name)
+            + model.settings.aliases.map(\.name) + Subcommands.withoutScreen
         let isKnown = current.contains { $0.hasPrefix(word) }
         return Set(isKnown ? current : SharedName.all.map(\.command)).sorted()
     }

@@ -8,7 +8,7 @@ struct SharedName: Sendable {
         Self("rollout resume", for: "resume"), Self("rollout pause", for: "pause-update"),
         Self("what-if", for: "whatif"), Self("drain --safe", for: "safe-drain"),
         Self("status", for: "checks"), Self("network check", for: "netcheck"),
-        Self("port-forward", for: "forward"),
+        Self("port-forward", for: "forward"), Self("set env", for: "env"),
     ]
 
     let words: [String]
@@ -23,15 +23,9 @@ struct SharedName: Sendable {
 
     /// Replaces a shared name at the start of a line with its command's own name.
     static func resolved(_ typed: [String]) -> [String] {
-        // `:rollout` also takes a stack, and a service can be named like one of its verbs.
-        if typed.first == "rollout", typed.count < 3 || typed[1] == "undo" { return typed }
-        for name in all {
-            if let flag = name.words.last, flag.hasPrefix("--"), typed.first == name.words.first,
-                typed.contains(flag)
-            {
-                return [name.command]
-                    + typed.dropFirst().filter { $0 != flag && $0 != "--parallel" }
-            }
+        // A service can be named like a verb of `:rollout`.
+        if typed.first == "rollout", typed.count < 3 { return typed }
+        for name in all where name.words.last?.hasPrefix("--") == false {
             if typed.starts(with: name.words) {
                 return [name.command] + typed.dropFirst(name.words.count)
             }

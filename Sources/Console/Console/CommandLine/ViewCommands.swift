@@ -24,10 +24,18 @@ enum ViewCommands {
             aliases: ["volume"],
             docker: "docker volume ls",
             arguments: [.node, .volume, .node],
-            counts: 0...20
+            counts: 0...3
         ) { model, call throws(CommandRejection) in
             if call.arguments.count > 1 {
-                return try SubcommandCommands.moveVolume(call, in: &model)
+                guard call.word(0) == "move" else {
+                    throw CommandRejection("usage: volume move VOLUME [NODE]")
+                }
+                let volume = String(call.word(1).prefix { $0 != "@" })
+                return try model.ask(
+                    .moveVolume(volume, from: nil),
+                    input: call.arguments.dropFirst(2).first,
+                    call: call
+                )
             }
             guard let name = call.arguments.first else {
                 return model.openTable(.volumes(.all), fromRoot: true)
@@ -62,8 +70,11 @@ enum ViewCommands {
             docker: "docker service inspect --pretty SERVICE",
             arguments: [.serviceOrStack],
             flags: ["--full"],
-            counts: 1...4
+            counts: 1...2
         ) { model, call throws(CommandRejection) in
+            if !call.flags.isEmpty, call.word(0) != "promote" {
+                return try model.runSubcommand(call)
+            }
             if call.arguments.count > 1 { return try CanaryCommands.run(call, in: &model) }
             let resolver = try model.resolver()
             if let stack = resolver.stackIfAny(call.word(0)) { return model.openRollout(of: stack) }
@@ -100,7 +111,7 @@ enum ViewCommands {
             "list the unfinished operations of every skep, and this console's requests",
             aliases: ["operations", "history"],
             arguments: [.arguments(["cancel", "resume"]), .operation],
-            counts: 0...100
+            counts: 0...2
         ) { model, call throws(CommandRejection) in
             call.arguments.isEmpty
                 ? model.openText(.operations) : try ClaimCommands.run(call, in: &model)

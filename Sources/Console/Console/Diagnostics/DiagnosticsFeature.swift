@@ -48,6 +48,7 @@ struct DiagnosticsFeature: ConsoleFeature {
             let resolver = try model.resolver()
             var request = NetworkCall()
             if let name = call.arguments.first { request.network = try resolver.network(name).id }
+            if call.arguments.count > 1, call.flags.isEmpty { return try model.runSubcommand(call) }
             if call.flags.contains("--probe") {
                 request.probeImage = call.arguments.dropFirst().first ?? NetworkCall.defaultImage
             }
@@ -57,14 +58,12 @@ struct DiagnosticsFeature: ConsoleFeature {
             "recover [--force-new-cluster NODE]",
             "ask each manager for its state, and list the ways to restore the quorum",
             arguments: [.arguments(["--force-new-cluster"]), .node],
-            counts: 0...8
+            counts: 0...8,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in
-            if call.arguments.isEmpty { return try open(.managers, .managers, in: &model) }
-            return try model.run(
-                SubcommandCall(["recover"] + call.arguments, title: "Recover the quorum"),
-                repairsQuorum: true,
-                call
-            )
+            try call.arguments.isEmpty
+                ? open(.managers, .managers, in: &model)
+                : model.runSubcommand(call, title: "Recover the quorum")
         },
     ]
 

@@ -274,8 +274,8 @@ struct DialogContent: Sendable {
     var options = RequestOptions()
     /// Whether the registry's response decides if any task is replaced.
     var dependsOnRegistry = false
-    /// Whether the command is sent only if the build that it returns to still exists.
-    var checksBuild = false
+    /// The plan of an action that only sends commands.
+    var plan: ChangePlan?
     /// An alternative action with its own button.
     var alternative: AlternativeAction?
     /// Whether a button leads to the dialog for ``Change/asCanary``.

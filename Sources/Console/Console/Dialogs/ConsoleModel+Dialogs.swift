@@ -175,7 +175,7 @@ extension ConsoleModel {
         return dialog.parts.filter(\.isPossible).flatMap { part -> [ConsoleEffect] in
             switch part.contents.action {
             case nil: []
-            case .commands(let commands): commands.flatMap { start(.command($0), part, dialog) }
+
             case .deployStack(let id)?: beginDeployment(id)
             case .safeDrain(let id, let options)?:
                 beginSafeDrain(id, options, origin: dialog.origin)
@@ -208,9 +208,23 @@ extension ConsoleModel {
     private mutating func start(_ action: ConfirmedAction?, _ part: DialogItem, _ dialog: Dialog)
         -> [ConsoleEffect]
     {
-        let id = operations.takeID()
-        guard let action, let effect = action.effect(id, part.contents) else { return [] }
+        let contents = part.contents
         if case .takeBackStack(let plan) = action { stacks.markUndone(plan) }
+        guard let plan = contents.plan else {
+            return [action?.effect(record(part, dialog))].compactMap(\.self)
+        }
+        // Each command checks all builds, so that a canary is never aborted in part.
+        let builds =
+            cluster?.snapshot.source.isSimulated == false ? plan.draft.rollbacks.map(\.spec) : []
+        return plan.acceptingRefusals().map { command in
+            let id = record(part, dialog)
+            if contents.options != RequestOptions() { return .send(command, contents.options, id) }
+            return builds.isEmpty ? .perform(command, id) : .rollBack(command, id, checking: builds)
+        }
+    }
+
+    private mutating func record(_ part: DialogItem, _ dialog: Dialog) -> OperationID {
+        let id = operations.takeID()
         operations.add(
             Operation(
                 id: id,
@@ -222,16 +236,21 @@ extension ConsoleModel {
                 change: part.change,
                 input: dialog.hasField ? dialog.field.text : nil,
                 originalInput: dialog.originalInput,
-                hasSteps: action.hasSteps,
+                hasSteps: part.contents.action?.hasSteps == true,
                 known: part.known
             )
         )
-        return [effect]
+        return id
+    }
+
+    /// Admits a command that needs no confirmation, such as a simulated request.
+    func admitted(_ command: ClusterCommand) -> [AdmittedCommand] {
+        cluster.flatMap { try? ChangePlan([command], in: $0.snapshot).admitted() } ?? []
     }
 
     /// Starts a command that needs no confirmation.
     mutating func start(
-        _ command: ClusterCommand,
+        _ command: AdmittedCommand,
         title: String,
         docker: QuotedCommand,
         subject: ObjectReference?,
@@ -341,13 +360,9 @@ extension ConfirmedAction {
 
     /// Returns the effect that runs this action as one operation, or `nil` if the action manages
     /// its own operations.
-    fileprivate func effect(_ id: OperationID, _ contents: DialogContent) -> ConsoleEffect? {
+    fileprivate func effect(_ id: OperationID) -> ConsoleEffect? {
         switch self {
-        case .command(let command) where contents.checksBuild: .rollBack(command, id)
-        case .command(let command) where contents.options != RequestOptions():
-            .send(command, contents.options, id)
-        case .command(let command): .perform(command, id)
-        case .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage,
+        case .command, .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage,
             .ask, .subcommand, .answer, .quit:
             nil
         case .removeStack(let name): .removeStack(name: name, id)

@@ -1,4 +1,4 @@
-import Basics
+import Cells
 import ClusterSession
 import Localization
 import Operations
@@ -6,91 +6,112 @@ import Reports
 import SwarmModel
 import SwarmStore
 
-// Applies the admission decision to the action of any dialog.
+// Gives the action of any dialog its plan.
 extension DialogBuilder {
     /// Returns a dialog's contents, with the operations and the data that its action would endanger.
     func admittedContents(of change: Change, input: String) -> DialogContent {
         var contents = contents(of: change, input: input)
-        guard contents.rejection == nil, let action = contents.action else { return contents }
-        switch action.byKey {
-        case .command(let command): contents.action = .command(admit(command, &contents))
-        case .commands(let commands):
-            contents.action = .commands(commands.map { admit($0, &contents) })
-        case .changeSpec(let reference, let version, let edit):
-            let command = edit.command(for: reference, version: version, in: cluster)
-            admitUnchanged([command].compactMap(\.self), &contents)
-        case .docker(let change): admitUnchanged(change.commands, &contents)
-        case .removeStack(let name):
-            let services = store.services.filter { $0.stack == name }
-            admitUnchanged(services.map { .removeService($0.id) }, &contents)
-        case .rotateData(let rotation):
-            // Any valid ID shows that the rotation changes the task template.
-            let id = String(repeating: "0", count: 25)
-            let users = rotation.users(in: store)
-            admitUnchanged(
-                users.map { $0.updating(to: rotation.moved($0.spec, to: id)) },
-                &contents
+        guard contents.rejection == nil, let action = contents.action?.byKey else {
+            return contents
+        }
+        let plan = contents.plan ?? plan(of: action)
+        let accepted = plan.refusals.map(\.override)
+        for warning in plan.warnings { contents.warn(warning) }
+        for refusal in plan.refusals where !contents.suggestions.contains(refusal.remedy) {
+            contents.needsAcceptance = true
+            contents.warn(refusal.reason)
+            contents.suggestions.append(refusal.remedy)
+        }
+        switch action {
+        case .command, .commands:
+            contents.use(plan)
+            for pin in plan.pins { contents.addLine(pin) }
+        case .changeSpec where !plan.pins.isEmpty, .docker where !plan.pins.isEmpty:
+            contents.warn(
+                "skep sends this change as you wrote it, so a task can start without its data."
             )
+            contents.needsAcceptance = true
+        case .rotateData(var rotation):
+            rotation.accepted = accepted
+            contents.action = .rotateData(rotation)
+            for pin in plan.pins { contents.addLine(pin) }
         case .safeDrain(let node, var options):
-            guard let refusal = admission().refusal(ofUsing: node) else { break }
-            contents.requireAcceptance(of: refusal)
-            options.accepted.append(refusal.override)
+            options.accepted += accepted
             contents.action = .safeDrain(node, options)
-        case .cleanup(let node?):
-            guard let refusal = admission().refusal(ofActivating: node) else { break }
-            contents.requireAcceptance(of: refusal)
-        // Their plans or their runners decide for each step.
-        case .deployStack, .takeBackStack, .rebalance, .cleanup(nil), .storage,
-            .subcommand, .answer:
-            break
-        // These change no existing object of the swarm.
-        case .createFromFile, .branch, .quit, .ask: break
+        default: break
         }
         if contents.needsAcceptance { contents.verb = "\(contents.verb) anyway" }
         return contents
     }
 
-    private func admission(accepting accepted: [RiskAcceptance] = []) -> Admission {
-        Admission(cluster.snapshot, accepting: accepted)
+    private func plan(of action: ConfirmedAction) -> ChangePlan {
+        var commands: [ClusterCommand] = []
+        var resources: [ClaimedResource] = []
+        switch action {
+        case .command(let command): commands = [command]
+        case .commands(let all): commands = all
+        case .changeSpec(let reference, let version, let edit):
+            commands = [edit.command(for: reference, version: version, in: cluster)].compactMap(
+                \.self
+            )
+            return ChangePlan(commands, by: .verbatim(followsDocker: false), in: cluster.snapshot)
+        case .docker(let change):
+            return ChangePlan(
+                change.commands,
+                by: .verbatim(followsDocker: true),
+                in: cluster.snapshot
+            )
+        case .removeStack(let name):
+            commands = store.services(of: .stack(name)).map { .removeService($0.id) }
+        case .rotateData(let rotation):
+            // Any valid ID shows that the rotation changes the task template.
+            let id = String(repeating: "0", count: 25)
+            commands = rotation.users(in: store).map {
+                $0.updating(to: rotation.moved($0.spec, to: id))
+            }
+        case .safeDrain(let node, _): resources = [.node(node)]
+        case .cleanup(let node?): resources = [.availability(node)]
+        // These plan each of their steps, or change no existing object of the swarm.
+        case .deployStack, .takeBackStack, .rebalance, .cleanup(nil), .storage, .subcommand,
+            .answer, .createFromFile, .branch, .quit, .ask:
+            break
+        }
+        return ChangePlan(commands, using: resources, in: cluster.snapshot)
     }
 
-    /// Returns the command to send once the user has accepted the refusals that the dialog shows.
-    private func admit(_ command: ClusterCommand, _ contents: inout DialogContent) -> ClusterCommand
+    func plan(_ kind: ServiceRequest.Kind, of service: Service) -> ChangePlan {
+        ServiceRequest(kind, of: service.id, by: cluster.owner).plan(in: cluster.snapshot)
+    }
+
+    func plan(_ kind: NodeRequest.Kind, of node: Node) -> ChangePlan {
+        NodeRequest(kind, of: node.id).plan(in: cluster.snapshot)
+    }
+
+    /// Returns the contents that describe a plan.
+    func contents(_ title: LocalizedText, verb: LocalizedText, _ plan: ChangePlan) -> DialogContent
     {
-        var accepted: [RiskAcceptance] = []
-        while true {
-            do throws(Refusal) {
-                let (admitted, note) = try admission(accepting: accepted).admit(command)
-                if let note { contents.warn(note) }
-                return admitted
-            } catch {
-                guard !accepted.contains(error.override) else { return command }
-                accepted.append(error.override)
-                contents.requireAcceptance(of: error)
-            }
-        }
-    }
-
-    /// Checks commands that are sent exactly as the user wrote them, so that no pin can be added.
-    private func admitUnchanged(_ commands: [ClusterCommand], _ contents: inout DialogContent) {
-        for command in commands {
-            switch admission().decide(command) {
-            case .allow: break
-            case .wait(let refusal), .refuse(let refusal): contents.requireAcceptance(of: refusal)
-            case .keep:
-                let name = command.service.flatMap { store.service($0) }?.name ?? ""
-                contents.warn("This removes the pin that keeps \(name) with its data.")
-                contents.needsAcceptance = true
-            }
-        }
+        let steps = plan.commands.map { QuotedCommand(step: $0, in: store) }
+        var contents = DialogContent(
+            title: title,
+            docker: .joining(steps, with: " && "),
+            verb: verb
+        )
+        contents.use(plan)
+        guard contents.rejection == nil else { return contents }
+        for line in plan.draft.lines { contents.addLine(line) }
+        let unpinned = hasRegistries ? plan.draft.rollbacks.compactMap(\.unpinnedWarning) : []
+        for detail in plan.draft.details + unpinned { contents.addLine(detail, .dim) }
+        return contents
     }
 }
 
 extension DialogContent {
-    fileprivate mutating func requireAcceptance(of refusal: Refusal) {
-        needsAcceptance = true
-        guard !suggestions.contains(refusal.remedy) else { return }
-        warn(refusal.reason)
-        suggestions.append(refusal.remedy)
+    /// Makes the dialog send a plan.
+    mutating func use(_ plan: ChangePlan) {
+        self.plan = plan
+        rejection = plan.draft.rejection
+        action =
+            plan.commands.count > 1
+            ? .commands(plan.commands) : plan.commands.first.map { .command($0) }
     }
 }

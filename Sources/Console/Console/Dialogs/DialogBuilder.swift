@@ -52,12 +52,8 @@ struct DialogBuilder {
 
     func contents(of change: Change, input: String) -> DialogContent {
         var contents = ownContents(of: change, input: input)
-        if contents.rejection == nil {
-            superviseIfUpdating(&contents)
-        } else {
-            // Do not require a typed name for a change that is rejected.
-            contents.confirmName = nil
-        }
+        // Do not require a typed name for a change that is rejected.
+        if contents.rejection != nil { contents.confirmName = nil }
         return contents
     }
 

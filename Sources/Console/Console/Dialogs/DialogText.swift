@@ -23,7 +23,11 @@ struct DialogText {
     /// The summary fits in `rows`, unless its risks alone need more. Risks are never omitted.
     func lines(rows: Int) -> [Line] {
         // The description of a rejected change would be false.
-        let contents = forecast?.entry.forecast?.isRejected == true ? nil : chosenContents
+        var contents = forecast?.entry.forecast?.isRejected == true ? nil : chosenContents
+        // The forecast can find a risk that the plan has too.
+        let predicted = (forecast?.entry.warnings ?? []).map(\.text.localized)
+        contents?.dangers.removeAll { line in predicted.contains { line.text.string.hasSuffix($0) }
+        }
         let summary = forecast.map { DialogSummary($0, contents: contents) }
         let warnings = model.showsDialogDetails ? forecast?.warningLines : summary?.risks
         let risks =

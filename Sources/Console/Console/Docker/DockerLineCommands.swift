@@ -12,7 +12,8 @@ enum DockerLineCommands {
             "run a docker command on this cluster; supports $(…), pipes and > FILE",
             aliases: ["docker-compose"],
             docker: "docker COMMAND",
-            counts: 0...500
+            counts: 0...500,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in try model.runDocker(call.line) },
         Command(
             "cd DIRECTORY",

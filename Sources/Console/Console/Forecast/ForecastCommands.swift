@@ -18,9 +18,15 @@ enum ForecastCommands {
             "whatif COMMAND …",
             "forecast the result of a command without running it, such as whatif drain node2",
             arguments: [.arguments(verbs), .text],
-            counts: 1...20
+            counts: 1...20,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in
-            try model.openWhatIf(call)
+            let printsReport = call.arguments.contains { word in
+                ["--exit-code", "--format", "--quiet", "-q", "--no-color"].contains {
+                    word.hasPrefix($0)
+                }
+            }
+            return try printsReport ? model.runSubcommand(call) : model.openWhatIf(call)
         },
         Command(
             "why TASK|SERVICE",
@@ -36,22 +42,12 @@ enum ForecastCommands {
             return model.openWhy(.task(try resolver.task(call.word(0)).id))
         },
         Command(
-            "safe-drain NODE [N]",
+            "safe-drain NODE [--parallel N]",
             "drain a node, starting replacements first, N per service at a time; or show progress",
             arguments: [.node, .text],
             counts: 1...2
         ) { model, call throws(CommandRejection) in
-            let node = try model.resolver().node(call.word(0))
-            if model.drains[node.id]?.isOver == false {
-                return model.openText(.safeDrain(node.id))
-            }
-            if let reason = model.situation.standstill { throw CommandRejection(reason) }
-            let usual = SafeDrain.Options(for: node, parallelism: nil).parallelism
-            guard let count = call.arguments.count > 1 ? UInt64(call.word(1)) : usual, count > 0
-            else {
-                throw CommandRejection("invalid number of tasks: \(call.word(1))")
-            }
-            return try model.ask(.safeDrain(node.id, parallelism: count), call: call)
+            try NodeCommands.drain(["--safe"] + call.arguments, call, in: &model)
         },
     ]
 }

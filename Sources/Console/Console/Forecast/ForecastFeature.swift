@@ -208,7 +208,7 @@ extension ConsoleModel {
     /// Expands `whatif` shorthands: `kill NODE` and `start NODE` become `fault` commands, and `node
     /// rm` becomes `rm node`.
     private func whatIfLine(_ arguments: [String]) -> String {
-        var arguments = arguments
+        var arguments = WhatIfQuestion.command(from: arguments)
         if arguments.count == 2, ["kill", "start"].contains(arguments[0]),
             let resolver = try? resolver(),
             case let names = arguments[1].split(separator: ","), !names.isEmpty,

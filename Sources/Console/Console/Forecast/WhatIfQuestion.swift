@@ -78,7 +78,7 @@ package struct WhatIfQuestion: Sendable {
     }
 
     /// Converts phrases such as `node3 fails` and `node1 and node2 fail` to console commands.
-    private static func command(from arguments: [String]) -> [String] {
+    static func command(from arguments: [String]) -> [String] {
         let ends = ["fails", "fail", "dies", "die", "crashes", "crash"]
         let begins = ["returns", "return"]
         guard arguments.count > 1, let verb = arguments.last else { return arguments }

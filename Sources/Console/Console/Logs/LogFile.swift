@@ -1,3 +1,4 @@
+import Localization
 import Basics
 import ClusterSession
 import Reports

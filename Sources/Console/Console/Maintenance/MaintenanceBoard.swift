@@ -31,7 +31,9 @@ struct MaintenanceBoard: Sendable {
     var isBusy: Bool { runs.contains(where: \.run.isRunning) }
     /// Whether the run has stopped before its last node, and can continue.
     var isInterrupted: Bool { !isBusy && (isRefused || claim?.state == .interrupted) }
-    var risks: [RiskAcceptance] { isInterrupted ? runs.last?.run.risks ?? [] : [] }
+    var risks: [RiskAcceptance] {
+        isInterrupted ? runs.last?.run.risks.map(\.acceptance).uniqued() ?? [] : []
+    }
 
     /// Why this console cannot steer the run now, or `nil` if it can.
     var whyNotSteered: LocalizedText? {

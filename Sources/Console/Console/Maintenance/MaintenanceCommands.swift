@@ -14,15 +14,13 @@ enum MaintenanceCommands {
         "drain nodes in turn for a command or your own work; without nodes, show the board",
         arguments: [.node],
         counts: 0...2_000,
+        takesOptions: true,
         yieldsPrefixes: true
     ) { model, call throws(CommandRejection) in
         if call.arguments.isEmpty { return model.openText(.maintenance) }
         let names = call.arguments.prefix { $0 != "--" }
         guard !names.contains(where: { $0.hasPrefix("-") }) else {
-            return try model.ask(
-                .subcommand(SubcommandCall(["maintenance"] + call.arguments, title: "Maintenance")),
-                call: call
-            )
+            return try model.runSubcommand(call, title: "Maintenance")
         }
         let nodes = try names.map(try model.resolver().node).map(\.id).uniqued()
         let command = call.arguments.dropFirst(names.count + 1).map(CommandArguments.quoted)
@@ -123,17 +121,13 @@ enum MaintenanceCommands {
             "--resume --accept RISK",
             rejection: { $0.risks.isEmpty ? "no risk has stopped the maintenance" : nil }
         ) { board in
-            let warnings = board.runs.last?.run.lines.map(\.text.string).filter { line in
-                RiskKind.allCases.contains { line.hasSuffix("(\($0.rawValue))") }
-                    || line.contains("quorum")
-            }
             let call = SubcommandCall(
                 ["maintenance", "--resume"] + board.risks.map { "--accept=\($0)" },
                 title: "Accept the risks"
             )
             return .subcommand(
                 call,
-                lines: (warnings ?? []).map { LocalizedText(named: $0.drop { $0 == " " }) },
+                lines: (board.runs.last?.run.risks ?? []).map { LocalizedText(named: $0.text) },
                 isRisky: true
             )
         },

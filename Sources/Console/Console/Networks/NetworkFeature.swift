@@ -104,7 +104,7 @@ extension ConsoleModel {
         {
             networks.requestRuns[oldest] = nil
         }
-        return (id, [.perform(.request(target, count: count), id)])
+        return (id, admitted(.request(target, count: count)).map { .perform($0, id) })
     }
 
     private func docker(for target: RequestTarget, message: String) -> QuotedCommand {

@@ -30,9 +30,7 @@ extension DialogBuilder {
                 "docker node update --availability \(availability.rawValue) \(store.argument(for: node.id))",
             verb: verb
         )
-        var spec = node.spec
-        spec.availability = availability
-        contents.action = .command(.updateNode(node.id, version: node.meta.version, spec: spec))
+        contents.use(plan(.availability(availability), of: node))
         if node.spec.availability == availability {
             contents.rejection = "the node's availability is already \(availability.rawValue)"
             return contents
@@ -136,9 +134,7 @@ extension DialogBuilder {
             contents.rejection = "the node is already a \(word: role.rawValue)"
             return contents
         }
-        var spec = node.spec
-        spec.role = role
-        contents.action = .command(.updateNode(node.id, version: node.meta.version, spec: spec))
+        contents.use(plan(.role(role), of: node))
         if !isPromotion {
             contents.rejection = cluster.snapshot.managers.rejection(ofDemoting: node)
         }
@@ -202,7 +198,7 @@ extension DialogBuilder {
             node.spec.labels,
             to: labels
         )
-        contents.action = .command(.updateNode(node.id, version: node.meta.version, spec: spec))
+        contents.use(plan(.labels(KeyEdit.all(from: node.spec.labels, to: labels)), of: node))
         return contents
     }
 

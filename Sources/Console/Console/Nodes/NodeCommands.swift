@@ -1,3 +1,5 @@
+import Operations
+import Grammar
 import Basics
 import Localization
 import Reports
@@ -6,12 +8,15 @@ import SwarmModel
 /// Commands for nodes.
 enum NodeCommands {
     static let all: [Command] = [
-        onNode(
-            "drain",
+        Command(
+            "drain NODE",
             "move a node's tasks to other nodes",
-            "docker node update --availability drain NODE"
-        ) {
-            .availability($0, .drain)
+            docker: "docker node update --availability drain NODE",
+            arguments: [.node],
+            counts: 1...20,
+            takesOptions: true
+        ) { model, call throws(CommandRejection) in
+            try drain(call.arguments, call, in: &model)
         },
         onNode(
             "pause",
@@ -47,6 +52,28 @@ enum NodeCommands {
             return try model.ask(.addNode(role, zone: zone), input: call.word(1), call: call)
         },
     ]
+
+    static func drain(_ words: [String], _ call: Command.Call, in model: inout ConsoleModel)
+        throws(CommandRejection) -> [ConsoleEffect]
+    {
+        var words = words
+        // The released spelling has the count after the node.
+        if words.count == 3, words.contains("--safe"),
+            let index = words.lastIndex(where: { $0 != "--safe" }), UInt64(words[index]) != nil
+        {
+            words.insert("--parallel", at: index)
+        }
+        guard let arguments: DrainArguments = try call.parsed(words),
+            arguments.manner.accept.isEmpty, arguments.safe || arguments.manner.parallel == nil
+        else { return try model.runSubcommand(call) }
+        let node = try model.resolver().node(arguments.name)
+        guard arguments.safe else {
+            return try model.ask(.availability(node.id, .drain), call: call)
+        }
+        if model.drains[node.id]?.isOver == false { return model.openText(.safeDrain(node.id)) }
+        let options = SafeDrain.Options(for: node, parallelism: arguments.manner.parallel)
+        return try model.ask(.safeDrain(node.id, parallelism: options.parallelism), call: call)
+    }
 
     private static func onNode(
         _ name: String,

@@ -1,3 +1,4 @@
+package import Operations
 import Basics
 import Cells
 import Localization
@@ -52,6 +53,7 @@ package struct DataRotation: Hashable, Sendable {
     package var name: String
     package var newName: String
     package var path: String
+    package var accepted: [RiskAcceptance] = []
 
     /// Returns the services that use the object, sorted by name.
     package func users(in store: Store) -> [Service] {

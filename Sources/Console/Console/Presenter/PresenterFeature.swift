@@ -113,7 +113,8 @@ enum PresenterCommands {
             "caption [TEXT]",
             "show a caption in presenter mode; no text removes it",
             arguments: [.text],
-            counts: 0...100
+            counts: 0...100,
+            takesOptions: true
         ) { model, call in
             // Use the raw line, because quotes are part of the text.
             let text = call.line.drop { $0 != " " }.drop { $0 == " " }

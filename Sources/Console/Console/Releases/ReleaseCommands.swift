@@ -71,36 +71,6 @@ enum ReleaseCommands {
         ) { model in model.selection.map { model.rollBack($0, to: nil, origin: model.origin) } ?? []
         },
     ]
-
-    /// Runs `:rollout restart`, `pause` or `resume` for a stack.
-    static func run(_ call: Command.Call, onStack name: String, in model: inout ConsoleModel)
-        throws(CommandRejection) -> [ConsoleEffect]
-    {
-        if let reason = model.situation.standstill { throw CommandRejection(reason) }
-        let (options, title): ([String], LocalizedText) =
-            switch call.word(0) {
-            case "restart": (["--wait"], "Restart stack \(name)")
-            case "pause": ([], "Pause the updates of stack \(name)")
-            default: ([], "Resume the updates of stack \(name)")
-            }
-        return model.begin(
-            SubcommandCall(["rollout", call.word(0)] + options + ["--", name], title: title),
-            origin: (":" + call.line).safe
-        )
-    }
-
-    /// Runs `:rollout history NAME` or `:rollout undo NAME [N]`.
-    static func run(_ call: Command.Call, on subject: ObjectReference, in model: inout ConsoleModel)
-        throws(CommandRejection) -> [ConsoleEffect]
-    {
-        if call.word(0) == "history" { return model.openText(.releases(subject)) }
-        if let reason = model.situation.standstill { throw CommandRejection(reason) }
-        let text = call.arguments.dropFirst(2).last.map { $0.trimmingPrefix("--to=") }
-        guard text.map({ Int($0) != nil }) ?? true else {
-            throw CommandRejection("usage: rollout undo SERVICE|STACK [NUMBER]")
-        }
-        return model.rollBack(subject, to: text.flatMap { Int($0) }, origin: (":" + call.line).safe)
-    }
 }
 
 extension ActionContext {
@@ -113,7 +83,7 @@ extension ActionContext {
 
 extension ConsoleModel {
     /// Previews a rollback to a numbered release, or to the previous good one.
-    fileprivate mutating func rollBack(
+    mutating func rollBack(
         _ subject: ObjectReference,
         to number: Int?,
         origin: SafeText
@@ -137,12 +107,11 @@ extension ConsoleModel {
             }
         }
         if cluster.store.service(named: name) != nil { options.append("--stack") }
-        return begin(
-            SubcommandCall(
-                ["rollout", "undo", "--wait"] + options + ["--", name],
-                title: "Roll back stack \(name)"
-            ),
-            origin: origin
+        var call = SubcommandCall(
+            ["rollout", "undo", "--wait"] + options + ["--", name],
+            title: "Roll back stack \(name)"
         )
+        call.needsConfirmation = true
+        return begin(call, origin: origin)
     }
 }

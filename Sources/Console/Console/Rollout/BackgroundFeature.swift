@@ -120,7 +120,7 @@ extension RolloutSupervisor {
         guard let service = command.service.flatMap({ snapshot.store.service($0) }) else {
             return ("", false)
         }
-        if let decision = canaries.decisions.first(where: { $0.command == command }) {
+        if let decision = canaries.decisions.first(where: { $0.command.service == service.id }) {
             guard let failure = decision.failure else {
                 return ("Advance the canary of \(service.name)", false)
             }

@@ -14,11 +14,11 @@ extension DialogBuilder {
             verb: "Scale"
         )
         guard let old = service.spec.mode.replicas else {
-            contents.rejection = change(.scale(0), of: service).rejection
+            contents.rejection = plan(.scale(0), of: service).draft.rejection
             return contents
         }
         contents.fieldLabel = "replicas"
-        guard let new = UInt64(input), new <= ServiceChange.maximumReplicas else {
+        guard let new = UInt64(input), new <= ServiceRequest.maximumReplicas else {
             let request: LocalizedText = "enter a whole number, 0 or greater"
             // An empty field is not an error.
             if input.isEmpty {
@@ -28,15 +28,13 @@ extension DialogBuilder {
             }
             return contents
         }
-        let scale = change(.scale(new), of: service)
-        guard let command = scale.command else {
+        contents.use(plan(.scale(new), of: service))
+        guard new != old else {
             contents.addLine("The replica count is already \(old).", .dim)
             return contents
         }
-        contents.action = .command(command)
         let difference: LocalizedText = new > old ? "\(new - old) more" : "\(old - new) fewer"
         contents.addLine("\(old) → \(new) replicas: \(difference)")
-        for warning in scale.warnings { contents.warn(warning) }
         return contents
     }
 
@@ -69,11 +67,7 @@ extension DialogBuilder {
             )
             return contents
         }
-        var spec = service.spec
-        spec.task.container.image = input
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: spec)
-        )
+        contents.use(plan(.unresolvedImage(input), of: service))
         if input == old {
             contents.dependsOnRegistry = true
             contents.addLine("The current digest of \(input) is resolved from the registry.")
@@ -89,7 +83,7 @@ extension DialogBuilder {
             reportPull(of: input, for: service, &contents)
             contents.offersCanary = offersCanary(of: service, image: input)
         }
-        reportRollout(service, config: service.spec.update ?? .standard, &contents)
+        reportTasks(of: service, &contents)
         return contents
     }
 
@@ -102,26 +96,25 @@ extension DialogBuilder {
         )
         contents.fieldLabel = "KEY=VALUE, or KEY- to remove"
         let container = service.spec.task.container
-        guard let edit = EnvironmentEdit(input) else {
+        guard let edit = KeyEdit(input) else {
             if !input.isEmpty { contents.fieldError = "KEY=VALUE, or KEY- to remove" }
             for entry in container.environment.prefix(12) { contents.addLine(entry, .dim) }
             return contents
         }
-        var spec = service.spec
-        spec.task.container.environment = edit.applied(to: container.environment)
+        contents.use(plan(.environment([edit]), of: service))
         if edit.value == nil {
             contents.docker = "docker service update --env-rm \(edit.name) \(service.name)"
         }
-        let changes = cluster.differences(from: service.spec, to: spec)
+        let changes = cluster.differences(
+            from: service.spec.withoutMarker,
+            to: (contents.plan?.commands.first?.spec ?? service.spec).withoutMarker
+        )
         guard !changes.isEmpty else {
             contents.addLine("The environment is unchanged.", .dim)
             return contents
         }
         for change in changes { contents.addLine(change.summary) }
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: spec)
-        )
-        reportRollout(service, config: service.spec.update ?? .standard, &contents)
+        reportTasks(of: service, &contents)
         return contents
     }
 
@@ -131,17 +124,13 @@ extension DialogBuilder {
             docker: "docker service update --force \(service.name)",
             verb: "Update"
         )
-        var spec = service.spec
-        spec.task.forceUpdate += 1
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: spec)
-        )
+        contents.use(plan(.restart, of: service))
         if !service.spec.mode.isJob {
             contents.addLine(
                 "Every task is replaced and rescheduled. The service's settings do not change."
             )
         }
-        reportRollout(service, config: service.spec.update ?? .standard, &contents)
+        reportTasks(of: service, &contents)
         return contents
     }
 
@@ -179,53 +168,24 @@ extension DialogBuilder {
         _ contents: inout DialogContent
     ) {
         reportTasks(of: service, config: config, isRollback: isRollback, &contents)
-        if let warning = ServiceChange.updateWarning(for: service, isRollback: isRollback) {
+        if let warning = ServiceRequest.updateWarning(for: service, isRollback: isRollback) {
             contents.warn(warning)
         }
     }
 
     func reportTasks(
         of service: Service,
-        config: UpdateConfig,
-        isRollback: Bool,
+        config: UpdateConfig? = nil,
+        isRollback: Bool = false,
         _ contents: inout DialogContent
     ) {
         if service.spec.mode.isJob { return reportNextRun(of: service, &contents) }
         let count = ReplicaCounts(of: service, in: store).slots
+        let config =
+            config ?? (contents.plan?.commands.first?.spec ?? service.spec).update ?? .standard
         contents.addLine("\(Amount.count(count, "task")): \(config.arguments)")
         if isRollback, [.updating, .paused].contains(service.updateStatus?.state) {
             contents.addLine("The unfinished update is canceled.")
         }
-    }
-}
-
-/// A change to one environment variable: `KEY=VALUE` sets it and `KEY-` removes it.
-struct EnvironmentEdit: Hashable, Sendable {
-    let name: String
-    /// The new value, or `nil` to remove the variable.
-    let value: String?
-
-    init?(_ text: String) {
-        if let equals = text.firstIndex(of: "=") {
-            name = String(text[..<equals])
-            value = String(text[text.index(after: equals)...])
-        } else if text.hasSuffix("-") {
-            name = String(text.dropLast())
-            value = nil
-        } else {
-            return nil
-        }
-        if name.isEmpty || name.contains(" ") { return nil }
-    }
-
-    /// Returns the environment with this edit applied.
-    ///
-    /// An existing variable keeps its position, and a new one is appended.
-    func applied(to environment: [String]) -> [String] {
-        var list = environment
-        let first = list.firstIndex { $0.hasPrefix(name + "=") || $0 == name }
-        list.removeAll { $0.hasPrefix(name + "=") || $0 == name }
-        if let value { list.insert("\(name)=\(value)", at: first ?? list.count) }
-        return list
     }
 }

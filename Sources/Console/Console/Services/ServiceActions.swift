@@ -90,7 +90,7 @@ enum ServiceActions {
             "pause",
             .character("p"),
             "skep rollout pause SERVICE",
-            rejection: { $0.service.flatMap(ServiceChange.rejection(ofPausing:)) },
+            rejection: { $0.service.flatMap(ServiceRequest.rejection(ofPausing:)) },
             { .holdUpdate($0) }
         ),
         change(
@@ -101,7 +101,7 @@ enum ServiceActions {
             "skep rollout resume SERVICE",
             rejection: {
                 guard let service = $0.service else { return nil }
-                if service.spec.canary != nil { return ServiceChange.canaryRejection }
+                if service.spec.canary != nil { return ServiceRequest.canaryRejection }
                 return UpdatePause.isPaused(service) ? nil : "the service has no paused update"
             },
             { .resumeUpdate($0) }

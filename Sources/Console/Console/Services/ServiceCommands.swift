@@ -1,3 +1,5 @@
+import Operations
+import Grammar
 import Basics
 import Localization
 import Reports
@@ -10,38 +12,54 @@ enum ServiceCommands {
 
     static let all: [Command] = [
         Command(
-            "scale SERVICE N",
+            "scale SERVICE=N",
             "set the number of replicas",
             docker: "docker service scale SERVICE=N",
             arguments: [.service, .text],
             flags: auth,
             counts: 1...2
         ) { model, call throws(CommandRejection) in
-            // Also accept Docker's syntax, web=5.
-            let parts = call.arguments.flatMap { $0.split(separator: "=").map(String.init) }
-            let service = try model.resolver().service(parts.first ?? "")
-            let number = parts.count > 1 ? parts[1] : nil
-            if let number, UInt64(number) == nil {
-                throw CommandRejection("invalid replica count: \(number)")
+            guard let words = call.assignments else {
+                return try model.ask(Change.scale, about: call.word(0), call)
             }
-            return try model.ask(.scale(service.id).with(call.flags), input: number, call: call)
+            guard let arguments: ScaleArguments = try call.parsed(words),
+                arguments.counts.count == 1
+            else { return try model.runSubcommand(call) }
+            return try model.ask(
+                Change.scale,
+                about: arguments.counts[0].service,
+                input: "\(arguments.counts[0].value)",
+                call
+            )
         },
         Command(
-            "image SERVICE IMAGE",
+            "image SERVICE=IMAGE",
             "change the image of a service",
             docker: "docker service update --image IMAGE SERVICE",
             arguments: [.service, .text],
             flags: ServiceFlag.allCases.map(\.rawValue),
-            counts: 1...2
+            counts: 1...20,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in
-            // Also accept the subcommand's syntax, web=nginx:1.27.
-            let parts = call.arguments.flatMap { $0.split(separator: "=").map(String.init) }
-            let service = try model.resolver().service(parts.first ?? "")
-            let image = parts.dropFirst().first
-            if let image, ImageReference(image) == nil {
-                throw CommandRejection("invalid image reference: \(image)")
+            guard let words = call.assignments else {
+                return try model.ask(Change.image, about: call.word(0), call)
             }
-            return try model.ask(.image(service.id).with(call.flags), input: image, call: call)
+            guard let arguments: SetImageArguments = try call.parsed(words),
+                arguments.images.count == 1
+            else { return try model.runSubcommand(call) }
+            let service = try model.resolver().service(arguments.images[0].service)
+            let rollout = arguments.canary.rollout
+            // The released spelling ignores the labels that declare a canary.
+            let steps =
+                rollout.steps
+                ?? (words == call.arguments ? service.spec.labels[CanaryPlan.stepsLabel] : nil)
+            let isCanary = steps.map { $0 != RolloutOptions.noCanary } ?? (rollout.bake != nil)
+            let change: Change = isCanary ? .canary(service.id, rollout) : .image(service.id)
+            return try model.ask(
+                change.with(call.flags),
+                input: arguments.images[0].value,
+                call: call
+            )
         },
         Command(
             "env SERVICE KEY=VALUE",
@@ -51,16 +69,11 @@ enum ServiceCommands {
             flags: auth,
             counts: 1...2
         ) { model, call throws(CommandRejection) in
-            let service = try model.resolver().service(call.word(0))
             let edit = call.arguments.count > 1 ? call.word(1) : nil
-            if let edit, EnvironmentEdit(edit) == nil {
+            if let edit, KeyEdit(edit) == nil {
                 throw CommandRejection("invalid argument \(edit): expected KEY=VALUE or KEY-")
             }
-            return try model.ask(
-                .environment(service.id).with(call.flags),
-                input: edit,
-                call: call
-            )
+            return try model.ask(Change.environment, about: call.word(0), input: edit, call)
         },
         onService(
             "update",
@@ -70,18 +83,23 @@ enum ServiceCommands {
             flags: auth
         ) { .forceUpdate($0) },
         Command(
-            "rollback SERVICE [RELEASE]",
+            "rollback SERVICE|STACK [--to N]",
             "roll back to the previous good release, or to the release with that number",
             docker: "skep rollout undo SERVICE",
-            arguments: [.service, .text],
-            counts: 1...2
+            arguments: [.serviceOrStack, .text],
+            counts: 1...3,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in
-            let service = try model.resolver().service(call.word(0))
-            let number = Int(call.word(1))
-            if call.arguments.count > 1, number == nil {
-                throw CommandRejection("\(call.word(1)) is not a release number")
+            let target = call.arguments.dropFirst().joined(separator: "=").trimmingPrefix("--to=")
+            guard call.arguments.count == 1 && !call.hasOptions || Int(target) != nil else {
+                if call.hasOptions { return try model.runSubcommand(call) }
+                throw CommandRejection(
+                    "\(call.arguments.dropFirst().joined(separator: " ")) is not a release number"
+                )
             }
-            return try model.ask(.rollback(service.id, to: number), call: call)
+            let subject = try model.resolver().serviceOrStack(call.word(0))
+            if let reason = model.situation.standstill { throw CommandRejection(reason) }
+            return model.rollBack(subject, to: Int(target), origin: (":" + call.line).safe)
         },
         Command("cleanup", "remove leftover temporary changes from services and nodes") {
             model,
@@ -116,28 +134,23 @@ enum ServiceCommands {
                 throw CommandRejection("invalid number of requests: \(call.word(1))")
             }
             if let reason = model.situation.standstill { throw CommandRejection(reason) }
-            return [
+            return model.admitted(.sendRequests(service.id, count: count)).map {
                 model.start(
-                    .sendRequests(service.id, count: count),
+                    $0,
                     title: "Send \(count) requests to \(service.name)",
                     docker: "curl http://NODE:PORT/",
                     subject: .service(service.id),
                     origin: (":" + call.line).safe
                 )
-            ]
+            }
         },
-        Command(
-            "pause-update SERVICE",
+        onService(
+            "pause-update",
             "pause an update; resume continues it",
+            "skep rollout pause SERVICE",
             aliases: ["hold"],
-            docker: "skep rollout pause SERVICE",
-            arguments: [.service],
-            flags: ServiceCommands.auth,
-            counts: 1...1
-        ) { model, call throws(CommandRejection) in
-            let service = try model.resolver().service(call.word(0))
-            return try model.ask(.holdUpdate(service.id).with(call.flags), call: call)
-        },
+            flags: auth
+        ) { .holdUpdate($0) },
     ]
 
     private static func onService(
@@ -157,8 +170,30 @@ enum ServiceCommands {
             flags: flags,
             counts: 1...1
         ) { model, call throws(CommandRejection) in
-            let service = try model.resolver().service(call.word(0))
-            return try model.ask(change(service.id).with(call.flags), call: call)
+            if try model.resolver().stackIfAny(call.word(0)) != nil {
+                return try model.runSubcommand(call)
+            }
+            return try model.ask(change, about: call.word(0), call)
         }
+    }
+}
+
+extension Command.Call {
+    /// The arguments with the released `SERVICE VALUE` as `SERVICE=VALUE`, or `nil` for a name alone.
+    fileprivate var assignments: [String]? {
+        if word(0).contains("=") || word(0).hasPrefix("-") { return arguments }
+        return arguments.count == 1 ? nil : ["\(word(0))=\(word(1))"] + arguments.dropFirst(2)
+    }
+}
+
+extension ConsoleModel {
+    fileprivate mutating func ask(
+        _ change: (ServiceID) -> Change,
+        about name: String,
+        input: String? = nil,
+        _ call: Command.Call
+    ) throws(CommandRejection) -> [ConsoleEffect] {
+        let service = try resolver().service(name)
+        return try ask(change(service.id).with(call.flags), input: input, call: call)
     }
 }

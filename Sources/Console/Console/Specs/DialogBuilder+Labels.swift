@@ -1,3 +1,4 @@
+import Operations
 import Cells
 import Localization
 import Reports
@@ -56,10 +57,6 @@ extension DialogBuilder {
             reportNextRun(of: service, &contents)
         } else {
             contents.addLine("Service labels do not apply to containers.", .dim)
-            if let warning = ServiceChange.updateWarning(for: service) { contents.warn(warning) }
-        }
-        if let name = service.stack, labels[StackLabel.namespace] != name {
-            contents.warn("the service will no longer belong to stack \(name)")
         }
         contents.docker = LabelText.docker(
             "service",
@@ -67,9 +64,7 @@ extension DialogBuilder {
             service.spec.labels,
             to: labels
         )
-        contents.action = .command(
-            .updateService(service.id, version: service.meta.version, spec: spec)
-        )
+        contents.use(plan(.labels(KeyEdit.all(from: service.spec.labels, to: labels)), of: service))
         return contents
     }
 }

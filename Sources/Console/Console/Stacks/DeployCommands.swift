@@ -12,17 +12,22 @@ enum DeployCommands {
             "plan a stack from Compose files, then confirm; accepts the flags of Docker and of skep deploy",
             docker: "docker stack deploy -c FILE NAME",
             arguments: [.file, .stack],
-            counts: 1...40
+            counts: 1...40,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in
+            guard let stack = StackCall(call.arguments) else {
+                guard call.hasOptions else { throw CommandRejection("usage: \(StackCall.usage)") }
+                return try model.runSubcommand(call)
+            }
             if let reason = model.situation.standstill { throw CommandRejection(reason) }
-            return model.planStack(try StackCall(call.arguments), line: (":" + call.line).safe)
+            return model.planStack(stack, line: (":" + call.line).safe)
         },
         Command(
             "stack rm NAME, stack export NAME [DIR]",
             "remove a stack, or write it as a Compose file",
             docker: "docker stack rm NAME",
             arguments: [.arguments(["export", "rm"]), .stack, .file],
-            counts: 2...4
+            counts: 2...3
         ) { model, call throws(CommandRejection) in
             guard call.word(0) == "export" || call.word(0) == "rm" && call.arguments.count == 2
             else {
@@ -32,12 +37,9 @@ enum DeployCommands {
             if call.word(0) == "rm" { return try model.ask(.removeStack(name), call: call) }
             let options = call.arguments.dropFirst(2).suffix(1).map { "--output=\($0)" }
             return try model.run(
-                SubcommandCall(
-                    ["stack", "export"] + options + ["--", name],
-                    title: "Export stack \(name)"
-                ),
-                isChange: false,
-                call
+                subcommand: ["stack", "export"] + options + ["--", name],
+                title: "Export stack \(name)",
+                line: call.line
             )
         },
         Command(

@@ -1,3 +1,4 @@
+import Grammar
 package import ClusterSession
 import Localization
 package import Operations
@@ -24,79 +25,37 @@ package struct StackCall: Hashable, Sendable {
         self.options = options
     }
 
-    /// Parses `[FLAGS] FILE[,FILE…] NAME`, or Docker's form `[FLAGS] -c FILE… NAME`.
-    ///
-    /// - Throws: A usage error, with Docker's message if Docker has an equivalent.
-    init(_ arguments: [String]) throws(CommandRejection) {
-        self.init(files: [], name: "")
-        var rest = arguments[...]
-        var plain: [String] = []
-        while let word = rest.popFirst() {
-            guard word.hasPrefix("-"), word != "-" else {
-                plain.append(word)
-                continue
+    /// Reads the arguments of `skep deploy`, or returns `nil` if the plan page cannot show them.
+    init?(_ typed: [String]) {
+        // The prompt has also released docker's boolean syntax and --detach, and a file without -c.
+        let words = typed.compactMap { word -> String? in
+            if ["-d", "--detach", "-q", "--quiet"].contains(word.prefix { $0 != "=" }) {
+                return nil
             }
-            let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
-            func value() throws(CommandRejection) -> String {
-                if parts.count > 1 { return parts[1] }
-                guard let next = rest.popFirst() else {
-                    throw CommandRejection("flag needs an argument: \(word)")
-                }
-                return next
-            }
-            switch parts[0] {
-            case "-c", "--compose-file": files += Self.list(try value())
-            case "--rules":
-                let text = try value()
-                guard ["stack", "compose"].contains(text) else {
-                    throw CommandRejection(
-                        "invalid option \(text) for flag --rules: expected stack or compose"
-                    )
-                }
-                isForCompose = text == "compose"
-            case "--prune": options.prune = try Self.flag(parts)
-            case "--with-registry-auth": options.sendsRegistryAuth = try Self.flag(parts)
-            case "--renew": options.renewsData = try Self.flag(parts)
-            case "--canary", "--steps": rollout.steps = try value()
-            case "--bake": rollout.bake = try CanaryCommands.bake(try value())
-            case "--gate": rollout.gates.append(try value())
-            case "--ordered": rollout.isOrdered = try Self.flag(parts)
-            case "--atomic": rollout.isAtomic = try Self.flag(parts)
-            case "--force": rollout.isForced = try Self.flag(parts)
-            case "--resolve-image":
-                let text = try value()
-                guard let resolution = ImageResolution(rawValue: text) else {
-                    throw CommandRejection("invalid option \(text) for flag --resolve-image")
-                }
-                options.resolveImage = resolution
-            // Ignore these flags, because the console never blocks and always shows progress on a
-            // page.
-            case "-d", "--detach", "-q", "--quiet": _ = try Self.flag(parts)
-            default: throw CommandRejection("unknown flag: \(parts[0])")
-            }
+            guard
+                let flag = word.wholeMatch(
+                    of: #/(--(?:prune|renew|ordered|atomic|force|with-registry-auth))=(true|false)/#
+                )
+            else { return word }
+            return flag.2 == "true" ? String(flag.1) : nil
         }
-        if files.isEmpty, !plain.isEmpty { files = Self.list(plain.removeFirst()) }
-        guard plain.count == 1, !files.isEmpty else {
-            throw CommandRejection("usage: \(Self.usage)")
-        }
-        name = plain[0]
+        let spellings =
+            [words]
+            + (words.contains("-c")
+                ? [] : words.indices.map { Array(words[..<$0] + ["-c"] + words[$0...]) })
+        guard let arguments = spellings.lazy.compactMap({ try? DeployArguments(words: $0) }).first
+        else { return nil }
+        let stack = arguments.stack
+        self.init(
+            files: stack.input.files.flatMap { $0.split(separator: ",").map(String.init) },
+            name: stack.name,
+            options: stack.options
+        )
+        rollout = arguments.rollout
+        isForCompose = stack.isForCompose
     }
 
-    static let usage = "deploy [FLAGS] FILE[,FILE…] NAME"
-
-    private static func list(_ text: String) -> [String] {
-        text.split(separator: ",").map(String.init)
-    }
-
-    private static func flag(_ parts: [String]) throws(CommandRejection) -> Bool {
-        guard parts.count > 1 else { return true }
-        guard let value = Bool(parts[1]) else {
-            throw CommandRejection(
-                "invalid argument \"\(parts[1])\" for \"\(parts[0])\" flag: expected true or false"
-            )
-        }
-        return value
-    }
+    static let usage = "deploy -c FILE NAME [FLAGS]"
 
     /// The equivalent Docker command.
     package var docker: QuotedCommand {

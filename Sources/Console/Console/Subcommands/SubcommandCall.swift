@@ -1,7 +1,7 @@
 package import Basics
 import Localization
 package import Operations
-import Reports
+package import Reports
 import SwarmModel
 
 /// A skep subcommand that the console runs on its own cluster.
@@ -10,6 +10,8 @@ package struct SubcommandCall: Hashable, Sendable {
     let title: LocalizedText
     /// The subcommand to interrupt first.
     package var replaces: OperationID?
+    /// Whether no dialog has confirmed the change yet.
+    package var needsConfirmation = false
 
     init(_ arguments: [String], title: LocalizedText) {
         self.arguments = arguments
@@ -18,10 +20,18 @@ package struct SubcommandCall: Hashable, Sendable {
 
     var commandLine: QuotedCommand { .joining(["skep"] + arguments.map { "\($0)" }) }
 
+    /// Whether the subcommand can change the cluster.
+    var isChange: Bool {
+        Subcommands.contains(arguments, in: Subcommands.changing)
+            && !arguments.prefix { $0 != "--" }.contains(
+                where: ["--dry-run", "--rehearse", "--help", "-h"].contains
+            )
+    }
+
     /// Whether the maintenance board shows the subcommand's output.
     var isMaintenance: Bool {
-        arguments.first == "maintenance"
-            || arguments.first == "operations" && arguments.dropFirst(2).first == "maintenance"
+        isChange
+            && arguments.dropFirst(arguments.first == "operations" ? 2 : 0).first == "maintenance"
     }
 }
 
@@ -33,7 +43,11 @@ package enum SubcommandReport: Sendable {
     case question(SubcommandQuestion?)
     case maintenance(MaintenancePlan)
     /// The risks that have stopped the subcommand, and that the user can accept.
-    case risks([RiskAcceptance])
+    case risks([DrainRisk], node: String)
+    /// The services that the subcommand waits for.
+    case services([ServiceWatch])
+    /// A line from the user's command of a maintenance.
+    case commandOutput(SafeText)
     case ended(Int32)
 }
 

@@ -9,14 +9,14 @@ struct SubcommandRun: Sendable {
     private static let maximumLines = 2_000
 
     let call: SubcommandCall
-    /// Whether the subcommand can change the cluster.
-    let isChange: Bool
+
     fileprivate(set) var lines: [Line] = []
     fileprivate(set) var status = SafeText()
     fileprivate(set) var fraction: Double?
     fileprivate(set) var question: SubcommandQuestion?
     fileprivate(set) var plan: MaintenancePlan?
-    fileprivate(set) var risks: [RiskAcceptance] = []
+    fileprivate(set) var risks: [(text: String, acceptance: RiskAcceptance)] = []
+    fileprivate(set) var services: [ServiceWatch] = []
     fileprivate(set) var exitCode: Int32?
     fileprivate(set) var isPaused = false
     fileprivate(set) var isStopping = false
@@ -32,15 +32,25 @@ struct SubcommandRun: Sendable {
         switch report {
         // The run cannot tell this console's cancellation from another client's.
         case .line(_, isWarning: true) where isCanceled: break
-        case .line(let text, let isWarning):
-            lines.append(Line(text, isWarning ? .warn : .text))
-            if lines.count > Self.maximumLines { lines.removeFirst(Self.maximumLines / 10) }
-        case .status(let text, let done): (status, fraction) = (text, done)
-        case .question(let new): (question, isAsked) = (new, false)
+        // The board shows the steps from the plan.
+        case .line(_, isWarning: false) where plan != nil: break
+        case .line(let text, let isWarning): lines.append(Line(text, isWarning ? .warn : .text))
+        case .commandOutput(let text): lines.append(Line("  " + text))
+        case .status(let text, let done):
+            status = text
+            fraction = done
+        case .question(let new):
+            question = new
+            isAsked = false
         case .maintenance(let latest): plan = latest
-        case .risks(let new): risks = (risks + new).uniqued()
-        case .ended(let code): (exitCode, question) = (code, nil)
+        case .services(let latest): services = latest
+        case .risks(let new, let node):
+            risks += new.map { ($0.text, RiskAcceptance($0.kind, name: $0.service ?? node)) }
+        case .ended(let code):
+            exitCode = code
+            question = nil
         }
+        if lines.count > Self.maximumLines { lines.removeFirst(Self.maximumLines / 10) }
     }
 }
 
@@ -85,11 +95,11 @@ struct SubcommandFeature: ConsoleFeature {
 
 extension ConsoleModel {
     /// Starts a subcommand and opens its page.
-    mutating func begin(_ call: SubcommandCall, isChange: Bool = true, origin: SafeText)
+    mutating func begin(_ call: SubcommandCall, origin: SafeText)
         -> [ConsoleEffect]
     {
         let id = operations.takeID()
-        subcommands.add(SubcommandRun(call: call, isChange: isChange, lastInput: now), as: id)
+        subcommands.add(SubcommandRun(call: call, lastInput: now), as: id)
         if let replaced = call.replaces { subcommands.change(replaced) { $0.isStopping = true } }
         if call.arguments.starts(with: ["operations", "cancel", "maintenance"]) {
             for (other, run) in subcommands.runs where other != id && run.call.isMaintenance {

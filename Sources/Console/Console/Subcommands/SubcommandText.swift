@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import Localization
@@ -7,8 +8,18 @@ extension SubcommandRun {
     /// The page of a subcommand, which ends with its status, as a terminal does.
     func page(width: Int) -> [Line] {
         let output = [Line("$ " + call.commandLine.safe, .dim)] + lines
-        return (output + [Line()] + footer(width: width)).flatMap {
+        return (output + [Line()] + progress + footer(width: width)).flatMap {
             $0.wrapped(toWidth: width, indent: 2)
+        }
+    }
+
+    private var progress: [Line] {
+        guard isRunning else { return [] }
+        let width = services.map(\.name.count).max() ?? 0
+        return services.map { service in
+            Line(service.name.safe.spaced(toWidth: width + 2), .accent)
+                + Line(progress: Double(service.up) / Double(max(1, service.desired)), width: 12)
+                + Line(" \(service.state.message)".safe, service.hasFailed ? .bad : .text)
         }
     }
 

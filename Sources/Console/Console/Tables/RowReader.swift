@@ -1,3 +1,4 @@
+import Localization
 import Basics
 import Cells
 import ClusterSession

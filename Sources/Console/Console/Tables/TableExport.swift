@@ -35,7 +35,7 @@ struct TableExport {
     }
 
     /// Removes the decorative symbol before a status, because exports are read by programs.
-    private static func plain(_ text: String, _ column: ColumnID) -> String {
+    static func plain(_ text: String, _ column: ColumnID) -> String {
         let signed: [ColumnID] = [.status, .state, .standing, .reachability]
         guard signed.contains(column), let symbol = text.first, !symbol.isLetter, !symbol.isNumber,
             text.dropFirst().first == " "

@@ -11,13 +11,14 @@ enum TaskCommands {
             "run a command in a task's container (default: a shell)",
             docker: "docker exec -it CONTAINER COMMAND",
             arguments: [.task, .text],
-            counts: 1...30
+            counts: 1...30,
+            takesOptions: true
         ) { model, call throws(CommandRejection) in
             if let reason = model.situation.standstill(needsQuorum: false) {
                 throw CommandRejection(reason)
             }
             let task = try model.resolver().task(call.word(0))
-            let arguments = Array(call.arguments.dropFirst())
+            let arguments = Array(call.arguments.dropFirst().trimmingPrefix(["--"]))
             if arguments.isEmpty { return [.openTerminal(task.id, ["sh"])] }
             // Wait for a key so that the user can read the output before the console returns.
             return [

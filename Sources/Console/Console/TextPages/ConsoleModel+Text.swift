@@ -153,7 +153,7 @@ extension ConsoleModel {
         case .subcommand(let id):
             let follows = page.top >= page.lines.count - layout.textHeight
             page.lines = subcommands[id]?.page(width: layout.logArea.columns) ?? []
-            if follows, subcommands[id]?.isChange == true { page.top = page.lines.count }
+            if follows, subcommands[id]?.call.isChange == true { page.top = page.lines.count }
         case .plan(let id):
             // Keep the newest step visible unless the user has scrolled away.
             let end = max(0, page.lines.count - layout.textHeight)

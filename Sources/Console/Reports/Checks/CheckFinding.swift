@@ -18,6 +18,8 @@ package struct CheckFinding: Hashable, Sendable {
         package let detail: LocalizedText
         /// The command that fixes this object, if the finding's fix has no general command.
         package let command: QuotedCommand
+        /// The same fix for the file of the service's stack.
+        package internal(set) var stackFile: String?
 
         package init(
             _ reference: ObjectReference,

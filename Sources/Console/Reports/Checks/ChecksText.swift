@@ -43,6 +43,8 @@ package struct ChecksText {
         if !finding.fix.isEmpty {
             text.field("Fix", Self.fix(of: finding), .accent)
         }
+        let shared = Set(finding.subjects.compactMap(\.stackFile))
+        if shared.count == 1, let lines = shared.first { text.field("Stack file", lines, .accent) }
         if let only, only.detail.isEmpty { return }
         for subject in finding.subjects.prefix(Self.shownSubjects) {
             text.line([
@@ -50,6 +52,9 @@ package struct ChecksText {
             ])
             if only == nil, !subject.command.isEmpty {
                 text.line([Span("      " + subject.command.safe, .accent)])
+            }
+            if shared.count > 1, let lines = subject.stackFile {
+                text.line(Line("      \("Stack file".localized): \(lines)".safe, .accent))
             }
         }
         let more = finding.subjects.count - Self.shownSubjects

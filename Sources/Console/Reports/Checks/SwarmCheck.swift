@@ -31,7 +31,11 @@ struct SwarmCheck: Sendable {
     ) {
         self.name = name
         look = { context in
-            let subjects = subjects(context)
+            var subjects = subjects(context)
+            for (index, subject) in subjects.enumerated() where subject.kind == "service" {
+                subjects[index].stackFile = context.store.service(named: subject.name)?
+                    .stackFileLines(for: subject.command.text + " " + fix.english)
+            }
             if subjects.isEmpty { return nil }
             return CheckFinding(
                 check: name,

@@ -71,7 +71,7 @@ extension ObjectReference {
 
 extension ObjectReference {
     package var node: NodeID? { if case .node(let id) = self { id } else { nil } }
-    package var service: ServiceID? { if case .service(let id) = self { id } else { nil } }
+
     package var task: TaskID? { if case .task(let id) = self { id } else { nil } }
 }
 

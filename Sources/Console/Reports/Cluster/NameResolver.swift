@@ -135,6 +135,11 @@ package struct NameResolver {
             ? .stack(text) : nil
     }
 
+    package func serviceOrStack(_ text: String) throws(CommandRejection) -> ObjectReference {
+        if let stack = stackIfAny(text) { return stack }
+        return .service(try service(text).id)
+    }
+
     /// Finds a stack, service, node or task.
     package func logSource(_ text: String) throws(CommandRejection) -> ObjectReference {
         if let stack = stackIfAny(text) { return stack }

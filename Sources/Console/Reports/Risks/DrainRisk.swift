@@ -84,7 +84,13 @@ package struct DrainRisk: Hashable, Sendable {
         in snapshot: ClusterSnapshot,
         for requester: Claim.Kind = .drain
     ) -> [DrainRisk] {
-        guard let refusal = Admission(snapshot, for: requester).refusal(ofUsing: node.id) else {
+        guard
+            let refusal = ChangePlan(
+                using: [.node(node.id)],
+                by: Requester(requester),
+                in: snapshot
+            ).refusals.first
+        else {
             return []
         }
         var risk = DrainRisk(.operation, refusal.reason.english)

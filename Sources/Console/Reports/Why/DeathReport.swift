@@ -175,6 +175,10 @@ extension DeathReport {
 
     /// The suggested fix, or an empty string if no action is needed.
     package var help: LocalizedText {
+        cluster.store.service(task.serviceID)?.addingStackFile(to: fix) ?? fix
+    }
+
+    private var fix: LocalizedText {
         let service = task.serviceName
         switch cause {
         case .done, .stopped: return ""

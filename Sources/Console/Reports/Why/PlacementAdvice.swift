@@ -37,7 +37,8 @@ struct PlacementAdvice {
             fix = "install the plugin \(plugins) on a node, or change the service's driver"
         } else {
             let advice = ConstraintAdvice(service: service, nodes: available, store: store)
-            (reason, fix) = (advice.reason, advice.fix)
+            reason = advice.reason
+            fix = service.addingStackFile(to: advice.fix)
         }
     }
 

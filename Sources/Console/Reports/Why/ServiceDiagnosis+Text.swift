@@ -120,9 +120,19 @@ extension ServiceDiagnosis {
         rollout.flatMap { RolloutProgress(tracker: $0, now: now).standstillText }
     }
 
+    /// Whether the dry run of a rollback passes.
+    private var canRollBack: Bool {
+        let plan = ServiceRequest(.rollback(to: nil), of: service.id).plan(
+            in: ClusterSnapshot(of: store, now: now)
+        )
+        return plan.draft.rejection == nil && plan.refusals.isEmpty
+    }
+
     package func text(of fix: Fix?) -> LocalizedText {
         let name = service.name
         return switch fix {
+        case .rollBack where !canRollBack: "deploy a fixed release"
+        case .resume where !canRollBack: "run skep rollout resume \(name) to continue it"
         case .rollBack: "run skep rollout undo \(name), or deploy a fixed release"
         case .resume:
             "run skep rollout resume \(name) to continue it, or skep rollout undo \(name) to roll it back"
@@ -135,7 +145,10 @@ extension ServiceDiagnosis {
             PlacementAdvice(service, in: store)?.fix
                 ?? "see why each node is rejected: skep why \(name)"
         case .restartAlways:
-            "restart it after every exit: docker service update --restart-condition any \(name)"
+            service.addingStackFile(
+                to:
+                    "restart it after every exit: docker service update --restart-condition any \(name)"
+            )
         case .handleError(let error):
             TaskErrorAdvice.fix(
                 for: error,

@@ -1,4 +1,4 @@
-package import ClusterSession
+import ClusterSession
 package import SwarmModel
 
 /// The cluster requests for a docker command that makes changes, before they are sent.

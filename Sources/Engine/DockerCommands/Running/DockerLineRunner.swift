@@ -1,3 +1,4 @@
+import UncheckedWrites
 import Basics
 package import ClusterSession
 import SwarmModel

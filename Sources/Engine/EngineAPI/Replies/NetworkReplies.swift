@@ -53,9 +53,6 @@ extension EngineView {
         return try .json(reply.adding("Status", status.form))
     }
 
-    /// The approximate start time of this engine.
-    var engineStart: EngineTime { EngineTime(.zero, epoch: epoch) }
-
     /// The swarm networks that this engine sees: all of them on a manager, and those that its tasks
     /// use on a worker.
     private var visibleNetworks: [Network] {

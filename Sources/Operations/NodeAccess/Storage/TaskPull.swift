@@ -17,9 +17,9 @@ struct TaskPull {
         )
         // Remove a service that was left behind by a killed skep process.
         if let old = await session.snapshot().store.service(named: spec.name) {
-            _ = try? await session.perform(.removeService(old.id))
+            _ = try? await session.submit(.removeService(old.id))
         }
-        let outcome = try await session.perform(
+        let outcome = try await session.submit(
             .createService(spec),
             options: RequestOptions(sendsRegistryAuth: true)
         )
@@ -32,7 +32,7 @@ struct TaskPull {
         let failure = await wait(for: service, on: node)
         // Remove the service in a separate task, so that cancellation does not leave it behind.
         let session = session
-        await Task { _ = try? await session.perform(.removeService(service)) }.value
+        await Task { _ = try? await session.submit(.removeService(service)) }.value
         if let failure { throw EngineError(status: 500, message: failure) }
     }
 

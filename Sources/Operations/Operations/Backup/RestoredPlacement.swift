@@ -12,10 +12,17 @@ struct RestoredPlacement {
 
     init(of saved: ServiceSpec, _ plan: RestorePlan) {
         let store = plan.store
-        let admission = Admission(in: store, now: .zero, accepting: plan.options.accepted)
+        func check(_ spec: ServiceSpec) -> Refusal? {
+            ChangePlan(
+                [.createService(spec)],
+                by: Requester(accepting: plan.options.accepted),
+                in: store,
+                now: .zero
+            ).refusals.first
+        }
         // This swarm's records are newer than the backup.
         spec = saved.pinnedToMovedVolumes(replacing: nil, in: store)
-        refusal = admission.dataRefusal(of: spec, replacing: nil)
+        refusal = check(spec)
         let isMoved = VolumeRecord.all(of: saved, in: store).contains(where: \.isMoved)
         guard !isMoved, saved.mode.replicas ?? 0 > 0,
             let ids = plan.backup.volumeNodes?[saved.name]
@@ -52,7 +59,7 @@ struct RestoredPlacement {
             replicas: replicas,
             in: store
         )
-        refusal = admission.dataRefusal(ofCreating: spec)
+        refusal = check(spec)
     }
 
     /// The nodes with the labels that the restore adds before it creates any service.

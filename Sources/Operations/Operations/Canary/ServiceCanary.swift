@@ -107,13 +107,16 @@ package struct ServiceCanary: Sendable {
 
     /// The rollback that aborts the canary.
     ///
-    /// If no earlier release was good, it restores the one that the canary was replacing.
+    /// If no earlier release was good, it restores the one that the canary was replacing, unless
+    /// only the canary works.
     package func rollback(in store: Store, now: Moment) throws(Rollback.Rejection) -> Rollback {
         do {
             return try Rollback(of: service, in: store, now: now)
         } catch {
             guard case .noGoodRelease(let number) = error else { throw error }
-            return try Rollback(of: service, to: number, in: store, now: now)
+            let rollback = try Rollback(of: service, to: number, in: store, now: now)
+            if rollback.history.wouldBreak(with: rollback.spec) { throw error }
+            return rollback
         }
     }
 }

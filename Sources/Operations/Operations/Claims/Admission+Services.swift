@@ -1,40 +1,66 @@
 import Basics
 import Localization
-package import SwarmModel
+import SwarmModel
 import SwarmStore
 
 // The decisions about services and stacks.
 extension Admission {
-    func decide(updating service: Service, at version: UInt64, to spec: ServiceSpec) -> Decision {
+    func decide(_ command: ClusterCommand, giving service: Service, _ requested: ServiceSpec)
+        throws(Refusal) -> Decision
+    {
+        var decision = Decision(command: command)
         // A volume move changes the placement on purpose, and checks its own preconditions.
-        if requester == .volumeMove { return .allow }
+        if requester.operation == .volumeMove { return decision }
+        var spec = requested
+        if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
+        // Any change during an update overwrites the spec that Swarm would roll back to.
+        if requester.operation == nil, !requester.isVerbatim, command.spec != nil,
+            service.updateStatus?.state == .updating
+        {
+            let supervised = UpdatePause.supervised(spec, of: service, in: store, now: now)
+            if supervised != spec { decision.warnings.append(ServiceRequest.supervision) }
+            spec = supervised
+        }
+        try keepVolumes(of: service, &spec, &decision)
+        try checkJob(service, spec, &decision)
+        if let warning = writersWarning(for: spec, replacing: service) {
+            decision.warnings.append(warning)
+        }
+        switch command {
+        case .updateService(let id, let version, _) where spec != requested,
+            .rollbackService(let id, let version) where spec != requested:
+            decision.command = .updateService(id, version: version, spec: spec)
+        default: break
+        }
+        return decision
+    }
+
+    private func checkClaims(
+        on service: Service,
+        _ spec: inout ServiceSpec,
+        _ decision: inout Decision
+    ) throws(Refusal) {
         let desired = spec.withoutMarker
         let endsCanary = service.spec.canary != nil && spec.canary == nil
-        if !desired.isSameRelease(as: service.userSpec), !endsCanary,
+        let isRestart = desired.task.forceUpdate > service.spec.task.forceUpdate
+        if isRestart || !desired.isSameRelease(as: service.userSpec), !endsCanary,
             let refusal = refusal(ofChangingStackOf: service)
         {
-            return decision(refusal)
+            throw refusal
         }
-        if let refusal = dataRefusal(of: desired, replacing: service) { return .refuse(refusal) }
+        if let refusal = dataRefusal(of: desired, replacing: service) { throw refusal }
         guard let marker = service.spec.marker, marker.kind.isPin,
-            let claim = Claim(of: service, in: store, now: now), claim.kind != requester
-        else { return .allow }
-
-        let risk = marker.kind == .volume ? .data : risk(of: spec, to: service, pinnedBy: marker)
-        if let risk {
+            let claim = Claim(of: service, in: store, now: now), claim.kind != requester.operation
+        else { return }
+        if let risk = marker.kind == .volume ? .data : risk(of: spec, to: service, pinnedBy: marker)
+        {
             let refusal = Refusal(service.name, heldBy: claim, risk: risk)
-            if let refusal = unlessAccepted(refusal, for: service.name) { return decision(refusal) }
-            if risk == .data { return .allow }
+            if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
+            if risk == .data { return }
         }
-        guard spec.marker != marker else { return .allow }
-        return .keep(
-            .updateService(
-                service.id,
-                version: version,
-                spec: service.spec.keepingMarker(in: desired)
-            ),
-            note: "\(service.name) stays pinned to its data because of \(claim.description)."
-        )
+        guard spec.marker != marker else { return }
+        spec = service.spec.keepingMarker(in: desired)
+        decision.pin = "\(service.name) stays pinned to its data because of \(claim.description)."
     }
 
     /// Returns why a change cannot be combined with the pin of a maintenance run or a restore.
@@ -52,7 +78,7 @@ extension Admission {
         if spec.canary != nil { return .operation }
         // Swarm stops scheduling a pending task if an update does not replace it (NSN-3).
         let strandsTask =
-            desired.task.equals(current.task) && !PinnedService.isBack(service, in: store)
+            desired.task.equals(current.task) && Readiness(of: service, in: store) == .unplaced
         return strandsTask && replicas > 0 ? .operation : nil
     }
 
@@ -61,7 +87,7 @@ extension Admission {
     }
 
     /// Returns why a service that a volume move has stopped must be left alone.
-    package func refusal(ofChangingMoved service: Service) -> Refusal? {
+    func refusal(ofChangingMoved service: Service) -> Refusal? {
         guard let claim = Claim(of: service, in: store, now: now), claim.kind == .volumeMove else {
             return nil
         }
@@ -69,12 +95,12 @@ extension Admission {
     }
 
     /// Returns why a service must not get another release or node while its stack is deployed.
-    package func refusal(ofChangingStackOf service: Service) -> Refusal? {
-        requester == .deployment ? nil : service.stack.flatMap(refusal(ofDeploying:))
+    func refusal(ofChangingStackOf service: Service) -> Refusal? {
+        requester.operation == .deployment ? nil : service.stack.flatMap(refusal(ofDeploying:))
     }
 
     /// Returns why a second deployment of a stack must not start.
-    package func refusal(ofDeploying stack: String) -> Refusal? {
+    func refusal(ofDeploying stack: String) -> Refusal? {
         runningDeployment(of: stack).flatMap { claim in
             unlessAccepted(Refusal(stack, heldBy: claim), for: stack)
         }
@@ -87,23 +113,12 @@ extension Admission {
         return Claim(of: record, now: now)
     }
 
-    /// Returns the command that gives a service a spec from a file.
-    ///
-    /// A file has no markers. If its release is the one that is paused or in a canary, the marker is
-    /// kept, because removing it would give that release to every task.
-    package func keepingRollout(of service: Service, in spec: ServiceSpec) -> ServiceSpec {
-        guard let marker = service.spec.marker, marker.kind == .pause || marker.kind == .canary,
-            spec.withoutMarker.isSameRelease(as: service.userSpec)
-        else { return spec }
-        return service.spec.keepingMarker(in: spec)
-    }
-
     // MARK: - Moved volumes
 
     /// Returns why a volume move must not start.
     ///
     /// Repeating a move takes it over, because a killed skep still holds its lease for a while.
-    package func refusal(of plan: VolumeMovePlan) -> Refusal? {
+    func refusal(ofMoving plan: VolumeMovePlan) -> Refusal? {
         let service = plan.service
         if let claim = Claim(of: service, in: store, now: now), claim.state == .running,
             !claim.nodes.contains(plan.target.id),
@@ -111,8 +126,8 @@ extension Admission {
         {
             return refusal
         }
-        return refusal(ofChangingStackOf: service) ?? refusal(ofUsing: plan.source.id)
-            ?? refusal(ofUsing: plan.target.id)
+        return refusal(ofChangingStackOf: service) ?? refusal(of: .node(plan.source.id))
+            ?? refusal(of: .node(plan.target.id))
     }
 
     /// A restore's pin counts, because it keeps the service away from a partial copy.

@@ -1,131 +1,111 @@
 package import Basics
-package import ClusterSession
-package import Localization
-package import SwarmModel
-package import SwarmStore
+import ClusterSession
+import Localization
+import SwarmModel
+import SwarmStore
 
-/// Decides whether a write may happen, given the unfinished operations and the volumes that skep
-/// has moved.
+/// Something that a change needs for itself, although none of its commands shows that yet.
+package enum ClaimedResource: Sendable {
+    /// A node that is to be drained, removed or used for a volume move.
+    case node(NodeID)
+    /// A node whose drain is to be canceled.
+    case availability(NodeID)
+    /// A disk that is to be pruned.
+    case disk(NodeID)
+    case service(ServiceID)
+    case stack(String)
+    /// The running tasks of a stack, which the next wave of its deployment may need.
+    case tasks(ofStack: String)
+    case volumes(VolumeMovePlan)
+}
+
+/// Derives the risks of a write from the write itself, for a ``ChangePlan``.
 ///
 /// A decision stays valid until its command arrives, because a new marker changes the version that
 /// the command carries.
-package struct Admission: Sendable {
-    package enum Decision: Sendable {
-        case allow
-        /// Send this command instead, which keeps a marker or a pin.
-        case keep(ClusterCommand, note: LocalizedText)
-        /// An operation that is still running is in the way.
-        case wait(Refusal)
-        case refuse(Refusal)
-
-        package var refusal: Refusal? {
-            switch self {
-            case .allow, .keep: nil
-            case .wait(let refusal), .refuse(let refusal): refusal
-            }
-        }
+struct Admission: Sendable {
+    struct Decision {
+        /// The command to send, which may have gained a marker.
+        var command: ClusterCommand
+        var pin: LocalizedText?
+        var warnings: [LocalizedText] = []
     }
 
     let store: Store
     let now: Moment
-    /// The kind of operation that asks, or `nil` for a single change by the user.
-    let requester: Claim.Kind?
-    private let accepted: [RiskAcceptance]
+    var requester: Requester
 
-    package init(
-        in store: Store,
-        now: Moment,
-        for requester: Claim.Kind? = nil,
-        accepting accepted: [RiskAcceptance] = []
-    ) {
-        self.store = store
-        self.now = now
-        self.requester = requester
-        self.accepted = accepted
+    func decide(_ command: ClusterCommand) throws(Refusal) -> Decision {
+        if let service = command.service.flatMap({ store.service($0) }),
+            let spec = command.resultingSpec(in: store)
+        {
+            return try decide(command, giving: service, spec)
+        }
+        if requester.operation != .rollout, let refusal = refusal(ofSending: command) {
+            throw refusal
+        }
+        return Decision(command: command)
     }
 
-    package init(
-        _ snapshot: ClusterSnapshot,
-        for requester: Claim.Kind? = nil,
-        accepting accepted: [RiskAcceptance] = []
-    ) {
-        self.init(in: snapshot.store, now: snapshot.now, for: requester, accepting: accepted)
+    func refusal(of resource: ClaimedResource) -> Refusal? {
+        switch resource {
+        case .node(let id): refusal(on: id, by: [volumeMove(on: id), maintenance(of: id)])
+        case .availability(let id): refusal(on: id, by: [maintenance(of: id)])
+        // A volume move copies through containers that are never started, which look unused.
+        case .disk(let id): refusal(on: id, by: [volumeMove(on: id)])
+        case .service(let id): store.service(id).flatMap(refusal(ofChangingMoved:))
+        case .stack(let name): refusal(ofDeploying: name)
+        case .tasks(let stack): refusal(ofUsingTasksOf: stack)
+        case .volumes(let plan): refusal(ofMoving: plan)
+        }
     }
 
-    package func decide(_ command: ClusterCommand) -> Decision {
+    private func refusal(ofSending command: ClusterCommand) -> Refusal? {
         switch command {
-        case .createService(let spec): return decision(dataRefusal(ofCreating: spec))
-        case .updateService(let id, let version, let spec):
-            return store.service(id).map { decide(updating: $0, at: version, to: spec) } ?? .allow
-        case .rollbackService(let id, let version):
-            guard let service = store.service(id), let spec = service.previousSpec else {
-                return .allow
-            }
-            return decide(updating: service, at: version, to: spec)
-        case .removeService(let id):
-            return decision(store.service(id).flatMap(refusal(ofRemoving:)))
+        case .createService(let spec): return dataRefusal(ofCreating: spec)
+        // Swarm rejects these if the service or its previous spec is missing.
+        case .updateService, .rollbackService: return nil
+        case .removeService(let id): return store.service(id).flatMap(refusal(ofRemoving:))
         case .updateNode(let id, _, let spec):
-            return decision(store.node(id).flatMap { refusal(ofUpdating: $0, to: spec) })
-        case .removeNode(let id, _), .leaveSwarm(let id, _): return decision(refusal(ofUsing: id))
-        case .removeVolume(let name, let node, _):
-            return decision(refusal(ofRemovingVolume: name, on: node))
-        case .removeConfig(let id): return decision(store.config(id).flatMap(refusal(ofRemoving:)))
+            return store.node(id).flatMap { refusal(ofUpdating: $0, to: spec) }
+        case .removeNode(let id, _), .leaveSwarm(let id, _): return refusal(of: .node(id))
+        case .removeVolume(let name, let node, _): return refusal(ofRemovingVolume: name, on: node)
+        case .removeConfig(let id): return store.config(id).flatMap(refusal(ofRemoving:))
         // Swarm restarts the task, and each operation handles that as it handles a crash.
-        case .stopContainer, .signalContainer, .removeContainer, .removeTask: return .allow
+        case .stopContainer, .signalContainer, .removeContainer, .removeTask: return nil
         // Recovery must work whatever was interrupted.
-        case .forceNewCluster, .unlockSwarm: return .allow
+        case .forceNewCluster, .unlockSwarm: return nil
         // These affect no running task. Swarm itself protects the objects that are in use.
         case .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork, .createSecret,
             .updateSecret, .removeSecret, .createConfig, .updateConfig, .createVolume,
             .updateCluster, .rotateJoinToken, .rotateUnlockKey, .setRegistryAuth, .addNode,
             .joinSwarm:
-            return .allow
+            return nil
         // These only exist in a simulated cluster.
         case .fault, .changeFiles, .sendRequests, .request, .reportReplica, .reportRuntime:
-            return .allow
+            return nil
         }
-    }
-
-    /// Returns the command to send, with the note if it had to be adjusted.
-    package func admit(_ command: ClusterCommand) throws(Refusal)
-        -> (command: ClusterCommand, note: LocalizedText?)
-    {
-        switch decide(command) {
-        case .allow: return (command, nil)
-        case .keep(let adjusted, let note): return (adjusted, note)
-        case .wait(let refusal), .refuse(let refusal): throw refusal
-        }
-    }
-
-    func decision(_ refusal: Refusal?) -> Decision {
-        guard let refusal else { return .allow }
-        return refusal.claim?.state == .running ? .wait(refusal) : .refuse(refusal)
     }
 
     /// Returns the refusal, unless the user has accepted its risk for the subject.
     func unlessAccepted(_ refusal: Refusal, for subject: String) -> Refusal? {
-        accepted.accepts(refusal.override.kind, service: subject, node: subject) ? nil : refusal
+        requester.accepted.accepts(refusal.override.kind, service: subject, node: subject)
+            ? nil : refusal
     }
 }
 
 // MARK: - Nodes
 
 extension Admission {
-    /// Returns why a node must not be drained, removed or used for a volume move now.
-    package func refusal(ofUsing id: NodeID) -> Refusal? {
-        refusal(on: id, by: [volumeMove(on: id), maintenance(of: id)])
-    }
-
-    /// Returns why a node's drain must not be canceled now.
-    package func refusal(ofActivating id: NodeID) -> Refusal? {
-        refusal(on: id, by: [maintenance(of: id)])
-    }
-
-    /// Returns why a node's disk must not be pruned now.
-    ///
-    /// A volume move copies through containers that are never started, which look unused.
-    package func refusal(ofPruning id: NodeID) -> Refusal? {
-        refusal(on: id, by: [volumeMove(on: id)])
+    /// Returns the maintenance that has stopped tasks of a stack, or is about to.
+    private func refusal(ofUsingTasksOf stack: String) -> Refusal? {
+        guard let claim = runningMaintenance, let node = claim.nodes.first else { return nil }
+        let isDraining = MaintenanceRecord(in: store)?.plan.current?.step == .draining
+        let leaving = isDraining ? store.tasks(on: node).filter(\.isLive).map(\.serviceID) : []
+        let isAffected = store.services(of: .stack(stack)).contains {
+            leaving.contains($0.id) || PinnedService.isPinned($0, to: node)
+        }
+        return isAffected ? unlessAccepted(Refusal(stack, heldBy: claim), for: stack) : nil
     }
 
     private func refusal(ofUpdating node: Node, to spec: NodeSpec) -> Refusal? {
@@ -143,7 +123,7 @@ extension Admission {
     }
 
     private func refusal(on id: NodeID, by claims: [Claim?]) -> Refusal? {
-        let other = claims.compactMap(\.self).first { $0.kind != requester }
+        let other = claims.compactMap(\.self).first { $0.kind != requester.operation }
         guard let other, let name = store.node(id)?.displayName else { return nil }
         return unlessAccepted(Refusal(name, heldBy: other), for: name)
     }
@@ -185,7 +165,7 @@ extension Admission {
         if DeploymentRecord.isRecord(config), let stack = config.stack {
             claim = runningDeployment(of: stack)
         }
-        guard let claim, claim.kind != requester else { return nil }
+        guard let claim, claim.kind != requester.operation else { return nil }
         return unlessAccepted(Refusal(config.name, heldBy: claim), for: config.name)
     }
 }

@@ -1,3 +1,4 @@
+package import SwarmModel
 package import Localization
 
 /// Why ``Admission`` does not allow a change, and what the user can do about it.
@@ -34,4 +35,9 @@ package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
     }
 
     package var description: String { message }
+
+    /// The error for a step of an operation, which tries again while another operation is running.
+    package var engineError: EngineError {
+        EngineError(status: claim?.state == .running ? 409 : 403, message: message)
+    }
 }

@@ -71,7 +71,7 @@ package struct CredentialMask: Sendable {
 
     /// Masks the lines of a configuration file that start with the name of a credential.
     mutating func file(_ contents: String) -> String {
-        contents.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+        contents.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).map { line in
             let name = line.drop(while: \.isWhitespace).prefix { !" \t:=".contains($0) }
             let value = line[name.endIndex...].drop { " \t:=".contains($0) }
             return Self.isCredential(name)

@@ -37,6 +37,8 @@ package struct Maintenance: ClusterOperation {
     package private(set) var unhealthy: [String] = []
     package private(set) var nodeReturn: NodeReturn?
 
+    /// The deployment or the job that must end before the node is drained.
+    package private(set) var blocker: String?
     private let owner: String
     private var effect: OperationEffect?
     private var cleanup: NodeCleanup?
@@ -65,7 +67,9 @@ package struct Maintenance: ClusterOperation {
         guard let stop = plan.current else { return "finishing" }
         let text =
             switch stop.step {
-            case .waiting, .draining: drain?.summary ?? "preparing the drain"
+            case .waiting, .draining:
+                drain?.summary ?? blocker.map { "waiting for \($0) to end" }
+                    ?? "preparing the drain"
             case .running, .broken: "waiting for the node to restart"
             case .returning where nodeReturn?.wasAway == true: "waiting for the node to return"
             case .returning: "checking that it stays ready"
@@ -172,7 +176,7 @@ package struct Maintenance: ClusterOperation {
             guard !isCommandRunning else { break }
             // The drain may have taken long enough for another manager to fail.
             if node.spec.availability != .drain
-                || snapshot.store.flaw != .skipsQuorumCheck && !keepsQuorum(without: node, snapshot)
+                || !keepsQuorum(without: node, snapshot)
             {
                 advance(to: .draining)
             } else {
@@ -224,6 +228,12 @@ package struct Maintenance: ClusterOperation {
 
     private mutating func empty(_ node: Node, _ snapshot: ClusterSnapshot) -> [ClusterCommand] {
         let store = snapshot.store
+        blocker = drain == nil ? plan.blocker(of: node, in: snapshot) : nil
+        if blocker != nil {
+            // A deployment waits for a draining node, so both must not wait.
+            advance(to: .waiting)
+            return []
+        }
         guard isApproved else {
             if keepsQuorum(without: node, snapshot) {
                 effect = .checkRisks(node.id)
@@ -254,7 +264,9 @@ package struct Maintenance: ClusterOperation {
             return []
         }
         let unpins = unpinServices(from: node, in: store)
-        if unpins.isEmpty {
+        if unpins.isEmpty, Set(drain.blocked.map(\.obstacle)) == [.runInProgress] {
+            advance(to: .waiting)
+        } else if unpins.isEmpty {
             let blocked = drain.blocked.compactMap { move in move.obstacle.map { (move.name, $0) } }
             stop(because: .drainCanceled(blocked: Dictionary(blocked) { first, _ in first }))
         }
@@ -266,7 +278,7 @@ package struct Maintenance: ClusterOperation {
     private mutating func pinServices(to node: Node, in store: Store) -> [ClusterCommand]? {
         var commands: [ClusterCommand] = []
         for service in plan.servicesToStop(on: node.id, in: store)
-        where !PinnedService.isPinned(service, to: node.id) && store.flaw != .abandonsLocalData {
+        where !PinnedService.isPinned(service, to: node.id) {
             do throws(PinnedService.Rejection) {
                 commands.append(try PinnedService.pin(service, to: node.id, in: store))
             } catch {
@@ -280,7 +292,7 @@ package struct Maintenance: ClusterOperation {
     private func unpinServices(from node: Node, in store: Store) -> [ClusterCommand] {
         store.services
             .filter {
-                PinnedService.isPinned($0, to: node.id) && PinnedService.isBack($0, in: store)
+                PinnedService.isPinned($0, to: node.id) && Readiness(of: $0, in: store) > .unplaced
             }
             .map { $0.updating(to: $0.userSpec) }
     }

@@ -19,13 +19,6 @@ package enum PinnedService {
         service.spec.marker.map { $0.kind == .maintenance && $0.node == node } ?? false
     }
 
-    /// Whether every task has a node again.
-    ///
-    /// Until then, the service must stay pinned to the nodes that have its data.
-    package static func isBack(_ service: Service, in store: Store) -> Bool {
-        !store.tasks(of: service.id).contains { $0.isLive && $0.isDesired && $0.nodeID == nil }
-    }
-
     /// Whether the service has all its replicas again.
     static func isRunning(_ service: Service, in store: Store) -> Bool {
         let running = store.tasks(of: service.id).count { $0.state == .running && $0.isDesired }
@@ -60,17 +53,27 @@ package enum PinnedService {
         replicas: [NodeID: Int],
         in store: Store
     ) -> ServiceSpec {
-        var marker = ServiceMarker(kind, node: node, constraints: ["node.id == \(node)"])
-        var limit: UInt64?
-        if replicas.count > 1 {
-            let others = store.nodes.filter { replicas[$0.id] == nil }
-            marker.constraints = others.map { ServiceMarker.constraint(avoiding: $0.id) }
-            limit = replicas.values.max().map(UInt64.init)
-        }
+        let marker = ServiceMarker(
+            kind,
+            node: node,
+            constraints: constraints(
+                allowing: replicas.count > 1 ? Set(replicas.keys) : [node],
+                in: store
+            )
+        )
+        let limit = replicas.count > 1 ? replicas.values.max().map(UInt64.init) : nil
         // If Swarm replaces tasks for this change, each one must restart where it was.
         return marker.applied(to: spec, maxReplicas: limit) {
             $0.order = .stopFirst
             $0.parallelism = 1
+        }
+    }
+
+    /// Constraints cannot express "or", so several nodes are selected by excluding the others.
+    static func constraints(allowing nodes: Set<NodeID>, in store: Store) -> [String] {
+        if nodes.count == 1 { return nodes.map { "node.id == \($0)" } }
+        return store.nodes.filter { !nodes.contains($0.id) }.map {
+            ServiceMarker.constraint(avoiding: $0.id)
         }
     }
 }

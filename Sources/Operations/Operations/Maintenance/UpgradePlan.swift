@@ -72,10 +72,12 @@ package struct UpgradePlan: Sendable {
             )
         }
         problems = Problem.Status.allCases.flatMap { status in all.filter { $0.status == status } }
-        // The worker with the fewest tasks goes first, so that a bad version affects the least.
-        func rank(_ node: Node) -> (Int, Int, String) {
+        // The worker with the least data and the fewest tasks goes first, so that a bad version affects the least.
+        func rank(_ node: Node) -> (Int, Int, Int, String) {
             let role = node.manager.map { $0.isLeader ? 2 : 1 } ?? 0
-            return (role, store.tasks(on: node.id).count { $0.state == .running }, node.displayName)
+            let tasks = store.tasks(on: node.id).filter { $0.state == .running }
+            let stateful = tasks.count { store.service($0.serviceID)?.spec.hasVolumes == true }
+            return (role, stateful, tasks.count, node.displayName)
         }
         order = store.nodes.filter { DockerVersion($0.description.engineVersion) != target }.sorted
         { rank($0) < rank($1) }

@@ -112,13 +112,13 @@ package struct MarkerCleanup: ClusterOperation {
 extension Store {
     /// Whether a service has a marker that ``MarkerCleanup`` removes.
     package func hasLeftoverMarker(_ service: Service) -> Bool {
-        guard let marker = service.spec.marker, flaw != .missesLeftoverMarkers else { return false }
+        guard let marker = service.spec.marker else { return false }
         switch marker.kind {
         case .drain: return marker.node.flatMap { node($0) }?.marker?.kind != .drain
         case .rebalance: return true
         case .maintenance:
             return MaintenanceRecord(in: self)?.plan.current?.id != marker.node?.description
-                && PinnedService.isBack(service, in: self)
+                && Readiness(of: service, in: self) > .unplaced
         case .supervise, .rollback:
             let state = service.updateStatus?.state
             // An update that finds no task to replace never gets a status.

@@ -29,6 +29,9 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         package var isMove: Bool { self == .drain || self == .rebalance }
         package var isRollout: Bool { self == .pause || self == .supervise || self == .rollback }
 
+        /// Whether the marker ends with an update, and can therefore carry a ``VolumePin``.
+        var isUpdate: Bool { isRollout || self == .canary }
+
         var label: String {
             switch self {
             case .drain: "skep.safe-drain"
@@ -253,5 +256,16 @@ extension UpdateConfig {
         revert(\.maxFailureRatio)
         revert(\.order)
         return config
+    }
+}
+
+extension Service {
+    /// Returns a spec from a file, with the marker that holds its release in a pause or a canary.
+    ///
+    /// Removing that marker would give the release to every task.
+    package func keepingRollout(in new: ServiceSpec) -> ServiceSpec {
+        let isHeld = [.pause, .canary].contains(spec.marker?.kind)
+        return isHeld && new.withoutMarker.isSameRelease(as: userSpec)
+            ? spec.keepingMarker(in: new) : new
     }
 }

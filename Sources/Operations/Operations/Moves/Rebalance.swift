@@ -100,7 +100,7 @@ package struct Rebalance: ClusterOperation {
             phase = .stopped(stopReason)
             return []
         }
-        let commands = next(store, now: snapshot.now)
+        let commands = next(store, now: snapshot.observed)
         guard let source = pausedNode.flatMap({ store.node($0) }), source.isPaused(for: .rebalance)
         else { return commands }
         return lease.renew(on: source, besides: commands, now: snapshot.now)
@@ -152,7 +152,7 @@ package struct Rebalance: ClusterOperation {
             taskMove = TaskMove(.rebalance, of: service, from: move.from, in: store)
             pausedNode = source.id
         }
-        if source.isPaused(for: .rebalance) || store.flaw == .leavesSourceNodeActive {
+        if source.isPaused(for: .rebalance) {
             hasSeenPause = true
         } else if hasSeenPause || source.marker != nil || source.spec.availability == .drain {
             // Another client has changed the node.
@@ -178,7 +178,12 @@ package struct Rebalance: ClusterOperation {
         now: Moment
     ) -> MoveObstacle? {
         let running = store.tasks(of: service.id).filter { $0.state == .running && $0.isDesired }
-        let holder = Admission(in: store, now: now, for: claim).refusal(ofUsing: source.id)?.claim
+        let holder = ChangePlan(
+            using: [.node(source.id)],
+            by: Requester(claim),
+            in: store,
+            now: now
+        ).refusals.first?.claim
         let obstacle =
             holder.map { .nodeInUse($0.name) }
             ?? RebalancePlan.obstacle(to: service, in: store, allowsDowntime: move.stopsFirst)

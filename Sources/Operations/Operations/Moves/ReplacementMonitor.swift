@@ -24,7 +24,7 @@ struct ReplacementMonitor: Sendable {
     private let known: Set<TaskID>
     /// The running tasks on other nodes, which the move must leave alone.
     private let bystanders: [TaskSlot: TaskID]
-    private var settledSince: Moment?
+    private var startedAt: Moment?
     private var pending = PendingTaskTimer()
 
     init(_ service: Service, leaving node: NodeID, in store: Store, isResumed: Bool = false) {
@@ -45,9 +45,7 @@ struct ReplacementMonitor: Sendable {
         let created = tasks.filter { !known.contains($0.id) }
         hasReplacements = hasReplacements || !created.isEmpty
         destination = created.last { $0.isDesired }?.nodeID
-        if store.flaw != .ignoresReplacedTasks,
-            created.contains(where: { replaces(in: $0.slotKey, store) })
-        {
+        if created.contains(where: { replaces(in: $0.slotKey, store) }) {
             hasReplacedOtherTasks = true
         }
         if let obstacle = failure(service, created, store)
@@ -57,14 +55,13 @@ struct ReplacementMonitor: Sendable {
         }
         // A task that was already waiting for its restart delay is not part of the move.
         let desired = tasks.filter { $0.isLive && $0.isDesired }
-        let isSettled =
-            Set(desired.map(\.slotKey)).count == desired.count
-            && desired.allSatisfy {
-                $0.state == .running || known.contains($0.id) && $0.spec != service.taskSpec
-            }
-        settledSince = isSettled ? settledSince ?? now : nil
+        let moved = desired.filter { !known.contains($0.id) || $0.spec == service.taskSpec }
+        guard Set(desired.map(\.slotKey)).count == desired.count else { return .inProgress }
+        let start = startedAt ?? now
+        startedAt = start
         let monitor = (service.spec.update ?? .standard).effectiveMonitor
-        return settledSince.map { now - $0 >= monitor } == true ? .settled : .inProgress
+        return Readiness(of: moved, monitor: monitor, observed: now, since: start) == .ready
+            ? .settled : .inProgress
     }
 
     /// Whether a new task in this slot replaces a task that had no reason to stop.

@@ -163,7 +163,7 @@ package struct SafeDrain: ClusterOperation {
             return []
         }
         observe(snapshot)
-        let commands = next(store, now: now)
+        let commands = next(store, now: snapshot.observed)
         guard !phase.isOver, let node = store.node(node) else { return commands }
         return lease.renew(on: node, besides: commands, now: now)
     }
@@ -213,14 +213,7 @@ package struct SafeDrain: ClusterOperation {
                 TaskMove.restore($0, in: store, now: now, waitsForStart: false)
             }
         }
-        if store.flaw == .removesUserConstraint {
-            let constraint = ServiceMarker.constraint(avoiding: node.id)
-            for service in store.services {
-                var spec = service.spec
-                spec.task.placement.constraints.removeAll { $0 == constraint }
-                if spec != service.spec { return [service.updating(to: spec)] }
-            }
-        }
+
         if node.spec.availability != .drain || node.marker != nil {
             return [node.unmarking(as: .drain)]
         }

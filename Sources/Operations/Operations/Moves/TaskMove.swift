@@ -148,16 +148,13 @@ package struct TaskMove: Sendable {
     }
 
     private func marked(_ service: Service, in store: Store) -> ServiceSpec {
-        let (spec, flaw) = (service.spec, store.flaw)
-        var marker = ServiceMarker(kind, node: node)
-        if kind == .rebalance, flaw == .rebalancesByScaling, let replicas = spec.mode.replicas {
-            var scaled = spec
-            (marker.savedReplicas, scaled.mode) = (replicas, .replicated(replicas: replicas + 1))
-            return marker.applied(to: scaled) { _ in }
-        }
-        marker.constraints = [ServiceMarker.constraint(avoiding: node)]
-        return marker.applied(to: spec) {
-            $0.order = allowsOverlap || flaw == .movesDataStartFirst ? .startFirst : .stopFirst
+        let marker = ServiceMarker(
+            kind,
+            node: node,
+            constraints: [ServiceMarker.constraint(avoiding: node)]
+        )
+        return marker.applied(to: service.spec) {
+            $0.order = allowsOverlap ? .startFirst : .stopFirst
             $0.parallelism = parallelism
             $0.failureAction = .pause
             $0.maxFailureRatio = 0

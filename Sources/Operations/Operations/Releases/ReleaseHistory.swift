@@ -18,7 +18,6 @@ package struct ReleaseHistory: Sendable {
     package let isUnfinished: Bool
     /// The recorded names of the networks that the releases refer to by ID.
     package let networks: [String: String]
-    private let skipsFailedReleases: Bool
 
     /// All releases, oldest first.
     ///
@@ -32,7 +31,7 @@ package struct ReleaseHistory: Sendable {
         let workload = Workload(of: service, in: store, now: now)
         currentHealth = ReleaseHealth(of: current, service, workload, in: store, now: now)
         isUnfinished = currentHealth.hasOtherTasks || service.spec.hasUnpromotedRelease
-        skipsFailedReleases = store.flaw != .rollsBackToFailedRelease
+
         let ends = releases.dropFirst().map(\.startedAt)
         for (index, release) in earlier.enumerated() {
             if release.outcome != .succeeded, release.outcome != .failed {
@@ -58,7 +57,6 @@ package struct ReleaseHistory: Sendable {
     /// After a rollback, the search starts before the restored release, so that a second rollback
     /// goes further back.
     package var previousGood: Release? {
-        guard skipsFailedReleases else { return earlier.last }
         let (releases, position) = (releases, releases.position)
         return releases.last {
             $0.number < position && releases.isGood($0) && !$0.spec.isSameRelease(as: current.spec)
@@ -111,6 +109,13 @@ package struct ReleaseHistory: Sendable {
                 && candidate.spec.isSameRelease(as: origin.spec)
             return isRepeated || candidate.number == origin.restores ? candidate : origin
         }
+    }
+
+    /// Whether a return to the spec would replace a working release with one that never worked.
+    func wouldBreak(with spec: ServiceSpec) -> Bool {
+        let outcomes = releases.filter { $0.spec.isSameRelease(as: spec) }.map(\.outcome)
+        return outcomes.last == .failed && !outcomes.contains(where: \.isGood)
+            && current.outcome != .failed
     }
 
     package func lastGood(before release: Release) -> Release? {

@@ -19,6 +19,9 @@ package struct RollbackScope: Sendable {
     /// The names that the specs' networks had, by ID.
     package var networks: [String: String] = [:]
 
+    /// Whether the baselines are what ran before a deployment, even if that had never worked.
+    var hasUntestedBaselines = false
+
     package init(stack: String) { self.stack = stack }
 }
 
@@ -58,21 +61,14 @@ package struct RollbackSteps: Sendable {
         networks = scope.networks
         self.store = store
         self.now = now
-        // An unfinished deployment records what ran before it, even if that had never worked.
-        let isUnfinished = store.config(named: DeploymentRecord.name(of: scope.stack)) != nil
-        func wouldBreak(_ service: Service, with spec: ServiceSpec) -> Bool {
-            let history = ReleaseHistory(of: service, in: store, now: now)
-            let outcomes = history.releases.filter { $0.spec.isSameRelease(as: spec) }.map(
-                \.outcome
-            )
-            return outcomes.last == .failed && !outcomes.contains(where: \.isGood)
-                && history.current.outcome != .failed
-        }
+
         for baseline in scope.baselines {
             guard let service = store.service(named: baseline.name) else { continue }
             if baseline.isSuperseded(in: store) {
                 kept[baseline.name] = .laterRelease
-            } else if isUnfinished, let spec = baseline.spec, wouldBreak(service, with: spec) {
+            } else if scope.hasUntestedBaselines, let spec = baseline.spec,
+                ReleaseHistory(of: service, in: store, now: now).wouldBreak(with: spec)
+            {
                 kept[baseline.name] = .noGoodRelease
             } else if let spec = baseline.restoredSpec(of: service) {
                 restore(service, to: spec.adapted(to: service, networks: networks, in: store))

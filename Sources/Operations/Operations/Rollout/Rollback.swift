@@ -52,7 +52,7 @@ package struct Rollback: Sendable {
         )
         self.history = history
         if number == nil, let previous = service.previousSpec,
-            store.flaw == .rollsBackToPreviousSpec || Self.undoesSettings(of: service, history)
+            Self.undoesSettings(of: service, history)
         {
             var unforced = previous
             unforced.task.forceUpdate = service.spec.task.forceUpdate
@@ -73,6 +73,9 @@ package struct Rollback: Sendable {
             (self.target, self.spec) = (history.current, spec)
             command = service.updating(to: canary.role == .settings ? spec : spec.markedAsRollback)
             return
+        }
+        if number == nil, history.wouldBreak(with: target.spec) {
+            throw .noGoodRelease(target.number)
         }
         let spec = history.spec(restoring: target).replacingPendingTasks(of: service, in: store)
         if let obstacle = RollbackObstacle(

@@ -57,16 +57,21 @@ package struct RolloutSupervisor: ClusterOperation {
         let marked = services.sorted().compactMap { store.service($0) }
             .filter(\.isSupervised)
         // Time since the last read proves neither that a batch was lost nor that no task has failed.
-        canaries.check(marked, in: store, now: min(now, snapshot.readAt ?? now))
+        canaries.check(marked, in: store, now: snapshot.observed)
         services = Set(
             marked.map(\.id) + canaries.canaries.flatMap { $0.members.map(\.service.id) }
         )
         let commands =
-            marked.compactMap { Self.action(for: $0, in: store, now: now)?.command }
+            marked.compactMap { Self.action(for: $0, in: store, now: snapshot.observed)?.command }
             + canaries.decisions.map(\.command)
         isOver =
             commands.isEmpty && canaries.isOver
-            && marked.allSatisfy { UpdatePause.isPaused($0) || $0.spec.canary != nil }
+            && marked.allSatisfy { service in
+                let endedBadly =
+                    service.updateStatus?.state == .completed
+                    && Readiness(of: service, in: store) < .running
+                return endedBadly || UpdatePause.isPaused(service) || service.spec.canary != nil
+            }
         return commands
     }
 
@@ -95,7 +100,7 @@ package struct RolloutSupervisor: ClusterOperation {
         in store: Store,
         now: Moment
     ) -> Rollback? {
-        guard service.spec.marker?.kind != .rollback, store.flaw != .keepsAutomaticRollback,
+        guard service.spec.marker?.kind != .rollback,
             service.spec.marker != nil || service.spec.isPausedByOperator,
             let config = service.userSpec.update, config.failureAction == .rollback,
             let rollback = try? Rollback(of: service, in: store, now: now),
@@ -110,21 +115,18 @@ package struct RolloutSupervisor: ClusterOperation {
             ? rollback : nil
     }
 
+    /// Whether the service is ready, and Swarm has nothing left to do for its update.
     static func isComplete(_ service: Service, in store: Store, now: Moment) -> Bool {
-        let slots = ServiceSlots(of: service, in: store)
-        guard slots.areFilled else { return false }
-        if service.updateStatus?.state.isActive == true {
-            return RolloutTracker(service: service, in: store, isSampled: true).standstill(at: now)
+        let readiness = Readiness(of: service, in: store, observed: now)
+        guard service.updateStatus?.state.isActive == true else { return readiness == .ready }
+        return readiness >= .running
+            && RolloutTracker(service: service, in: store, isSampled: true).standstill(at: now)
                 != nil
-        }
-        let monitor = (service.spec.update ?? .standard).effectiveMonitor
-        return service.updateStatus?.state == .completed
-            || now - max(slots.lastUp ?? .zero, service.meta.updatedAt) >= monitor
     }
 }
 
 extension Service {
     fileprivate var isSupervised: Bool {
-        spec.marker.map { $0.kind.isRollout || $0.kind == .canary } ?? false
+        spec.marker?.kind.isUpdate == true
     }
 }

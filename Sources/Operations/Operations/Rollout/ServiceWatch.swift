@@ -95,6 +95,7 @@ package struct ServiceWatch: Sendable {
     ///
     /// The time uses the managers' clock, like task timestamps.
     private let beganAt: Moment
+    private let changedAt: Moment
     private let isCanary: Bool
     private var hasLooked = false
     /// Whether another client replaced the requested spec before the watch began.
@@ -103,7 +104,6 @@ package struct ServiceWatch: Sendable {
     private var exits = false
     private var reportedRunning: Set<TaskID> = []
     private var reportedObstacles: Set<String> = []
-    private var filledSince: Moment?
     private var behindSince: Moment?
 
     /// - Parameters:
@@ -128,6 +128,7 @@ package struct ServiceWatch: Sendable {
         self.replicas = replicas
         self.occasion = occasion
         isCanary = service.spec.canary != nil
+        changedAt = min(service.meta.updatedAt, now)
         let change = service.meta.updatedAt + (.zero - Self.lateness)
         beganAt =
             switch occasion {
@@ -300,21 +301,22 @@ extension ServiceWatch {
         case .failed(.noEligibleNode) where allowsNoEligibleNode: return .done
         case .failed(let failure): return .failed(text?.message(failure, of: diagnosis) ?? "")
         case .pending:
-            filledSince = nil
             let obstacle = text?.obstacle(of: diagnosis, in: canary)
             return .turning(up: up, desired: desired, obstacle: obstacle)
         case .converged: break
         }
         // The diagnosis cannot know about an update that Swarm has not started yet.
         guard slots.areFilled || diagnosis.workload.kind == .scheduled else {
-            filledSince = nil
             return .turning(up: up, desired: desired, obstacle: nil)
         }
-        // Swarm has not monitored a task that started after the update ended.
-        let isMonitored =
-            status != nil && slots.lastUp ?? .zero <= status?.completedAt ?? snapshot.now
-        if isMonitored || diagnosis.workload.exits { return .done }
-        return settled(service, slots, now: snapshot.now)
+        if diagnosis.workload.exits { return .done }
+        let readiness = Readiness(
+            of: service,
+            in: snapshot.store,
+            observed: snapshot.observed,
+            since: changedAt
+        )
+        return readiness == .ready ? .done : .settling
     }
 
     private func cause(_ diagnosis: ServiceDiagnosis) -> String {
@@ -366,21 +368,6 @@ extension ServiceWatch {
             return next
         }
         return .failed("was rolled back: \(reason); then superseded by \(by)")
-    }
-
-    /// Returns `.done` once all tasks have run for the update monitor period.
-    private mutating func settled(
-        _ service: Service,
-        _ slots: ServiceSlots,
-        now: Moment
-    ) -> State {
-        let monitor = service.spec.update?.effectiveMonitor ?? UpdateConfig.standardMonitor
-        let since = filledSince ?? now
-        filledSince = since
-        if now - since >= monitor { return .done }
-        // Time that passed before the wait began counts toward the monitor period.
-        let lastChange = max(slots.lastUp ?? .zero, service.meta.updatedAt)
-        return occasion != .change && now - lastChange >= monitor ? .done : .settling
     }
 
     private static func replacement(_ service: Service, in snapshot: ClusterSnapshot) -> String {

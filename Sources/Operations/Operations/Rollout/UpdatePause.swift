@@ -83,8 +83,7 @@ package enum UpdatePause {
         if let rollback = RolloutSupervisor.automaticRollback(of: service, in: store, now: now) {
             return rollback.command
         }
-        var spec = service.userSpec
-        if store.flaw == .resumeResetsUpdateConfig { spec.update = .standard }
+        let spec = service.userSpec
         if service.spec.marker?.kind == .rollback {
             return service.updating(to: spec.markedAsRollback)
         }
@@ -102,8 +101,7 @@ package enum UpdatePause {
         in store: Store,
         now: Moment
     ) -> ServiceSpec {
-        guard spec.update?.failureAction == .rollback, spec.marker == nil,
-            store.flaw != .keepsAutomaticRollback
+        guard spec.update?.failureAction == .rollback, spec.marker == nil
         else { return spec }
         let history = ReleaseHistory(of: service, in: store, now: now)
         guard !history.current.outcome.isGood, history.previousGood != nil else { return spec }

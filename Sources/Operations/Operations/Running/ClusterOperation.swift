@@ -1,3 +1,4 @@
+package import SwarmStore
 package import Basics
 package import ClusterSession
 package import SwarmModel
@@ -119,6 +120,19 @@ extension Service {
 }
 
 extension ClusterCommand {
+    /// The spec of the service that the command creates or updates.
+    package var spec: ServiceSpec? {
+        switch self {
+        case .createService(let spec), .updateService(_, _, let spec): spec
+        default: nil
+        }
+    }
+
+    /// The spec that a service has after the command, which can be Swarm's own rollback.
+    package func resultingSpec(in store: Store) -> ServiceSpec? {
+        spec ?? service.flatMap { store.service($0)?.previousSpec }
+    }
+
     /// The service that the command updates or rolls back.
     package var service: ServiceID? {
         switch self {

@@ -26,7 +26,7 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
             runner = makeOperation(store).map { OperationRunner($0, accepted: accepted) }
             hasBegun = true
         }
-        return runner?.step(ClusterSnapshot(of: store, now: now)) ?? []
+        return runner?.step(ClusterSnapshot(of: store, now: now)).map(\.command) ?? []
     }
 
     package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {

@@ -55,7 +55,7 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
     ///   - time: The clock that deadlines use. The default is the cluster's clock.
     /// - Returns: The commands that ``Admission`` allows.
     package mutating func step(_ snapshot: ClusterSnapshot, at time: WallTime? = nil)
-        -> [ClusterCommand]
+        -> [AdmittedCommand]
     {
         checkDeadlines(at: time ?? snapshot.wallTime(of: snapshot.now))
         guard !isAbandoned else { return [] }
@@ -63,7 +63,16 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
         let canSend = !isReadOnly && snapshot.lostContact == nil
         guard canSend, gate.isOpen(snapshot.store, now: snapshot.now) else { return [] }
         let commands = gate.send(operation.step(snapshot), now: snapshot.now)
-        return admit(commands, in: snapshot)
+        let requester = Requester(operation.claim ?? .rollout, accepting: accepted)
+        var admitted: [AdmittedCommand] = []
+        for command in commands {
+            do {
+                admitted += try ChangePlan([command], by: requester, in: snapshot).admitted()
+            } catch {
+                receive(.failure(error.engineError), now: snapshot.now)
+            }
+        }
+        return admitted
     }
 
     package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
@@ -77,34 +86,6 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
     package mutating func stop(_ reason: StopReason) {
         stopReason = stopReason ?? reason
         operation.stop(reason)
-    }
-
-    /// Returns the admitted commands.
-    ///
-    /// For the others, the operation receives an error.
-    private mutating func admit(_ commands: [ClusterCommand], in snapshot: ClusterSnapshot)
-        -> [ClusterCommand]
-    {
-        guard let claim = operation.claim else { return commands }
-        let admission = Admission(snapshot, for: claim, accepting: accepted)
-        var admitted: [ClusterCommand] = []
-        for command in commands {
-            switch admission.decide(command) {
-            case .allow: admitted.append(command)
-            case .keep(let adjusted, _): admitted.append(adjusted)
-            case .wait(let refusal):
-                receive(
-                    .failure(EngineError(status: 409, message: refusal.message)),
-                    now: snapshot.now
-                )
-            case .refuse(let refusal):
-                receive(
-                    .failure(EngineError(status: 403, message: refusal.message)),
-                    now: snapshot.now
-                )
-            }
-        }
-        return admitted
     }
 
     private mutating func checkDeadlines(at time: WallTime) {

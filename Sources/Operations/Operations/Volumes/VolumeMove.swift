@@ -320,7 +320,15 @@ extension VolumeMove {
         }
         let since = runningSince ?? snapshot.now
         runningSince = since
-        guard snapshot.now - since >= Self.steadyTime else { return nil }
+        let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
+        guard
+            Readiness(
+                of: tasks,
+                monitor: Self.steadyTime,
+                observed: snapshot.observed,
+                since: since
+            ) == .ready
+        else { return nil }
         unusedAt = nil
         let isDone = partialCopy != .removing && recordUpdates(snapshot).isEmpty
         return isDone ? service.userSpec : nil

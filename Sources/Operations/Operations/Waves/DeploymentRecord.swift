@@ -29,6 +29,7 @@ package struct DeploymentRecord: Sendable {
         func scope(of stack: String, limitedTo valid: [ServiceBaseline]? = nil) -> RollbackScope {
             var scope = RollbackScope(stack: stack)
             scope.baselines = valid ?? baselines
+            scope.hasUntestedBaselines = true
             for name in jobs { scope.kept[name] = .job }
             for baseline in baselines { scope.kept[baseline.name] = .laterRelease }
             for baseline in scope.baselines { scope.kept[baseline.name] = nil }

@@ -42,6 +42,8 @@ package struct StagedDeployment: RolloutFollowing {
     /// The cluster when this process began or resumed the deployment.
     private var start: ClusterSnapshot?
     private var isWatchSending = false
+    /// The maintenance that the next wave waits for.
+    private var blocker: Claim?
 
     /// - Parameters:
     ///   - stack: The stack's name.
@@ -86,6 +88,7 @@ package struct StagedDeployment: RolloutFollowing {
     }
 
     package var status: String {
+        if let blocker, rollback == nil { return "waiting for \(blocker.description)" }
         let wave = "wave \(progress.wave) of \(progress.waves)"
         if case .waiting = stage { return "\(wave): \(watch.status)" }
         return rollback?.status ?? wave
@@ -154,7 +157,9 @@ package struct StagedDeployment: RolloutFollowing {
             return []
         }
         if let record = lock.foreignRecord(in: store) {
-            if !isForced, let refusal = Admission(snapshot).refusal(ofDeploying: stack) {
+            if !isForced,
+                let refusal = ChangePlan(using: [.stack(stack)], in: snapshot).refusals.first
+            {
                 end(.failed, because: refusal.message)
                 return []
             }
@@ -195,6 +200,7 @@ package struct StagedDeployment: RolloutFollowing {
         }
         let specs = wave.compactMap { $0.spec(in: store) }
         if stopsForLaterRelease(of: specs.map(\.name), in: store, since: start.store) { return }
+        if !specs.isEmpty, waitsForMaintenance(snapshot) { return }
         let next = progress(startingWaveOf: specs, snapshot)
         guard next.text.utf8.count <= DeploymentRecord.maximumBytes else {
             return fail(
@@ -215,6 +221,21 @@ package struct StagedDeployment: RolloutFollowing {
             )
         }
         stage = .sending(WaveSender(wave))
+    }
+
+    private mutating func waitsForMaintenance(_ snapshot: ClusterSnapshot) -> Bool {
+        let requester = Requester(claim, accepting: plan.accepted.compactMap { RiskAcceptance($0) })
+        let refusal = ChangePlan(using: [.tasks(ofStack: stack)], by: requester, in: snapshot)
+            .refusals.first
+        if let refusal, blocker == nil {
+            notes.append(
+                .note(
+                    "\(refusal.reason) The deployment waits, unless you add --accept \(refusal.override)."
+                )
+            )
+        }
+        blocker = refusal?.claim
+        return blocker != nil
     }
 
     private func progress(startingWaveOf specs: [ServiceSpec], _ snapshot: ClusterSnapshot)

@@ -41,17 +41,37 @@ package struct StackRollbackRequest: Sendable {
 
     /// Returns the admitted plan, which a dry run and a dialog show and a real run sends.
     package func plan(in snapshot: ClusterSnapshot) throws(Rejection) -> StackRollbackPlan {
-        let admission = Admission(snapshot, for: .deployment, accepting: accepted)
+        let requester = Requester(.deployment, accepting: accepted)
         let isAbort = if case .beforeUnfinished = target { true } else { false }
-        if !isAbort, let refusal = admission.refusal(ofDeploying: stack) {
+        if !isAbort,
+            let refusal = ChangePlan(using: [.stack(stack)], by: requester, in: snapshot).refusals
+                .first
+        {
             throw .notAdmitted(refusal)
         }
-        let plan = try unadmittedPlan(in: snapshot)
+        var plan = try unadmittedPlan(in: snapshot)
         if let obstacle = plan.steps.obstacle { throw .impossible(obstacle) }
-        for step in plan.steps.all {
-            if let refusal = admission.decide(step.command).refusal { throw .notAdmitted(refusal) }
+        let change = ChangePlan(plan.steps.all.map(\.command), by: requester, in: snapshot)
+        if let refusal = change.refusals.first { throw .notAdmitted(refusal) }
+        plan.warnings = change.pins + change.warnings
+        if case .deployment = target { return plan }
+        plan.warnings += plan.steps.releases.compactMap {
+            snapshot.store.service(named: $0.name)?.gapWarning(
+                returningTo: $0,
+                in: snapshot.store,
+                now: snapshot.now
+            )
         }
         return plan
+    }
+
+    /// Removes the record of an unfinished deployment, which the rollback has made useless.
+    package func removeUnfinishedRecord(in session: any ClusterSession) async {
+        guard let record = DeploymentRecord(of: stack, in: await session.snapshot().store) else {
+            return
+        }
+        let takesOver = accepted.accepts(.operation, service: stack, node: stack)
+        _ = try? await session.submit(record.removal, by: Requester(takesOver ? .deployment : nil))
     }
 
     private func unadmittedPlan(in snapshot: ClusterSnapshot) throws(Rejection) -> StackRollbackPlan
@@ -147,6 +167,7 @@ package struct StackRollbackPlan: Sendable {
     package let scope: RollbackScope
     package let kind: Kind
     package let steps: RollbackSteps
+    package fileprivate(set) var warnings: [LocalizedText] = []
 
     init(_ scope: RollbackScope, _ kind: Kind, in snapshot: ClusterSnapshot) {
         self.scope = scope

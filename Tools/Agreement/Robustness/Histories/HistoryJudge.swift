@@ -19,6 +19,7 @@ struct HistoryJudge {
         let tag: String
         let action: Int
         let createsService: Bool
+        var isFromSkep = true
         var isGood = false
     }
 
@@ -68,7 +69,11 @@ struct HistoryJudge {
             let actions = Set(known.map(\.action)).subtracting(undone).sorted(by: >)
             // Without its records, skep cannot tell an earlier rollback from a deployment.
             if actions.first ?? 0 <= forgotten { return Set(0...forgotten) }
-            return Set(actions.prefix(1) + actions.dropFirst().prefix(while: unfinished.contains))
+            // An undo that skips one release of a failed deployment leaves its other releases in place.
+            let remains = unfinished.filter { $0 > actions[0] }
+            return remains.union(
+                actions.prefix(1) + actions.dropFirst().prefix(while: unfinished.contains)
+            )
         }
     }
 
@@ -103,7 +108,12 @@ struct HistoryJudge {
         defer { releases[name] = known }
         if seen.step.releases[name] == service.release || !seen.step.isSkep {
             return known.append(
-                KnownRelease(tag: service.release, action: action, createsService: old == nil)
+                KnownRelease(
+                    tag: service.release,
+                    action: action,
+                    createsService: old == nil,
+                    isFromSkep: seen.step.isSkep
+                )
             )
         }
         let change =
@@ -132,7 +142,9 @@ struct HistoryJudge {
         if let skipped = known[index...].dropFirst().dropLast().last(where: {
             !mayRevert($0) && $0.tag != old?.release
         }),
-            skipped.action > forgotten, !undone.contains(skipped.action)
+            skipped.action > forgotten, !undone.contains(skipped.action),
+            skipped.isFromSkep
+                || !seen.output.contains("forgotten a newer good release of \(service.name)")
         {
             throw seen.violation(
                 .rollbackTooFar,

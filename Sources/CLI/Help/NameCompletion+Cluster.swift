@@ -1,20 +1,11 @@
+import Grammar
 import ClusterSession
 import EngineClient
 import StackDeployment
 import SwarmStore
 import Synchronization
 
-/// A shell's request for the names of a cluster's objects.
-///
-/// The parser only records it, and ``Program`` answers it. With an asynchronous completion,
-/// ArgumentParser would abort every synchronous parse.
-struct NameCompletion: Sendable {
-    static let requested = Mutex<NameCompletion?>(nil)
-
-    let words: [String]
-    let prefix: String
-    let read: @Sendable (Store) -> [String]
-
+extension NameCompletion {
     func names() async -> [String] {
         guard let store = await store() else { return [] }
         // A node chooses its own name, and a shell can expand a candidate.

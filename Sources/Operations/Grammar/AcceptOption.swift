@@ -1,17 +1,19 @@
 package import ArgumentParser
-import Operations
+package import Operations
 
 /// The `--accept` option of the commands that ``Admission`` can refuse.
-struct AcceptOption: ParsableArguments {
+package struct AcceptOption: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Continue despite a refusal: operation, data, or image for a rollback. Add :NAME to limit it to one service or node. Can be repeated.",
+            "Continue despite a refusal: operation, data, job, or image for a rollback. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         ),
-        completion: .list([RiskKind.operation, .data, .image].map(\.rawValue))
+        completion: .list([RiskKind.operation, .data, .job, .image].map(\.rawValue))
     )
-    var accept: [RiskAcceptance] = []
+    package var accept: [RiskAcceptance] = []
+
+    package init() {}
 }
 
 extension RiskAcceptance: ExpressibleByArgument {

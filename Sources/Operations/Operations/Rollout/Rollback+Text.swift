@@ -1,7 +1,7 @@
-import Basics
+package import SwarmStore
+package import Basics
 package import Localization
-package import Operations
-import SwarmModel
+package import SwarmModel
 
 extension Release {
     package var name: LocalizedText {
@@ -45,5 +45,22 @@ extension Rollback {
         guard !skipped.isEmpty else { return nil }
         return
             "Skipped because it did not succeed: \(Amount.list(skipped.map { localized($0.name) }))"
+    }
+}
+
+extension Service {
+    /// The warning for a rollback to a spec, if Swarm may have forgotten a newer good release.
+    ///
+    /// skep learns about other clients' releases from the previous spec and the last few tasks.
+    package func gapWarning(returningTo spec: ServiceSpec, in store: Store, now: Moment)
+        -> LocalizedText?
+    {
+        let releases = ReleaseHistory(of: self, in: store, now: now).releases
+        let later = releases.reversed().prefix { !$0.spec.isSameRelease(as: spec) }
+        guard later.contains(where: { $0.author == nil && $0.outcome == .failed }),
+            previousSpec?.withoutMarker.isSameRelease(as: spec) != true
+        else { return nil }
+        return
+            "Swarm may have forgotten a newer good release of \(name), because another client's releases have failed since."
     }
 }

@@ -1,6 +1,5 @@
 import Basics
 package import Localization
-package import Operations
 
 extension Canary {
     /// The step and what it is waiting for, such as `step 1 of 3, waiting for promotion`.

@@ -1,5 +1,3 @@
-package import SwarmModel
-
 /// A spec as Engine API JSON, before and after the user's edit.
 package struct SpecEdit: Hashable, Sendable {
     /// The spec before the edit, as indented JSON.

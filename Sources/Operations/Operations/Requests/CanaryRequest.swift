@@ -1,46 +1,66 @@
-import Basics
+package import Basics
 package import ClusterSession
 package import Localization
-import Operations
 package import SwarmModel
 import SwarmStore
 
-/// A promotion or an abort of the canaries of a service or stack, with its risks.
-package struct CanaryChange: Sendable {
+/// A promotion or an abort of the canaries of a service or stack.
+package struct CanaryRequest: ChangeRequest {
     package enum Kind: Sendable {
         case promote(isFull: Bool)
         case abort
     }
 
-    package private(set) var commands: [ClusterCommand] = []
-    package private(set) var rejection: LocalizedText?
-    package private(set) var warnings: [LocalizedText] = []
-    /// The warnings about images without a digest.
-    package private(set) var unpinnedWarnings: [LocalizedText] = []
-    /// One line for each service.
-    package private(set) var lines: [LocalizedText] = []
-    package private(set) var details: [LocalizedText] = []
+    private let kind: Kind
+    private let subject: ObjectReference
 
-    package init(_ kind: Kind, of subject: ObjectReference, in snapshot: ClusterSnapshot) {
+    package init(_ kind: Kind, of subject: ObjectReference) {
+        self.kind = kind
+        self.subject = subject
+    }
+
+    package func draft(in snapshot: ClusterSnapshot) -> ChangeDraft {
         let store = snapshot.store
         let canaries = Canary.all(of: store.canaries(of: subject), in: store, now: snapshot.now)
-        for canary in canaries where rejection == nil {
+        var draft = ChangeDraft(services: canaries.flatMap(\.members).map(\.service))
+        draft.subject = subject.service.flatMap { store.service($0)?.name } ?? ""
+        if case .stack(let name) = subject { draft.subject = name }
+        for canary in canaries where draft.rejection == nil {
             switch kind {
-            case .promote(let isFull): promote(canary, among: canaries, isFull: isFull, in: store)
-            case .abort: abort(canary, in: snapshot)
+            case .promote(let isFull):
+                draft.promote(canary, among: canaries, isFull: isFull, in: store)
+            case .abort: draft.abort(canary, in: snapshot)
             }
         }
         if canaries.isEmpty, case .abort = kind {
-            abortBypassed(store.services(of: subject), in: snapshot)
+            draft.abortBypassed(store.services(of: subject), in: snapshot)
         }
-        if canaries.isEmpty, commands.isEmpty {
-            rejection = rejection ?? "no canary is in progress"
-        }
-        (commands, lines) = (commands.uniqued(), lines.uniqued())
-        if rejection != nil { commands = [] }
+        if draft.services.isEmpty { draft.rejection = "no canary is in progress" }
+        draft.commands = draft.rejection == nil ? draft.commands.uniqued() : []
+        draft.lines = draft.lines.uniqued()
+        return draft
     }
 
-    private mutating func promote(
+    package func resolve(
+        _ conflicts: [ServiceID],
+        of draft: ChangeDraft,
+        in snapshot: ClusterSnapshot
+    ) -> ConflictResolution {
+        let planned = draft.services.filter { conflicts.contains($0.id) }
+        let specs = planned.map { snapshot.store.service($0.id)?.spec }
+        let isUnchanged = specs == planned.map(\.spec)
+        // Another skep may have aborted the canary too.
+        if case .abort = kind {
+            return isUnchanged || specs.contains { $0?.canary != nil } ? .planAgain : .done
+        }
+        // The wait completes a promotion that any of the services has accepted.
+        if conflicts.count < draft.commands.compactMap(\.service).count { return .done }
+        return isUnchanged ? .planAgain : .outdated
+    }
+}
+
+extension ChangeDraft {
+    fileprivate mutating func promote(
         _ canary: Canary,
         among all: [Canary],
         isFull: Bool,
@@ -89,7 +109,7 @@ package struct CanaryChange: Sendable {
         commands += services.map { .removeService($0.id) }
     }
 
-    private mutating func abort(_ canary: Canary, in snapshot: ClusterSnapshot) {
+    fileprivate mutating func abort(_ canary: Canary, in snapshot: ClusterSnapshot) {
         remove(canary.createdServices(in: snapshot.store)) {
             "\($0) is removed, because the deployment created it."
         }
@@ -101,13 +121,14 @@ package struct CanaryChange: Sendable {
     }
 
     /// Aborts the canaries that another client has ended without a promotion.
-    private mutating func abortBypassed(_ services: [Service], in snapshot: ClusterSnapshot) {
+    fileprivate mutating func abortBypassed(_ services: [Service], in snapshot: ClusterSnapshot) {
         let (store, now) = (snapshot.store, snapshot.now)
         for service in services {
             guard
                 let release = ReleaseHistory(of: service, in: store, now: now)
                     .releaseBeforeBypassedCanary(now: now)
             else { continue }
+            self.services.append(service)
             warnings.append(
                 "Another client ended the canary of \(service.name) without a promotion."
             )
@@ -124,12 +145,16 @@ package struct CanaryChange: Sendable {
         do {
             let rollback = try plan()
             lines.append("\(service.name) returns to \(rollback.target.name).")
-            unpinnedWarnings += [rollback.unpinnedWarning].compactMap(\.self)
+            rollbacks.append(rollback)
             commands.append(rollback.command)
         } catch {
             rejection = "\(service.name): \(error.text(service: service.name))"
         }
     }
+}
+
+extension ObjectReference {
+    package var service: ServiceID? { if case .service(let id) = self { id } else { nil } }
 }
 
 extension Store {

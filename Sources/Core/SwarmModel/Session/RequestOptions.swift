@@ -1,5 +1,3 @@
-package import SwarmModel
-
 /// The options that are sent to an engine along with a service spec.
 package struct RequestOptions: Hashable, Sendable {
     /// Whether to send the registry credentials to the nodes (`--with-registry-auth`).

@@ -1,10 +1,17 @@
 import Basics
 import Cells
 
-/// Prompts on the terminal before a risky change.
-enum Confirmation {
-    static func ask(_ question: String) async throws -> Bool {
-        if let console = HostingConsole.current {
+extension ProgressLine {
+    /// Whether a console will ask the user to confirm what the command prints.
+    var needsConfirmation: Bool { console?.needsConfirmation == true }
+
+    /// Asks in a console, but never in a shell.
+    func confirm(_ question: String) async throws {
+        if needsConfirmation { try await console?.confirm(question) }
+    }
+
+    func ask(_ question: String) async throws -> Bool {
+        if let console {
             try await console.confirm(question)
             return true
         }
@@ -18,8 +25,8 @@ enum Confirmation {
     ///   - flag: The option that replaces the prompt in a script.
     /// - Returns: The line that the user typed.
     /// - Throws: An error if stdin is not a terminal.
-    static func response(to question: String, flag: String) async throws -> String {
-        if let console = HostingConsole.current {
+    func response(to question: String, flag: String) async throws -> String {
+        if let console {
             return try await console.response(to: question)
         }
         guard OutputTerminal.standardInput.isTerminal else {

@@ -1,6 +1,7 @@
+import UncheckedWrites
 package import Basics
 package import ClusterSession
-import Operations
+package import Operations
 package import SwarmModel
 import Synchronization
 
@@ -20,20 +21,33 @@ extension ClusterSession {
     /// Sends a command and updates the stored history of the service's releases.
     ///
     /// See ``ReleaseBookkeeping`` for `isRollback` and `removesOrphans`.
-    package func performRecorded(
-        _ command: ClusterCommand,
+    package func send(
+        _ admitted: AdmittedCommand,
         options: RequestOptions = RequestOptions(),
         isRollback: Bool = false,
         removesOrphans: Bool = true
     ) async throws(EngineError) -> CommandOutcome {
         try await recordingReleases(
-            around: command,
+            around: admitted.command,
             isRollback: isRollback,
             removesOrphans: removesOrphans
-        ) {
-            () async throws(EngineError) in
-            try await perform(command, options: options)
+        ) { () async throws(EngineError) in
+            try await perform(admitted.command, options: options)
         }
+    }
+
+    /// Admits a command in the current state, and sends it.
+    @discardableResult
+    package func submit(
+        _ command: ClusterCommand,
+        by requester: Requester = Requester(),
+        options: RequestOptions = RequestOptions(),
+        removesOrphans: Bool = true
+    ) async throws(EngineError) -> CommandOutcome {
+        let plan = ChangePlan([command], by: requester, in: await snapshot())
+        let admitted: [AdmittedCommand]
+        do { admitted = try plan.admitted() } catch { throw error.engineError }
+        return try await send(admitted[0], options: options, removesOrphans: removesOrphans)
     }
 
     /// Applies a spec that was edited as JSON and keeps the release history current.
@@ -118,5 +132,13 @@ extension ClusterSession {
         guard let text = await json(of: .service(id)) else { return nil }
         let object = try? JSONValue(bytes: Array(text.utf8))
         return object?["Version"]?["Index"]?.integer.map { UInt64(clamping: $0) }
+    }
+}
+
+extension ClusterSession {
+    /// Removes the record of a maintenance, which also stops the skep that runs it.
+    package func discardMaintenance() async throws(EngineError) {
+        guard let record = MaintenanceRecord(in: await snapshot().store) else { return }
+        try await submit(record.removal, by: Requester(.maintenance))
     }
 }

@@ -1,0 +1,49 @@
+import POSIX
+import ArgumentParser
+import Basics
+import Grammar
+import Operations
+import Reports
+import SwarmModel
+
+struct LabelCommand: RequestCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "label",
+        abstract: "Add or remove labels of a node or a service.",
+        discussion: """
+            If a node and a service have the same name, put node or service before it.
+
+            Examples:
+              skep label node3 zone=b
+              skep label service web team-
+            """
+    )
+
+    @Argument(
+        help: ArgumentHelp(
+            "Name, followed by KEY=VALUE to set a label or KEY- to remove it.",
+            valueName: "name and labels"
+        ),
+        completion: .nodes
+    )
+    var words: [String]
+
+    @OptionGroup var options: UpdateOptions
+
+    func validate() throws { _ = try KeyEdit.parse(words.last ?? "") }
+
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console) { work, snapshot in
+            let (subject, edits) = try NameResolver(
+                cluster: ClusterState(snapshot, receivedAt: .now)
+            ).labelChange(words)
+            if let id = subject.service {
+                return try await work.run("Label", [ServiceRequest(.labels(edits), of: id)])
+            }
+            return try await work.run(
+                "Label",
+                subject.node.map { [NodeRequest(.labels(edits), of: $0)] } ?? []
+            ) { _, _ in .done }
+        }
+    }
+}

@@ -1,0 +1,34 @@
+import ArgumentParser
+import ClusterSession
+import Grammar
+import Operations
+import SwarmModel
+
+struct SetEnvCommand: RequestCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "env",
+        abstract: "Set or remove environment variables of a service.",
+        discussion: """
+            Replaces the service's tasks. The next deployment restores the stack file's values.
+
+            Examples:
+              skep set env web LOG_LEVEL=debug --wait
+              skep set env web LOG_LEVEL-
+            """
+    )
+
+    @Argument(help: "Name of the service.", completion: .services)
+    var service: String
+
+    @Argument(help: "KEY=VALUE to set a variable, or KEY- to remove it.", transform: KeyEdit.parse)
+    var variables: [KeyEdit]
+
+    @OptionGroup var options: UpdateOptions
+
+    func run(in console: HostingConsole?) async throws {
+        try await options.run(in: console) { work, snapshot in
+            let id = try ServiceSelection.one(service, in: snapshot.store).id
+            return try await work.run("Update", [ServiceRequest(.environment(variables), of: id)])
+        }
+    }
+}

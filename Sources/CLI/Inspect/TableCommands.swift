@@ -1,0 +1,95 @@
+import POSIX
+import ArgumentParser
+import Basics
+import ClusterSession
+import Console
+import Grammar
+import SwarmModel
+
+struct NodesCommand: ScriptCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "nodes",
+        abstract: "List the nodes.",
+        discussion: """
+            Examples:
+              skep nodes
+            """
+    )
+
+    @OptionGroup var options: TableOptions
+
+    func run(in console: HostingConsole?) async throws {
+        try await options.print("Nodes", in: console)
+    }
+}
+
+struct ServicesCommand: ScriptCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "services",
+        abstract: "List the services.",
+        discussion: """
+            Examples:
+              skep services --format json
+            """
+    )
+
+    @OptionGroup var options: TableOptions
+
+    func run(in console: HostingConsole?) async throws {
+        try await options.print("Services", in: console)
+    }
+}
+
+struct TasksCommand: ScriptCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "ps",
+        abstract: "List the tasks.",
+        discussion: """
+            Examples:
+              skep ps web
+            """
+    )
+
+    @Argument(help: "Service or node. (default: all tasks)", completion: .services)
+    var name: String?
+
+    @OptionGroup var options: TableOptions
+
+    func run(in console: HostingConsole?) async throws {
+        try await options.print("Tasks", of: name, in: console)
+    }
+}
+
+struct TableOptions: ParsableArguments {
+    @OptionGroup var output: OutputOptions
+    @OptionGroup var target: TargetOptions
+
+    /// Prints one of the console's tables.
+    func print(_ list: String, of name: String? = nil, in console: HostingConsole?) async throws {
+        let progress = ProgressLine(output, in: console)
+        try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
+            let table = try PrintedTable(
+                list.lowercased(),
+                of: name,
+                in: await session.snapshot(),
+                at: .now
+            )
+            var report = CommandReport(
+                schema: "skep.\(list.lowercased())/1",
+                list: list,
+                titles: table.titles
+            )
+            report.rows = table.rows.map { entry in
+                var row = CommandReport.Row(
+                    name: entry.name,
+                    json: [:],
+                    cells: entry.cells.map { .init($0) }
+                )
+                row.json = entry.fields.map { .init(key: $0.key, value: .string($0.value)) }
+                return row
+            }
+            try output.print(report, after: progress)
+            return .done
+        }
+    }
+}

@@ -1,0 +1,77 @@
+import Cells
+import Grammar
+import Localization
+import Reports
+
+/// The shell's subcommands that also run at the prompt.
+///
+/// A line opens the console's own screen or dialog if that covers all its arguments. Any other line
+/// goes to the shell's parser.
+enum Subcommands {
+    static let changing = [
+        "activate", "cleanup", "demote", "deploy", "drain", "label", "maintenance",
+        "operations cancel",
+        "operations resume", "promote", "prune", "pull", "rebalance", "recover", "restart",
+        "restore", "rollback",
+        "rollout abort", "rollout pause", "rollout promote", "rollout restart", "rollout resume",
+        "rollout undo",
+        "scale", "set", "volume move",
+    ]
+    private static let reading = [
+        "access", "backup", "events", "logs", "network check", "nodes", "operations", "plan",
+        "port-forward", "ps",
+        "rollout", "services", "stack config", "stack export", "stack specs", "status", "top",
+        "upgrade", "wait", "what-if", "why",
+    ]
+    static let withoutScreen = ["plan", "set", "wait"]
+
+    static func contains(_ words: [String], in names: [String] = changing + reading) -> Bool {
+        [1, 2].contains { names.contains(words.prefix($0).joined(separator: " ")) }
+    }
+}
+
+extension ConsoleModel {
+    mutating func runSubcommand(_ call: Command.Call, title: LocalizedText? = nil)
+        throws(CommandRejection) -> [ConsoleEffect]
+    {
+        try run(
+            subcommand: call.shellWords ?? CommandArguments.split(call.line),
+            title: title,
+            line: call.line
+        )
+    }
+
+    /// Starts a subcommand from the prompt.
+    mutating func run(subcommand words: [String], title: LocalizedText? = nil, line: String)
+        throws(CommandRejection) -> [ConsoleEffect]
+    {
+        let own = words.prefix { $0 != "--" }
+        if own.contains(where: { $0 == "-" || $0.hasPrefix("-") && $0.hasSuffix("=-") }) {
+            throw CommandRejection("the console has no stdin or stdout: name a file instead of -")
+        }
+        let name = words.prefix { !$0.hasPrefix("-") }.prefix(3).joined(separator: " ")
+        var call = SubcommandCall(words, title: title ?? LocalizedText(named: name))
+        let origin = (":" + line).safe
+        if call.isChange,
+            let reason = words[0] == "recover" ? situation.whyReadOnly : situation.standstill
+        {
+            throw CommandRejection(reason)
+        }
+        // The board has no place for a preview.
+        if call.isMaintenance { return ask(.subcommand(call), origin: origin) }
+        call.needsConfirmation = call.isChange
+        return begin(call, origin: origin)
+    }
+}
+
+extension Command.Call {
+    /// Reads the words with the subcommand's parser, or returns `nil` if they may have more options.
+    func parsed<Arguments: SharedArguments>(_ words: [String]) throws(CommandRejection)
+        -> Arguments?
+    {
+        do { return try Arguments(words: words) } catch {
+            if hasOptions { return nil }
+            throw CommandRejection(error.message)
+        }
+    }
+}

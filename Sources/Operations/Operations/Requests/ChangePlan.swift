@@ -1,0 +1,110 @@
+package import Basics
+package import ClusterSession
+package import Localization
+package import SwarmModel
+package import SwarmStore
+
+/// A command that has passed ``Admission``, which is the only kind that a session sends.
+package struct AdmittedCommand: Hashable, Sendable {
+    package let command: ClusterCommand
+
+    fileprivate init(_ command: ClusterCommand) { self.command = command }
+}
+
+/// Who asks for a change, and the risks that they have accepted.
+package struct Requester: Sendable {
+    /// The kind of operation that asks, or `nil` for a single change by the user.
+    let operation: Claim.Kind?
+    var accepted: [RiskAcceptance]
+    /// Whether a docker command makes the same change, so that skep only warns of Swarm's behavior.
+    let followsDocker: Bool
+    private(set) var isVerbatim = false
+
+    package init(
+        _ operation: Claim.Kind? = nil,
+        accepting accepted: [RiskAcceptance] = [],
+        followsDocker: Bool = false
+    ) {
+        self.operation = operation
+        self.accepted = accepted
+        self.followsDocker = followsDocker
+    }
+
+    /// The requester of a command that is sent as the user wrote it.
+    package static func verbatim(followsDocker: Bool) -> Requester {
+        var requester = Requester(followsDocker: followsDocker)
+        requester.isVerbatim = true
+        return requester
+    }
+}
+
+/// The commands of a change with their risks, which a dry run and a dialog show and a real run sends.
+package struct ChangePlan: Sendable {
+    package let draft: ChangeDraft
+    /// The commands to send if the user accepts all ``refusals``.
+    package private(set) var commands: [ClusterCommand] = []
+    package private(set) var refusals: [Refusal] = []
+    package private(set) var warnings: [LocalizedText]
+    /// One sentence for each service that the commands keep with its data.
+    package private(set) var pins: [LocalizedText] = []
+
+    package init(
+        _ commands: [ClusterCommand] = [],
+        using resources: [ClaimedResource] = [],
+        by requester: Requester = Requester(),
+        in store: Store,
+        now: Moment
+    ) {
+        self.init(
+            ChangeDraft(commands: commands, resources: resources),
+            by: requester,
+            in: store,
+            now: now
+        )
+    }
+
+    package init(
+        _ commands: [ClusterCommand] = [],
+        using resources: [ClaimedResource] = [],
+        by requester: Requester = Requester(),
+        in snapshot: ClusterSnapshot
+    ) {
+        self.init(commands, using: resources, by: requester, in: snapshot.store, now: snapshot.now)
+    }
+
+    init(_ draft: ChangeDraft, by requester: Requester, in store: Store, now: Moment) {
+        self.draft = draft
+        warnings = draft.warnings
+        let admission = Admission(store: store, now: now, requester: requester)
+        refusals = draft.resources.compactMap(admission.refusal(of:))
+        for command in draft.commands { add(command, admission) }
+    }
+
+    private mutating func add(_ command: ClusterCommand, _ admission: Admission) {
+        do {
+            let decision = try admission.decide(command)
+            commands.append(decision.command)
+            warnings += decision.warnings
+            pins += [decision.pin].compactMap(\.self)
+        } catch {
+            guard !admission.requester.accepted.contains(error.override) else {
+                return commands.append(command)
+            }
+            refusals.append(error)
+            // A dialog shows all the risks at once.
+            var lenient = admission
+            lenient.requester.accepted.append(error.override)
+            add(command, lenient)
+        }
+    }
+
+    package func admitted() throws(Refusal) -> [AdmittedCommand] {
+        if let refusal = refusals.first { throw refusal }
+        return acceptingRefusals()
+    }
+
+    /// Returns the commands for a dialog in which the user has accepted the ``refusals``.
+    package func acceptingRefusals() -> [AdmittedCommand] {
+        draft.rejection == nil ? commands.map(AdmittedCommand.init) : []
+    }
+}

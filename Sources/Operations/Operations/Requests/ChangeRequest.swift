@@ -1,0 +1,61 @@
+import SwarmStore
+package import Basics
+package import ClusterSession
+package import Localization
+package import SwarmModel
+
+/// What the user asks for, in the shell, at the prompt or with a key.
+package protocol ChangeRequest: Sendable {
+    func draft(in snapshot: ClusterSnapshot) -> ChangeDraft
+
+    /// Decides how to continue after a version conflict has rejected some commands of a draft.
+    func resolve(_ conflicts: [ServiceID], of draft: ChangeDraft, in snapshot: ClusterSnapshot)
+        -> ConflictResolution
+}
+
+package enum ConflictResolution: Sendable {
+    case planAgain, done
+    /// A new plan would do something else than the user has seen.
+    case outdated
+}
+
+extension ChangeRequest {
+    package func plan(in snapshot: ClusterSnapshot, accepting accepted: [RiskAcceptance] = [])
+        -> ChangePlan
+    {
+        let draft = draft(in: snapshot)
+        let requester = Requester(accepting: accepted, followsDocker: draft.followsDocker)
+        return ChangePlan(draft, by: requester, in: snapshot.store, now: snapshot.now)
+    }
+
+    package func resolve(
+        _ conflicts: [ServiceID],
+        of draft: ChangeDraft,
+        in snapshot: ClusterSnapshot
+    ) -> ConflictResolution {
+        // A second rollback would undo the other client's release.
+        let hasNewRelease = draft.services.contains {
+            snapshot.store.service($0.id)?.userSpec.isSameRelease(as: $0.userSpec) == false
+        }
+        return hasNewRelease && !draft.rollbacks.isEmpty ? .outdated : .planAgain
+    }
+}
+
+/// The commands that a request needs, before ``Admission`` has seen them.
+package struct ChangeDraft: Sendable {
+    /// The name of the service, stack or node.
+    package var subject = ""
+    var commands: [ClusterCommand] = []
+    var resources: [ClaimedResource] = []
+    var followsDocker = false
+    var warnings: [LocalizedText] = []
+    /// Why the change is impossible, whatever the user accepts.
+    package var rejection: LocalizedText?
+    /// The services to wait for, as they are before the change.
+    package var services: [Service] = []
+    package var rollbacks: [Rollback] = []
+    package var lines: [LocalizedText] = []
+    package var details: [LocalizedText] = []
+    /// What to report when the commands are sent.
+    package var result: String?
+}

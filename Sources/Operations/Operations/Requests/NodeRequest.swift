@@ -1,0 +1,38 @@
+package import Basics
+package import ClusterSession
+import Localization
+package import SwarmModel
+import SwarmStore
+
+/// A change of one node.
+package struct NodeRequest: ChangeRequest {
+    package enum Kind: Sendable {
+        case availability(NodeAvailability)
+        case role(NodeRole)
+        case labels([KeyEdit])
+    }
+
+    private let kind: Kind
+    private let id: NodeID
+
+    package init(_ kind: Kind, of id: NodeID) {
+        self.kind = kind
+        self.id = id
+    }
+
+    package func draft(in snapshot: ClusterSnapshot) -> ChangeDraft {
+        guard let node = snapshot.store.node(id) else {
+            return ChangeDraft(subject: id.short, rejection: "the \(word: "node") no longer exists")
+        }
+        var spec = node.spec
+        switch kind {
+        case .availability(let availability): spec.availability = availability
+        case .role(let role): spec.role = role
+        case .labels(let edits): for edit in edits { spec.labels[edit.name] = edit.value }
+        }
+        return ChangeDraft(
+            subject: node.displayName,
+            commands: spec == node.spec ? [] : [node.updating { $0 = spec }]
+        )
+    }
+}

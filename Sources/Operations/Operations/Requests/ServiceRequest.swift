@@ -1,0 +1,226 @@
+package import Basics
+package import ClusterSession
+package import Localization
+package import SwarmModel
+import SwarmStore
+
+/// A change of one service.
+package struct ServiceRequest: ChangeRequest {
+    package enum Kind: Hashable, Sendable {
+        case scale(UInt64)
+        /// Pauses the update after the slots in progress.
+        case pause
+        case resume
+        /// Rolls back to the numbered release, or to the previous good one.
+        case rollback(to: Int?)
+        /// Replaces every task.
+        case restart
+        /// Releases an image, as a canary together with the named services if there is a plan.
+        case image(String, CanaryPlan? = nil, with: [String] = [])
+        /// Releases an image whose digest the session has yet to look up.
+        case unresolvedImage(String)
+        case environment([KeyEdit])
+        case labels([KeyEdit])
+    }
+
+    package static let maximumReplicas: UInt64 = 1_000_000
+    package static let canaryRejection: LocalizedText =
+        "the service is in a canary release; promote or abort it instead"
+    static let supervision: LocalizedText =
+        "Swarm's automatic rollback is off until this update ends. skep rolls back instead, but only while a console, skep wait or skep rollout resume is running."
+
+    package let kind: Kind
+    package let id: ServiceID
+    private let owner: OperationOwner?
+
+    package init(_ kind: Kind, of id: ServiceID, by owner: OperationOwner? = nil) {
+        self.kind = kind
+        self.id = id
+        self.owner = owner
+    }
+
+    package func draft(in snapshot: ClusterSnapshot) -> ChangeDraft {
+        guard let service = snapshot.store.service(id) else {
+            return ChangeDraft(
+                subject: id.short,
+                rejection: "the \(word: "service") no longer exists"
+            )
+        }
+        var draft = ChangeDraft(subject: service.name, services: [service])
+        var spec = service.spec
+        switch kind {
+        case .scale(let replicas): draft.scale(service, to: replicas)
+        case .pause: draft.pause(service, by: owner, in: snapshot.store)
+        case .resume: draft.resume(service, in: snapshot)
+        case .rollback(let number): draft.rollBack(service, to: number, in: snapshot)
+        case .restart:
+            spec.task.forceUpdate += 1
+            draft.update(service, to: spec)
+            draft.result = "restarting \(service.name)"
+        case .image(let image, nil, _) where image == spec.task.container.image:
+            draft.result = "\(service.name) already has this image"
+        case .image(let image, nil, _), .unresolvedImage(let image):
+            spec.task.container.image = image
+            draft.update(service, to: spec)
+        case .image(let image, let plan?, let names):
+            spec = service.userSpec
+            spec.task.container.image = image
+            spec = spec.startingCanary(
+                plan,
+                with: names,
+                replacing: service,
+                by: owner,
+                in: snapshot.store,
+                now: snapshot.now
+            )
+            draft.update(service, to: spec)
+            draft.rejection = service.canaryRejection
+        case .environment(let edits):
+            for edit in edits { edit.apply(to: &spec.task.container.environment) }
+            if spec != service.spec { draft.update(service, to: spec) }
+        case .labels(let edits):
+            for edit in edits { spec.labels[edit.name] = edit.value }
+            if spec != service.spec { draft.update(service, to: spec) }
+        }
+        return draft
+    }
+
+    package static func rejection(ofPausing service: Service) -> LocalizedText? {
+        if UpdatePause.canPause(service) { return nil }
+        if service.spec.canary != nil { return canaryRejection }
+        if UpdatePause.isPaused(service) { return "the update is already paused" }
+        if service.spec.marker?.kind.isRollout == false { return MoveObstacle.otherOperation.text }
+        return service.updateStatus?.state.isActive == true
+            ? "a rollback cannot be paused" : "the service has no update in progress"
+    }
+
+    /// Returns what any change does to the service's unfinished update, if it has one.
+    package static func updateWarning(for service: Service, isRollback: Bool = false)
+        -> LocalizedText?
+    {
+        if service.spec.mode.isJob { return nil }
+        if service.spec.isPausedByOperator, !isRollback {
+            return "The update stays paused, but Swarm replaces one more task."
+        }
+        switch service.updateStatus?.state {
+        case .updating where isRollback, .paused where isRollback: return nil
+        case .updating, .rollbackStarted:
+            return "an update is in progress and will restart with the new spec"
+        case .paused, .rollbackPaused: return "this change resumes the paused update"
+        case .completed, .rollbackCompleted, nil: return nil
+        }
+    }
+}
+
+extension ChangeDraft {
+    fileprivate mutating func update(_ service: Service, to spec: ServiceSpec) {
+        commands = [service.updating(to: spec)]
+        result = "updating \(service.name)"
+        if service.spec.canary != nil, spec.task != service.spec.task {
+            rejection = ServiceRequest.canaryRejection
+        }
+        if let warning = ServiceRequest.updateWarning(for: service) { warnings.append(warning) }
+        if let name = service.stack, spec.labels[StackLabel.namespace] != name {
+            warnings.append("the service will no longer belong to stack \(name)")
+        }
+    }
+
+    fileprivate mutating func scale(_ service: Service, to replicas: UInt64) {
+        guard let current = service.spec.mode.replicas else {
+            rejection = "a \(service.spec.mode.name) service cannot be scaled"
+            return
+        }
+        guard replicas <= ServiceRequest.maximumReplicas else {
+            rejection = "a service can have at most \(ServiceRequest.maximumReplicas) replicas"
+            return
+        }
+        followsDocker = true
+        guard replicas != current else {
+            // The count of a service that a volume move has stopped is temporary.
+            resources = replicas == 0 ? [.service(service.id)] : []
+            result = "\(service.name) is already scaled to \(replicas)"
+            return
+        }
+        var spec = service.spec
+        spec.mode = .replicated(replicas: replicas)
+        update(service, to: spec)
+        result = "\(service.name) scaled to \(replicas)"
+    }
+
+    fileprivate mutating func pause(_ service: Service, by owner: OperationOwner?, in store: Store)
+    {
+        commands = [UpdatePause.pause(service, by: owner, in: store)]
+        rejection = ServiceRequest.rejection(ofPausing: service)
+        result = "\(service.name) is paused"
+        // A pause only slows down what Swarm is doing.
+        followsDocker = true
+        if service.isGlobal {
+            warnings.append(
+                "A pause does not hold a global service. Swarm updates its task whenever a node changes, even for another stack. To stop the release, roll it back."
+            )
+        }
+        if service.userSpec.update?.failureAction == .rollback {
+            warnings.append(ServiceRequest.supervision)
+        }
+    }
+
+    fileprivate mutating func resume(_ service: Service, in snapshot: ClusterSnapshot) {
+        let command = UpdatePause.resume(service, in: snapshot.store, now: snapshot.now)
+        commands = [command]
+        if service.spec.canary != nil {
+            rejection = ServiceRequest.canaryRejection
+        } else if !UpdatePause.isPaused(service) {
+            rejection = "the service has no paused update"
+        } else if let rollback = RolloutSupervisor.automaticRollback(
+            of: service,
+            in: snapshot.store,
+            now: snapshot.now
+        ) {
+            rollbacks = [rollback]
+            warnings.append(
+                "New tasks have failed and the failure action is rollback, so skep rolls back to \(rollback.target.name)."
+            )
+        } else {
+            result = "\(service.name) is resumed"
+            if command.spec?.marker?.kind == .supervise {
+                warnings.append(ServiceRequest.supervision)
+            }
+        }
+    }
+
+    fileprivate mutating func rollBack(
+        _ service: Service,
+        to number: Int?,
+        in snapshot: ClusterSnapshot
+    ) {
+        let store = snapshot.store
+        if let warning = snapshot.hiddenRecordsWarning { warnings.append(warning) }
+        do {
+            let rollback = try Rollback(of: service, to: number, in: store, now: snapshot.now)
+            rollbacks = [rollback]
+            commands = [rollback.command]
+            lines = [rollback.headline]
+            if !rollback.target.outcome.isGood,
+                rollback.target.number != rollback.history.current.number
+            {
+                warnings.append(
+                    "Release \(rollback.target.number) did not succeed when it was deployed."
+                )
+            }
+            if let warning = ServiceRequest.updateWarning(for: service, isRollback: true) {
+                warnings.append(warning)
+            }
+            guard number == nil else { return }
+            if let skipped = rollback.skippedText { details.append(skipped) }
+            if let gap = service.gapWarning(
+                returningTo: rollback.spec,
+                in: store,
+                now: snapshot.now
+            ) {
+                warnings.append(gap)
+            }
+        } catch {
+            rejection = error.text(service: service.name)
+        }
+    }
+}
