@@ -97,7 +97,7 @@ demo: run ## alias for run
 
 test: TOOLS := curl shellcheck
 lint: TOOLS := shellcheck
-test-system test-smoke robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS)
+test-system test-smoke robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish
 test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 build-tests: deps
@@ -184,7 +184,8 @@ else
 endif
 
 lab-test: build-all ## test the console and the operations on real five-node swarms (needs root)
-	Tests/run.sh --filter ^LabTests
+	@command -v traefik >/dev/null || lab/fetch.sh apps .build/lab-apps
+	PATH="$$PATH:$(CURDIR)/.build/lab-apps/usr/bin" Tests/run.sh --filter ^LabTests
 
 contract: build-all ## compare skep with a real dockerd (needs root)
 	Tests/run.sh --filter '$(SCRIPTS)'
@@ -194,7 +195,8 @@ contract-fuzz: build ## fuzz the API server with requests from docs/dev/openapi.
 	Tests/contract-fuzz.sh $(SKEP) 25 $(or $(SEED),1)
 
 lint: deps .build/linted ## check the formatting of the Swift sources, and the lab's scripts
-	@shellcheck --severity=warning --external-sources --check-sourced lab/lab.sh lab/fetch.sh
+	@shellcheck --severity=warning --external-sources --check-sourced lab/lab.sh lab/fetch.sh \
+	    packaging/image.sh packaging/test-image.sh packaging/release-notes.sh
 
 # Checks the files that have changed since the last clean run, or all of them if the rules have.
 .build/linted: .swift-format $(shell find $(SWIFT_PATHS) -name '*.swift') | deps

@@ -1,5 +1,5 @@
 # Installation and packaging. The deb and the tarball contain the files that `install` installs.
-.PHONY: install uninstall deb tarball image package-test man completions
+.PHONY: install uninstall deb tarball image image-test package-test man completions
 
 PREFIX ?= /usr/local
 DESTDIR ?=
@@ -9,7 +9,9 @@ PACKAGES := .build/packages
 export SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || date +%s)
 
 # Under sudo, reuse the user's build, because root may not have Swift installed.
-install: $(if $(and $(SUDO_USER),$(wildcard $(SKEP))),,build) ## install skep in PREFIX (default /usr/local), under DESTDIR if it is set
+ROOT_BUILD := $(if $(and $(SUDO_USER),$(wildcard $(SKEP))),,build)
+
+install: $(ROOT_BUILD) ## install skep in PREFIX (default /usr/local), under DESTDIR if it is set
 	@packaging/install.sh $(SKEP) "$(DESTDIR)$(PREFIX)"
 	@$(SKEP) --version
 
@@ -25,9 +27,13 @@ tarball: build ## build a relocatable tarball in .build/packages
 	@name=skep-$(VERSION)-linux-$$(uname -m); \
 	    packaging/tarball.sh $(SKEP) $$name $(PACKAGES)/$$name.tar.xz; ls -1 $(PACKAGES)/$$name.tar.xz
 
-image: build ## build the Docker image skep:VERSION and tag it skep:latest
+image: $(ROOT_BUILD) ## build the Docker image skep:VERSION and tag it skep:latest (needs root and debootstrap)
 	@packaging/image.sh $(SKEP) skep:$(VERSION)
 	@docker tag skep:$(VERSION) skep:latest
+
+image-test: TOOLS := $(REAL_TOOLS) debootstrap
+image-test: build ## run the console and the CI examples in that image, over SSH to a lab (needs root)
+	packaging/test-image.sh $(SKEP)
 
 man: build ## generate the man pages in .build/man
 	@mkdir -p .build/man

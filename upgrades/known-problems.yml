@@ -2,7 +2,7 @@
 #
 # A problem applies from the version in `from` up to, but not including, the version in `before`.
 # Distributions backport fixes, so a patched package can differ.
-updated: 2026-12-28
+updated: 2027-01-01
 
 problems:
   - from: 20.10.0
@@ -40,6 +40,11 @@ problems:
     problem: A new installation stores images in containerd's directory, not under `data-root`.
     advice: If you reinstall a node, check the free space in /var/lib/containerd.
     source: https://github.com/docker/docs/issues/23717
+
+  - from: 29.0.0
+    problem: After a pull timeout or a DNS failure, a task can stay in `preparing`, and Swarm neither pulls again nor fails the update.
+    advice: Deploy with `--pull-first`, `--atomic` or a canary. To repair a service, run `skep restart`.
+    source: Observed with 29.7.2. Earlier 29 releases were not tested.
 
   - from: 29.0.0
     before: 29.8.0

@@ -27,13 +27,22 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
         if: github.event_name != 'schedule'
-      - run: make test-real
+      # The lab tests get Traefik from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        if: github.event_name == 'schedule'
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: make test-real && make image-test
         if: github.event_name == 'schedule'
 
   package:
     if: github.ref_type == 'tag'
     needs: test
+    # skep is not tested on arm64, so a failure there must not block the release.
+    continue-on-error: ${{ matrix.arch == 'arm64' }}
     strategy:
+      fail-fast: false
       matrix:
         include:
           - { arch: amd64, runner: ubuntu-24.04 }
@@ -63,12 +72,26 @@ jobs:
     runs-on: ubuntu-24.04
     permissions:
       contents: write
+      packages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
     steps:
+      - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with:
           merge-multiple: true
+          path: dist
+      - run: packaging/release-notes.sh "${GITHUB_REF_NAME#v}" > notes.md
       - run: sha256sum skep* > SHA256SUMS
-      - run: gh release create "$GITHUB_REF_NAME" --draft --notes "See CHANGELOG.md." skep* SHA256SUMS
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
+        working-directory: dist
+      - name: Publish the image
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          image=ghcr.io/${GITHUB_REPOSITORY,,}:$version
+          sudo apt-get update -qq && sudo apt-get install -y -qq debootstrap debian-archive-keyring
+          tar -xf "dist/skep-$version-linux-x86_64.tar.xz"
+          sudo packaging/image.sh "skep-$version-linux-x86_64/bin/skep" "$image"
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          docker push "$image"
+          echo "Container image for amd64: \`$image\`" >> notes.md
+      - run: gh release create "$GITHUB_REF_NAME" --notes-file notes.md dist/*

@@ -29,12 +29,21 @@ package enum Program {
     private static func run(_ arguments: [String]) async {
         // ArgumentParser handles `--version` itself and ignores other flags.
         if arguments.sorted() == ["--verbose", "--version"] { return print(BuildInfo.details) }
+        if arguments.first == "__complete" {
+            for line in (try? await ShellCompletion(Array(arguments.dropFirst())).lines()) ?? [] {
+                print(line)
+            }
+            return
+        }
         let typed = TypedCommand(arguments)
         do {
             try await run(Skep.asyncParseAsRoot(ExecCommand.separated(typed.arguments)))
         } catch {
             if let completion = NameCompletion.requested.withLock({ $0 }) {
-                return print(await completion.names().joined(separator: "\n"))
+                // ArgumentParser's own script for zsh drops the last line, which is in the message.
+                let lines =
+                    await completion.names() + [Skep.message(for: error)].filter { !$0.isEmpty }
+                return print(lines.joined(separator: "\n"))
             }
             let isUsage = Skep.exitCode(for: error) == .validationFailure
             if isUsage, let unknown = typed.unknownCommand { StandardOutput.exit(with: unknown) }

@@ -65,11 +65,15 @@ struct CommonFormTests {
         #expect(error?.message.hasSuffix("Did you mean `skep \(meant)`?") == true)
     }
 
-@Test func `every subcommand that uses a cluster runs at the prompt`() throws {
-for path in Self.writers + ReadOnlyTests.readers.keys {
-let words = path.split(separator: " ").map(String.init)
-#expect(Subcommands.contains(words), "\(path)")
-#expect(Subcommands.contains(words, in: Subcommands.changing) == Self.writers.contains(path), "\(path)")
-}
-}
+    @Test func `every subcommand that uses a cluster runs at the prompt`() throws {
+        for path in Self.writers + ReadOnlyTests.readers.keys {
+            let words = path.split(separator: " ").map(String.init)
+            #expect(Subcommands.contains(words), "\(path)")
+            #expect(
+                Subcommands.contains(words, in: Subcommands.changing)
+                    == Self.writers.contains(path),
+                "\(path)"
+            )
+        }
+    }
 }

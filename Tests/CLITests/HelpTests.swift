@@ -79,14 +79,15 @@ struct HelpTests {
         }
     }
 
-    @Test func `completions omit the options that a command rejects`() throws {
-        let lines = try CompletionScript.text(for: .bash).split(separator: "\n")
-        func options(of function: String) -> Substring? {
-            lines.drop { $0 != "\(function)() {" }.first { $0.contains("non_repeating_options=") }
-        }
-        let status = try #require(options(of: "_skep_status"))
-        #expect(status.contains("--state") && !status.contains("--seed"))
-        #expect(options(of: "_skep_demo")?.contains("--seed") == true)
+    @Test(arguments: [
+        ("status --se", ""), ("demo --se", "--seed"), ("--context prod drain --sa", "--safe"),
+        ("-H tcp://a:1 rollout un", "undo"), ("deploy -c a", ":file"),
+        ("deploy --rules=c", "--rules=compose"),
+        ("demo --theme nor", "nord"),
+    ])
+    func `completes the last word`(line: String, expected: String) async throws {
+        let lines = try await ShellCompletion(line.split(separator: " ").map(String.init)).lines()
+        #expect(lines.map { $0.prefix { $0 != "\t" } }.joined(separator: " ") == expected)
     }
 
     @Test func `renamed commands keep their old names as aliases`() throws {

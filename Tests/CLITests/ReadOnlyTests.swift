@@ -15,7 +15,7 @@ struct ReadOnlyTests {
         "rollout undo": [["shop"], ["slow_web"]],
         "set image": [["shop_web=plain:2.0"]],
         "rollout restart": [["shop"]], "restart": [["shop"]], "rollback": [["shop"]],
-"set env": [["shop_web", "A=1"]], "label": [["node2", "a=1"], ["shop_web", "a=1"]],
+        "set env": [["shop_web", "A=1"]], "label": [["node2", "a=1"], ["shop_web", "a=1"]],
         "rollout pause": [["slow_web"]],
         "rollout resume": [["paused_web"]],
         "drain": [["node2"]],
@@ -38,7 +38,7 @@ struct ReadOnlyTests {
     /// Subcommands that must keep working in read-only mode.
     static let readers: [String: [String]] = [
         "nodes": [], "services": [], "ps": ["shop_web"],
-"status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "access": [], "top": [],
+        "status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "access": [], "top": [],
         "plan": ["-c", "FILE", "shop"], "wait": ["shop"], "rollout status": ["shop"],
         "rollout history": ["shop"], "logs": ["shop"], "backup": ["-o", "COPY"],
         "stack export": ["shop", "-o", "EXPORT"], "network check": [], "recover": [],

@@ -7,13 +7,17 @@ import Testing
 /// `ReadOnlyTests` fails for a new subcommand until it is classified.
 struct RobustnessCoverageTests {
     /// These commands also change a cluster, but `ReadOnlyTests` does not list them as writers.
+    ///
+    /// `restart` and `rollback` are only shorter names.
     private static let writers =
-        Array(ReadOnlyTests.writers.keys) + ["maintenance", "wait", "recover"]
+        ReadOnlyTests.writers.keys.filter { !["restart", "rollback"].contains($0) } + [
+            "maintenance", "wait", "recover",
+        ]
 
     /// Options that share one implementation, so that one command covers them.
     private static let shared = [
         "--accept", "--timeout", "--probe", "--probe-rate", "--max-errors", "--dry-run", "--yes",
-        "--canary", "--steps", "--bake", "--gate", "--with-registry-auth",
+        "--canary", "--steps", "--bake", "--gate", "--with-registry-auth", "--wait",
     ]
 
     private static let exempt = [

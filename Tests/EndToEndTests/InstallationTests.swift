@@ -1,3 +1,4 @@
+import TerminalKit
 import Foundation
 import ProgramKit
 import Testing
@@ -30,10 +31,30 @@ extension EndToEndTests {
             #expect(try run(Skep.binary, "man", "nonsense").code == 64)
         }
 
-        @Test(arguments: ["bash", "zsh", "fish"])
-        func `generates completions for each shell`(shell: String) throws {
-            let script = try run(Skep.binary, "completion", shell).output
-            #expect(script.contains("skep") && script.contains("attach"))
+        @Test(arguments: [
+            "bash --norc", "zsh -f", "fish -N",
+        ])
+        func `a real shell completes an option and a unique name`(shell: String) throws {
+            let socket = "unix://\(home.directory.path)/s"
+            let server = try Skep.quietCluster(["--listen", socket], in: home)
+            let name = shell.prefix { $0 != " " }
+            var environment = home.environment
+            environment["PATH"] = Skep.binary.dropLast("/skep".count) + ":/usr/bin:/bin"
+            let program = PseudoTerminal.Program(
+                path: "/bin/sh",
+                arguments: ["-c", "skep completion \(name) >script; exec \(shell)"],
+                environment: environment,
+                directory: home.directory.path
+            )
+            let terminal = try TerminalSession(program, columns: 200, rows: 24)
+            let setup = name == "zsh" ? "autoload -U compinit; compinit -u -D; " : ""
+            try terminal.type("\(setup)source ./script; echo lo''aded<enter>")
+            try terminal.see("loaded")
+            try terminal.type("skep -H \(socket) logs todo_todo-w<tab>")
+            try terminal.see("logs todo_todo-web")
+            try terminal.type("--fol<tab>")
+            try terminal.see("todo_todo-web --follow")
+            try server.leave()
         }
 
         /// The arguments are the ones that the Docker CLI passes to a plugin.

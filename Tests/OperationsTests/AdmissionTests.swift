@@ -57,8 +57,7 @@ struct AdmissionTests {
         return move
     }
 
-    /// Runs a maintenance until its command is due.
-    private mutating func startMaintenance(of node: Node) throws {
+    private func maintenance(of node: Node) -> Maintenance {
         let manner = MaintenancePlan.Manner(parallelism: 1, accepted: [], stoppedInPlace: ["db"])
         let plan = MaintenancePlan(
             nodes: [node],
@@ -68,7 +67,12 @@ struct AdmissionTests {
             cluster: "",
             at: WallTime(nanoseconds: 0)
         )
-        var maintenance = Maintenance(plan, owner: .named("ana@laptop"))
+        return Maintenance(plan, owner: .named("ana@laptop"))
+    }
+
+    /// Runs a maintenance until its command is due.
+    private mutating func startMaintenance(of node: Node) throws {
+        var maintenance = maintenance(of: node)
         try cluster.follow(&maintenance) { !$0.effects.isEmpty }
         maintenance.finish(.checkRisks(node.id), .succeeded, now: cluster.now)
         try cluster.follow(&maintenance) { $0.effects == [.runCommand(node.id)] }
@@ -219,5 +223,35 @@ struct AdmissionTests {
                 == SafeDrain.Options(parallelism: 3)
         )
         #expect(try cluster.node(home.displayName).marker?.run?.acceptances == options.accepted)
+    }
+
+    private func deployment(image: String) throws -> OperationRunner<StagedDeployment> {
+        var spec = try cluster.service("db").userSpec
+        spec.task.container.image = image
+        let plan = DeploymentPlan(waves: [[.init(name: "db", spec: spec)]])
+        return OperationRunner(
+            StagedDeployment(of: "s", plan, owner: .named("ci"), describedBy: nil)
+        )
+    }
+
+    @Test mutating func `a maintenance waits for a deployment of the stack on its node`() throws {
+        var deployment = try deployment(image: "plain:2.0")
+        cluster.step(&deployment)
+        var maintenance = maintenance(of: home)
+        try cluster.follow(&maintenance) { $0.blocker != nil || !$0.effects.isEmpty }
+        #expect(maintenance.status == "\(home.displayName): waiting for deployment/s to end")
+        try cluster.follow(&deployment.operation)
+        try cluster.follow(&maintenance) { !$0.effects.isEmpty }
+        #expect(try deployment.outcome == .done && cluster.home(of: "db").id == home.id)
+    }
+
+    @Test mutating func `a wave waits while a maintenance has stopped a service of its stack`()
+        throws
+    {
+        try startMaintenance(of: home)
+        var deployment = try deployment(image: "plain:2.0")
+        for _ in 0..<10 { cluster.step(&deployment) }
+        #expect(deployment.status.hasPrefix("waiting for operation maintenance"))
+        #expect(try cluster.service("db").spec.task.container.image == "plain:1.0")
     }
 }

@@ -110,7 +110,9 @@ import Testing
     }
 
     /// `what-if` accepts any console command, so it runs a console without a screen.
-    @Test func `script commands other than what-if and the tables do not import the console`() throws {
+    @Test func `script commands other than what-if and the tables do not import the console`()
+        throws
+    {
         let scripts = ["Backup", "Deploy", "Inspect", "Maintenance", "Operating", "Watch"]
         let files = try scripts.flatMap { try Self.sources(of: "CLI/\($0)") }
         let importers = files.filter { $0.text.contains("import Console") }.map(\.path)
@@ -118,13 +120,22 @@ import Testing
     }
 
     /// The demo's script plays another client.
-@Test func `only one file sends commands without admission`() throws {
-let targets = ["CLI", "Console", "ConsoleLoop", "NodeAccess", "Operations", "Reports", "StackDeployment"]
-let importers = try targets.flatMap(Self.sources).filter { $0.text.contains("import UncheckedWrites") }
-#expect(importers.map(\.path) == ["CLI/DemoScript.swift", "StackDeployment/ClusterSession+Sending.swift"])
-}
+    @Test func `only one file sends commands without admission`() throws {
+        let targets = [
+            "CLI", "Console", "ConsoleLoop", "NodeAccess", "Operations", "Reports",
+            "StackDeployment",
+        ]
+        let importers = try targets.flatMap(Self.sources).filter {
+            $0.text.contains("import UncheckedWrites")
+        }
+        #expect(
+            importers.map(\.path) == [
+                "CLI/DemoScript.swift", "StackDeployment/ClusterSession+Sending.swift",
+            ]
+        )
+    }
 
-/// A test whose guard fails must record a failure instead of passing.
+    /// A test whose guard fails must record a failure instead of passing.
     @Test func `no test returns early without recording an issue`() throws {
         let tests = Self.root.appending(path: "Tests")
         let walk = try #require(

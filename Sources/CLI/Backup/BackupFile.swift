@@ -1,3 +1,4 @@
+import Glibc
 import Basics
 import ContainerShell
 import Machines
@@ -9,6 +10,9 @@ import SwarmStore
 /// Reads and writes the archive of a ``SwarmBackup``.
 enum BackupFile {
     private static let sizeLimit = 256 << 20
+
+    /// A parsed value needs far more memory than its text.
+    private static let valueLimit = 5_000_000
 
     /// The path that stands for stdin or stdout.
     static let standardStream = "-"
@@ -29,11 +33,33 @@ enum BackupFile {
                 "\(path): the gzip data is damaged, or larger than \(sizeLimit >> 20) MiB"
             )
         }
+        guard !hasTooManyValues(bytes) else {
+            throw Failure(
+                "\(path) has more than \(valueLimit) JSON values. Use a file that skep backup wrote."
+            )
+        }
         // An extracted file works too, so that it can be edited.
         let json =
             SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
             ?? (try? Array(TextFile.text(of: bytes).utf8)) ?? bytes
         do { return try SwarmBackup(json: json) } catch { throw Failure("\(path): \(error)") }
+    }
+
+    private static func hasTooManyValues(_ bytes: [UInt8]) -> Bool {
+        bytes.withUnsafeBytes { buffer in
+            guard let start = buffer.baseAddress else { return false }
+            var count = 0
+            for separator in ",[{".utf8 {
+                var next = start
+                while count <= valueLimit,
+                    let found = memchr(next, Int32(separator), buffer.count - (next - start))
+                {
+                    next = UnsafeRawPointer(found) + 1
+                    count += 1
+                }
+            }
+            return count > valueLimit
+        }
     }
 
     /// Writes the archive only if a restore can read all services of `store` from it.

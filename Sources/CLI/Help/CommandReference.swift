@@ -13,6 +13,8 @@ struct CommandReference: Decodable {
             var text: String { (kind == "long" ? "--" : "-") + name }
         }
 
+        /// The single key is `list`, `file`, `directory` or `custom`.
+        let completionKind: [String: [String: [String]]]?
         let kind: String
         let isOptional: Bool
         let isRepeating: Bool

@@ -1,35 +1,64 @@
 import ArgumentParser
 
-/// Generates a shell completion script that offers the same options as `--help`.
-enum CompletionScript {
-    /// ArgumentParser offers every declared option, so the inapplicable ones are removed here.
-    static func text(for shell: CompletionShell) throws -> String {
-        let commands = try CommandReference().withDescendants
-        // bash and zsh have one function per command. fish names the command on each line.
-        let functions = Dictionary(
-            uniqueKeysWithValues: commands.map { ("_\($0.path.joined(separator: "_"))() {", $0) }
-        )
-        var hidden: Set<String> = []
-        let lines = Skep.completionScript(for: shell)
-            .split(separator: "\n", omittingEmptySubsequences: false).map { String($0) }
-        return lines.compactMap { line in
-            if line.hasSuffix("() {") { hidden = functions[line]?.inapplicableOptions ?? [] }
-            if shell == .fish {
-                let command = commands.first {
-                    line.contains("\"\($0.path.joined(separator: " "))\"")
-                }
-                let options = command?.inapplicableOptions ?? []
-                return options.contains { line.contains("-l '\($0.dropFirst(2))'") } ? nil : line
+/// A shell's completion script, which asks skep for the candidates (``ShellCompletion``).
+enum CompletionScript: String, CaseIterable, ExpressibleByArgument {
+    case bash, zsh, fish
+
+    var text: String {
+        switch self {
+        case .bash:
+            #"""
+            _skep() {
+                local line=${COMP_LINE:0:COMP_POINT} words candidate
+                read -ra words <<<"$line"
+                [[ $line == *[[:space:]] ]] && words+=("")
+                # bash replaces only the text after the last = or :.
+                local word=${words[${#words[@]} - 1]}
+                local kept=${word%"${word##*[=:]}"}
+                COMPREPLY=()
+                while IFS=$'\t' read -r candidate _; do
+                    case $candidate in
+                        :file) compopt -o default ;;
+                        :directory) compopt -o dirnames ;;
+                        *) COMPREPLY+=("${candidate#"$kept"}") ;;
+                    esac
+                done < <("${words[0]/#\~/$HOME}" __complete "${words[@]:1}" 2>/dev/null </dev/null)
             }
-            if hidden.contains(where: { line.contains("'\($0)[") }) { return nil }
-            guard line.contains("repeating_"), line.hasSuffix(")"),
-                let open = line.firstIndex(of: "(")
-            else { return line }
-            let choices = line[open...].dropFirst().dropLast().split(separator: " ")
-            return line[...open]
-                + choices.filter { !hidden.contains("\($0)") }.joined(separator: " ")
-                + ")"
+            complete -F _skep skep
+            """#
+        case .zsh:
+            #"""
+            #compdef skep
+            _skep() {
+                local -a lines
+                lines=(${(f)"$(${~words[1]} __complete "${(@Q)words[2,CURRENT]}" 2>/dev/null </dev/null)"})
+                case $lines[1] in
+                    :file) compset -P '-*='; _files ;;
+                    :directory) compset -P '-*='; _files -/ ;;
+                    *)
+                        lines=(${${lines//:/\\:}/$'\t'/:})
+                        _describe skep lines ;;
+                esac
+            }
+            if [[ $funcstack[1] == _skep ]]; then _skep "$@"; else compdef _skep skep; fi
+            """#
+        case .fish:
+            #"""
+            function __skep_complete
+                set -l words (commandline -opc)
+                set -l word (commandline -ct)
+                set -l lines ($words[1] __complete $words[2..] "$word" 2>/dev/null </dev/null)
+                switch "$lines[1]"
+                    case :file
+                        __fish_complete_path "$word"
+                    case :directory
+                        __fish_complete_directories "$word"
+                    case '*'
+                        string join \n -- $lines
+                end
+            end
+            complete -c skep -f -a '(__skep_complete)'
+            """#
         }
-        .joined(separator: "\n")
     }
 }

@@ -48,8 +48,6 @@ struct ManCommand: AsyncParsableCommand {
 
 /// `skep completion SHELL`: prints a shell completion script.
 struct CompletionsCommand: AsyncParsableCommand {
-    enum Shell: String, CaseIterable, ExpressibleByArgument { case bash, zsh, fish }
-
     static let configuration = CommandConfiguration(
         commandName: "completion",
         abstract: "Print a shell completion script.",
@@ -67,15 +65,7 @@ struct CompletionsCommand: AsyncParsableCommand {
     )
 
     @Argument(help: "Shell to generate the script for.")
-    var shell: Shell
+    var shell: CompletionScript
 
-    func run() async throws {
-        let kind: CompletionShell =
-            switch shell {
-            case .bash: .bash
-            case .zsh: .zsh
-            case .fish: .fish
-            }
-        print(try CompletionScript.text(for: kind))
-    }
+    func run() async throws { print(shell.text) }
 }

@@ -131,7 +131,7 @@ struct PruneResponse {
             plan.isEmpty
                 ? .init("no unused data found", .good)
                 : .init(
-                    "\(Amount.bytes(plan.size)) can be freed on "
+                    "\(plan.sizeText) can be freed on "
                         + Self.text(of: plan.nodes.count),
                     .accent
                 )

@@ -47,6 +47,9 @@ package struct PrunePlan: Hashable, Sendable {
         package var items: [Item]
         package var spared: [Spared]
 
+        /// Whether an image has layers that its size leaves out, because other images share them.
+        package var hasSharedLayers = false
+
         package var size: Int64 { items.reduce(0) { $0 + $1.size } }
     }
 
@@ -62,6 +65,11 @@ package struct PrunePlan: Hashable, Sendable {
     package var parallelism = PullOrder.standardParallelism
 
     package var size: Int64 { shares.reduce(0) { $0 + $1.size } }
+
+    package var sizeText: String {
+        shares.contains(where: \.hasSharedLayers)
+            ? localized("\(Amount.bytes(size)) or more") : Amount.bytes(size)
+    }
     package var count: Int { shares.reduce(0) { $0 + $1.items.count } }
     package var isEmpty: Bool { count == 0 }
     /// The nodes that have items to remove.
@@ -147,6 +155,7 @@ package struct PrunePlan: Hashable, Sendable {
             if let reason = needed.reason(toKeep: image) {
                 share.spared.append(Spared(name: image.name, reason: reason))
             } else {
+                if image.ownSize < image.size { share.hasSharedLayers = true }
                 share.items.append(
                     Item(
                         kind: .image,

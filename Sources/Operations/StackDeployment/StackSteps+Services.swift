@@ -215,7 +215,7 @@ extension StackSteps {
     /// `deployServices`).
     private func pinned(_ desired: ServiceSpec, stored service: Service?) -> ServiceSpec {
         let stored = service?.userSpec
-        var spec = desired
+        var spec = stored.map(desired.spelled(like:)) ?? desired
         if let stored { spec.task.forceUpdate = stored.task.forceUpdate }
         // An export has the digest where the original file had only the tag.
         if let stored, Self.image(of: stored) == Self.image(of: desired),

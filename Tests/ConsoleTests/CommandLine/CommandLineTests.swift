@@ -378,6 +378,7 @@ struct CommandLineTests {
     }
 
     @Test(arguments: [
+        ("set image shop_web=nginx:2 --canary 1", "canary shop_web nginx:2 1"),
         ("set image shop_web=nginx:2", "image shop_web nginx:2"),
         ("rollout restart shop_web", "update shop_web"),
         ("drain node2 --safe --parallel 2", "safe-drain node2 2"), ("status", "checks"),
@@ -404,5 +405,30 @@ struct CommandLineTests {
             return call.arguments.joined(separator: " ")
         }
         #expect(lines == ["rollout \(words) shop"])
+    }
+
+    @Test(arguments: [
+        "backup --dry-run", "scale shop_web=2 shop_api=3", "set image shop_web=nginx:2 --wait",
+        "drain node2 --dry-run", "promote node4 node5",
+        "plan -c a.yml shop", "deploy -c a.yml shop --wait", "rollout abort shop --wait",
+        "rollback shop_web --accept data", "status --checks",
+        "rollout history shop --full", "operations wait", "stack export shop a b",
+        "services --format json",
+    ])
+    func `arguments that no dialog covers go to the shell's parser unchanged`(line: String) throws {
+        var driver = ConsoleDriver()
+        guard case .runSubcommand(let call, _)? = try driver.model.run(line: line).last else {
+            Issue.record("no subcommand runs")
+            return
+        }
+        #expect(
+            call.arguments.joined(separator: " ") == line && call.needsConfirmation == call.isChange
+        )
+    }
+
+    @Test func `an option is never taken for a file name`() {
+        var driver = ConsoleDriver()
+        driver.command("save --dry-run")
+        #expect(driver.prompt?.error == "usage: save [FILE]")
     }
 }

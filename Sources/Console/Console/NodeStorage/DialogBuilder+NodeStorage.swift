@@ -62,7 +62,7 @@ extension DialogBuilder {
             ])
         }
         contents.addLine(
-            "Frees \(Amount.bytes(plan.size)). Keeps everything that running tasks or rollbacks need."
+            "Frees \(plan.sizeText). Keeps everything that running tasks or rollbacks need."
         )
         let volumes = plan.volumeNames
         if !volumes.isEmpty {

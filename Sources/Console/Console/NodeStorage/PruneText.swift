@@ -44,7 +44,7 @@ struct PruneText {
     }
 
     private func respond(_ plan: PrunePlan, into text: inout Description) {
-        let size = Amount.bytes(plan.size)
+        let size = plan.sizeText
         let count = Amount.count(plan.nodes.count, "node")
         switch prune.phase {
         case .asking: break

@@ -23,6 +23,7 @@ package struct RolloutDescriber: RolloutDescribing {
         -> String
     {
         switch failure {
+        case .stalled(let task): "a task is stalled: \(task.message)"
         case .updatePaused: "\(diagnosis.statusWord): \(diagnosis.updateCause)"
         case .noEligibleNode: "\(diagnosis.taskWord): \(diagnosis.reasonText)"
         case .exited(let task): "\(task.location) has ended: \(diagnosis.reasonText)"

@@ -34,6 +34,7 @@ extension ServiceDiagnosis {
 
     /// The status without the progress of the update.
     var statusWord: String {
+        if stalledTask != nil { return "task stalled" }
         let kind = service.updateStatus?.state.isRollback == true ? "rollback" : "update"
         return switch update {
         case .updating: "updating"

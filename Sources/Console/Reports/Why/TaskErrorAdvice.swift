@@ -7,6 +7,7 @@ enum TaskErrorAdvice {
     static func fix(for error: String, of task: TaskSpec, service: String, node: String)
         -> LocalizedText?
     {
+        if let fix = pullFix(for: error.lowercased(), service: service, node: node) { return fix }
         if error.contains("No such image") {
             return
                 "\(node) cannot pull the image: check the image name, or run docker service update --with-registry-auth \(service)"
@@ -28,5 +29,39 @@ enum TaskErrorAdvice {
         guard error.contains("non-zero exit (137)"), limit > 0 else { return nil }
         return
             "the task probably exceeded its memory limit of \(Amount.bytes(limit)); confirm that with skep why \(service)"
+    }
+
+    /// Docker 29 reports the registry's error, where earlier versions report `No such image`.
+    private static func pullFix(for error: String, service: String, node: String) -> LocalizedText?
+    {
+        func has(_ phrases: String...) -> Bool { phrases.contains { error.contains($0) } }
+        guard
+            has(
+                "failed to resolve reference",
+                "failed to copy",
+                "/v2/",
+                "manifest",
+                "pull access",
+                "toomanyrequests",
+                "unauthorized:"
+            )
+        else { return nil }
+        if has("toomanyrequests", "too many requests", "rate limit") {
+            return
+                "the registry limits the pulls of \(node): wait, or log in and run docker service update --with-registry-auth \(service)"
+        }
+        if has("no matching manifest", "no match for platform") {
+            return
+                "the image has no build for the platform of \(node): build it, or add a constraint on node.platform.arch"
+        }
+        if has("denied", "unauthorized", "no basic auth", "forbidden") {
+            return
+                "\(node) has no valid credentials for the registry: log in, and run docker service update --with-registry-auth \(service)"
+        }
+        if has("not found", "manifest unknown") {
+            return "the registry does not have this tag: check the image name, or push the image"
+        }
+        return
+            "\(node) cannot reach the registry: check its DNS, proxy and firewall, and then run skep restart \(service)"
     }
 }

@@ -9,13 +9,14 @@ import SwarmModel
 ///
 /// The Engine API has no field for this. Some storage drivers report it in `docker info`, and the
 /// OS reports it for a local engine. Otherwise `df` is run in a container, whose root is on the
-/// same disk.
+/// disk of the images. Its `/etc/hosts` is on the disk of the volumes, which can be another one.
 struct DiskReader {
     /// The number of containers to try, because not every image has `df`.
     private static let attempts = 3
     private static let timeout = Duration.seconds(3)
 
     let engine: EngineConnection
+    var measuresVolumes = false
 
     func space(_ diskUsage: NodeDiskUsage, runsCommands: Bool) async -> DiskSpace? {
         guard let response = try? await engine.send(EngineRequest(.get, "/info")),
@@ -44,7 +45,9 @@ struct DiskReader {
 
     /// Measures the data directory of an engine that runs on this machine.
     private func local(_ info: JSONValue) -> DiskSpace? {
-        guard case .socket = engine.target.address, let directory = Self.imageDirectory(in: info)
+        let directory =
+            measuresVolumes ? info["DockerRootDir"]?.text : Self.imageDirectory(in: info)
+        guard case .socket = engine.target.address, let directory
         else {
             return nil
         }
@@ -61,7 +64,7 @@ struct DiskReader {
         let size = TerminalExtent(columns: 200, rows: 24)
         let terminal = try? await engine.openTerminal(
             in: id,
-            command: ["df", "-Pk", "/"],
+            command: ["df", "-Pk", measuresVolumes ? "/etc/hosts" : "/"],
             size: size
         )
         guard let terminal else { return nil }
@@ -121,10 +124,10 @@ extension DiskSpace {
         return Int64(exactly: (number * factor).rounded())
     }
 
-    /// Parses the output of `df -Pk /`, counting columns from the end of the root's line.
+    /// Parses the output of `df -Pk PATH`, counting columns from the end of the line.
     init?(df text: String) {
         let lines = text.split(whereSeparator: \.isNewline).map { $0.split(separator: " ") }
-        guard let line = lines.last(where: { $0.count >= 6 && $0.last == "/" }),
+        guard let line = lines.last(where: { $0.count >= 6 && $0.last?.first == "/" }),
             let total = Int64(line[line.count - 5]), let free = Int64(line[line.count - 3]),
             total > 0, free >= 0, total <= Self.most >> 10, free <= total
         else { return nil }

@@ -26,6 +26,13 @@ extension NodeEngines {
             outcome.failures.append(error.message)
             return outcome
         }
+        // Only the engine's total shows which shared layers have gone.
+        func imageSize() async -> Int64? {
+            share.hasSharedLayers
+                ? try? await DiskUsageReader(engine: engine).diskUsage().imageSize : nil
+        }
+        let before = await imageSize()
+        var counted: Int64 = 0
         for item in share.items {
             if Task.isCancelled { break }
             if let reason = item.need(needed, in: store) {
@@ -34,11 +41,15 @@ extension NodeEngines {
             }
             do throws(EngineError) {
                 outcome.freed += try await engine.remove(item)
+                if item.kind == .image { counted += item.size }
                 outcome.removed += 1
             } catch {
                 // A 404 means that another client already removed the item.
                 if error.status != 404 { outcome.failures.append("\(item.name): \(error.message)") }
             }
+        }
+        if let before, let after = await imageSize() {
+            outcome.freed += max(0, before - after - counted)
         }
         return outcome
     }

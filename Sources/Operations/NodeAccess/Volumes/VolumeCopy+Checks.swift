@@ -181,7 +181,10 @@ extension VolumeCopy {
     {
         let reader = DiskUsageReader(engine: target)
         guard let usage = try? await reader.diskUsage(),
-            let space = await DiskReader(engine: target).space(usage, runsCommands: true),
+            let space = await DiskReader(engine: target, measuresVolumes: true).space(
+                usage,
+                runsCommands: true
+            ),
             space.free < bytes
         else { return }
         let sizes = obsolete.isEmpty ? nil : try? await reader.volumeSizes().bytes

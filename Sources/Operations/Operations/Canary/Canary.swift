@@ -81,6 +81,9 @@ package struct Canary: Sendable {
         let jobs = deployment?.jobs(in: store, now: now) ?? .complete
         if let failure = members.lazy.compactMap(\.failure).first {
             phase = .failed(failure)
+        } else if let task = members.lazy.compactMap({ store.stalledTask(of: $0.service, now: now) }
+        ).first {
+            phase = .failed(task.message)
         } else if case .failed(let failure) = jobs {
             phase = .failed(failure)
         } else if case .running(let job) = jobs {

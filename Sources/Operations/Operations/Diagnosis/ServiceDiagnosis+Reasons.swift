@@ -50,6 +50,7 @@ extension ServiceDiagnosis {
     /// The most common reason among the tasks that are not running, then the reason that the
     /// service stays in its state.
     package var reasons: [Reason] {
+        if let stalledTask { return [.taskError(stalledTask.error)] }
         let exited: Reason? = mayHaveFailedHealthCheck ? .exited(hasHealthCheck: true) : nil
         let first = (tasks == .complete ? nil : taskReasons.first) ?? exited
         return [first, standstill == first ? nil : standstill].compactMap(\.self)

@@ -84,6 +84,7 @@ package struct ServiceDiagnosis: Sendable {
         case updatePaused, noEligibleNode
         case notRestarted(TaskFailure, RestartEnd)
         case exited(TaskFailure)
+        case stalled(TaskFailure)
     }
 
     /// How long Swarm may take to replace a task after the task or its service has changed.
@@ -100,6 +101,7 @@ package struct ServiceDiagnosis: Sendable {
     package private(set) var tasks = ReplicaState.running
     /// The number of slots in a restart loop.
     package let restarting: Int
+    package let stalledTask: TaskFailure?
     package let store: Store
     package let now: Moment
 
@@ -116,6 +118,7 @@ package struct ServiceDiagnosis: Sendable {
         self.now = now
         self.rollout = service.updateStatus?.state.isActive == true ? rollout : nil
         counts = ReplicaCounts(of: service, in: store)
+        stalledTask = store.stalledTask(of: service, now: now)
         workload = Workload(of: service, in: store, now: now)
         runs = OneShotRuns(of: service, workload, in: store)
         let reported = UpdateState(of: service, standstill: self.rollout?.standstill(at: now))
@@ -182,6 +185,7 @@ package struct ServiceDiagnosis: Sendable {
     }
 
     package var taskHealth: Health {
+        if stalledTask != nil { return .failing }
         let isDown = counts.present == 0
         switch tasks {
         case .complete where mayBeStoppedServer: return .degraded
@@ -199,6 +203,7 @@ package struct ServiceDiagnosis: Sendable {
     }
 
     package var verdict: Verdict {
+        if let stalledTask { return .failed(.stalled(stalledTask)) }
         if update == .paused {
             return runs?.needsResume == true ? .pending : .failed(.updatePaused)
         }

@@ -70,7 +70,8 @@ package struct RolloutSupervisor: ClusterOperation {
                 let endedBadly =
                     service.updateStatus?.state == .completed
                     && Readiness(of: service, in: store) < .running
-                return endedBadly || UpdatePause.isPaused(service) || service.spec.canary != nil
+                return endedBadly || store.stalledTask(of: service, now: now) != nil
+                    || UpdatePause.isPaused(service) || service.spec.canary != nil
             }
         return commands
     }

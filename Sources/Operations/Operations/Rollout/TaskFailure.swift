@@ -34,6 +34,14 @@ package struct TaskFailure: Hashable, Sendable {
 }
 
 extension SwarmTask {
+    /// Whether the task's node has been unable to start it for 30 seconds, and reports an error.
+    ///
+    /// After a pull timeout, Docker 29 leaves a task in `preparing` for good, and Swarm keeps waiting.
+    package func isStalled(at now: Moment) -> Bool {
+        isDesired && (.assigned ..< .running).contains(state) && !status.error.isEmpty
+            && now - meta.createdAt >= .seconds(30)
+    }
+
     /// Whether Swarm reports the task as failed, rejected or orphaned.
     var hasError: Bool { state == .failed || state == .rejected || state == .orphaned }
 
@@ -52,4 +60,15 @@ extension SwarmTask {
 
     /// The slot name, such as `web.3`, or the service name if the task has no slot number.
     package var slotName: String { slot == 0 ? serviceName : "\(serviceName).\(slot)" }
+}
+
+extension Store {
+    /// A task of the service's current release that is stalled.
+    func stalledTask(of service: Service, now: Moment) -> TaskFailure? {
+        let tally = tally(of: service.id)
+        guard tally.live > tally.running else { return nil }
+        return tasks(of: service.id).first {
+            $0.isStalled(at: now) && $0.spec.value.runsSame(as: service.spec.task)
+        }.map { TaskFailure($0, in: self) }
+    }
 }

@@ -2,8 +2,6 @@ extension KoreanTexts {
     static let admission = #"""
         %@ anyway
             그래도 %@
-        This removes the pin that keeps %@ with its data.
-            %@{을} 데이터가 있는 노드에 고정한 제약을 제거합니다.
         %@ stays pinned to its data because of %@.
             %2$@ 때문에 %1$@{은} 데이터가 있는 노드에 고정된 채로 유지됩니다.
         %@ is in use by %@.
@@ -40,5 +38,29 @@ extension KoreanTexts {
             %@: start-first에서는 이전 태스크와 새 태스크가 함께 볼륨 %@에 쓸 수 있습니다. stop-first를 사용하세요.
         %@: several tasks on one node will write to volume %@
             %@: 한 노드의 여러 태스크가 볼륨 %@에 쓰게 됩니다
+        skep sends this change as you wrote it, so a task can start without its data.
+            skep은 이 변경을 작성한 그대로 보내므로 태스크가 데이터 없이 시작될 수 있습니다.
+        %@ stays on %@ with volume %@ until the update ends.
+            업데이트가 끝날 때까지 %1$@{은} 볼륨 %3$@{이} 있는 %2$@에 유지됩니다.
+        %@ has volume %@ on %@, and a task would start on another node with an empty volume.
+            %@의 볼륨 %@{은} %@에 있지만 태스크가 다른 노드에서 빈 볼륨으로 시작됩니다.
+        Change the replica count after the update.
+            레플리카 수는 업데이트 후에 변경하세요.
+        Let the service run on %@, or move the volume first.
+            서비스가 %@에서 실행되도록 하거나 먼저 볼륨을 옮기세요.
+        Swarm no longer lists the task that shows where %@ has volume %@.
+            %@의 볼륨 %@ 위치를 알 수 있는 태스크가 Swarm에 남아 있지 않습니다.
+        Add a constraint for the node with the data.
+            데이터가 있는 노드의 제약 조건을 추가하세요.
+        Any update reruns job %@, even a label change.
+            레이블만 변경해도 잡 %@{이} 다시 실행됩니다.
+        Make the change together with the job's next run.
+            잡의 다음 실행과 함께 변경하세요.
+        Swarm may have forgotten a newer good release of %@, because another client's releases have failed since.
+            이후 다른 클라이언트의 릴리스가 실패하여 %@의 더 최근 정상 릴리스가 Swarm에서 사라졌을 수 있습니다.
+        Not rolled back, because no earlier release is known to be good: %@
+            정상으로 확인된 이전 릴리스가 없어 롤백하지 않음: %@
+        the console has no stdin or stdout: name a file instead of -
+            콘솔에는 stdin과 stdout이 없습니다. - 대신 파일을 지정하세요
         """#
 }

@@ -92,8 +92,6 @@ extension KoreanTexts {
             콘솔 명령: :%@
         console key: %@ (%@, %@)
             같은 키: %@ (%@, %@)
-        %@ %@ %@
-            =
         Change
             변경
         Signal

@@ -14,8 +14,6 @@ extension KoreanTexts {
             태스크가 대기하거나 배치된 이유, 다음 레플리카가 갈 노드
         drain a node, starting replacements first, N per service at a time; or show progress
             노드 비우기, 서비스마다 N개씩 대체 태스크 먼저, 진행 중이면 보여 줌
-        invalid number of tasks: %@
-            %@{은} 태스크 수가 아닙니다
         READY
             준비
         CPU/MEM

@@ -26,8 +26,6 @@ extension KoreanTexts {
             서비스가 속한 스택의 배포 목록
         Roll back to the previous good deployment
             이전 정상 배포로 롤백
-        usage: rollout undo SERVICE|STACK [NUMBER]
-            사용법: rollout undo SERVICE|STACK [NUMBER]
         Roll back stack %@
             스택 %@ 롤백
         TIME (UTC)
@@ -72,11 +70,5 @@ extension KoreanTexts {
             %@: %@ 실패로 롤백하는 중입니다
         %@: %@ failed and was rolled back
             %@: %@ 실패로 롤백되었습니다
-        Restart stack %@
-            스택 %@ 재시작
-        Pause the updates of stack %@
-            스택 %@ 업데이트 일시 중지
-        Resume the updates of stack %@
-            스택 %@ 업데이트 재개
         """#
 }

@@ -246,8 +246,6 @@ extension KoreanTexts {
             백업 복원
         list the known problems of a Docker version, and an order for the nodes
             도커 버전의 알려진 문제와 노드 순서 보기
-        usage: upgrade plan VERSION
-            사용법: upgrade plan VERSION
         Plan an upgrade
             업그레이드 계획
         Stop the operation

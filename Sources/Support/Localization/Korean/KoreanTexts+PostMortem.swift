@@ -132,5 +132,25 @@ extension KoreanTexts {
             아래의 헬스 체크 출력을 확인하세요. 태스크가 느리게 시작한다면: docker service update --health-start-period %@ %@
         a failed health check can cause this; only the container on %@ shows it
             헬스 체크 실패가 원인일 수 있습니다. %@의 컨테이너에서만 확인할 수 있습니다
+        Stack file
+            스택 파일
+        %@ # and in the stack file: %@
+            %@ # 스택 파일에도 반영: %@
+        deploy a fixed release
+            수정한 릴리스를 배포하세요
+        run skep rollout resume %@ to continue it
+            계속하려면 skep rollout resume %@ 실행
+        %@ or more
+            %@ 이상
+        the registry limits the pulls of %@: wait, or log in and run docker service update --with-registry-auth %@
+            레지스트리가 %@의 풀 횟수를 제한합니다. 기다리거나 로그인 후 실행: docker service update --with-registry-auth %@
+        the image has no build for the platform of %@: build it, or add a constraint on node.platform.arch
+            %@의 플랫폼용 이미지가 없습니다. 빌드하거나 node.platform.arch 제약 조건을 추가하세요
+        %@ has no valid credentials for the registry: log in, and run docker service update --with-registry-auth %@
+            %@에 유효한 레지스트리 자격 증명이 없습니다. 로그인 후 실행: docker service update --with-registry-auth %@
+        the registry does not have this tag: check the image name, or push the image
+            레지스트리에 이 태그가 없습니다. 이미지 이름을 확인하거나 이미지를 푸시하세요
+        %@ cannot reach the registry: check its DNS, proxy and firewall, and then run skep restart %@
+            %@에서 레지스트리에 연결할 수 없습니다. DNS, 프록시, 방화벽을 확인한 후 실행: skep restart %@
         """#
 }

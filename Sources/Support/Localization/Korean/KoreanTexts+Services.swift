@@ -94,12 +94,8 @@ extension KoreanTexts {
             멈춰 있던 업데이트가 다시 진행됩니다
         set the number of replicas
             레플리카 수 변경
-        invalid replica count: %@
-            %@{은} 레플리카 수가 아닙니다
         change the image of a service
             이미지 변경
-        invalid image reference: %@
-            %@{은} 이미지 이름이 아닙니다
         set an environment variable, or remove it with KEY-
             환경 변수 설정, 제거는 KEY-
         force an update, which replaces every task

@@ -50,16 +50,6 @@ extension KoreanTexts {
             ▲ %@ 만에 중지됨
         skipped: %@
             미실행: %@
-        unknown flag: %@
-            알 수 없는 플래그: %@
-        flag needs an argument: %@
-            플래그에 값이 필요합니다: %@
-        invalid option %@ for flag --rules: expected stack or compose
-            --rules에 쓸 수 없는 값: %@ (stack 또는 compose)
-        invalid option %@ for flag --resolve-image
-            --resolve-image에 쓸 수 없는 값: %@
-        invalid argument "%@" for "%@" flag: expected true or false
-            플래그 "%2$@"에 쓸 수 없는 값 "%1$@": true 또는 false
         reading the files and querying the registries …
             파일을 읽고 레지스트리를 조회하는 중 …
         Docker would reject this deployment because configs and secrets are immutable.

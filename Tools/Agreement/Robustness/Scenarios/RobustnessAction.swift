@@ -174,6 +174,12 @@ package struct RobustnessAction: Sendable {
         Self("deploy", "restart") {
             $0.rollout("rollout restart \($0.service) --wait", .waits, .actsLikeDocker).withDryRun
         },
+        Self("deploy", "label") {
+            $0.rollout("label \($0.service) team=a", .actsLikeDocker).withDryRun
+        },
+        Self("deploy", "environment") {
+            $0.rollout("set env \($0.service) MODE=b --wait", .waits, .actsLikeDocker).withDryRun
+        },
         Self("undo", "service", after: { [$0.deployNewRelease()] }) { $0.undo($0.service) },
         Self("undo", "stack", after: { [$0.deployNewRelease()] }) { $0.undo("shop") },
         Self("undo", "chosen", after: { [$0.deployNewRelease()] }) {

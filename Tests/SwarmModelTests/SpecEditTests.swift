@@ -1,5 +1,4 @@
 import SwarmModel
-import ClusterSession
 import Testing
 
 /// Tests specs that were edited in an external editor.

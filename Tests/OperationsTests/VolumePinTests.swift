@@ -1,0 +1,101 @@
+import Basics
+import ClusterSession
+import Localization
+import SwarmModel
+import SwarmStore
+import Testing
+@testable import Operations
+
+struct VolumePinTests {
+    private var cluster: TestCluster
+    private var homes: [NodeID] = []
+
+    init() throws { cluster = try TestCluster() }
+
+    private var nodes: [NodeID] {
+        cluster.running().sorted { $0.slot < $1.slot }.compactMap(\.nodeID)
+    }
+
+    /// Creates a service on nodes that the scheduler would no longer choose.
+    private mutating func create(
+        replicas: UInt64 = 1,
+        _ change: (inout ServiceSpec) -> Void = { _ in }
+    ) throws {
+        try cluster.create(replicas: replicas) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+            change(&$0)
+        }
+        homes = nodes
+        for (index, home) in homes.enumerated() {
+            try cluster.create("load\(index)") {
+                $0.task.placement.constraints = ["node.id == \(home)"]
+            }
+        }
+    }
+
+    private func plan(_ kind: ServiceRequest.Kind) throws -> ChangePlan {
+        ServiceRequest(kind, of: try cluster.service().id).plan(in: cluster.snapshot)
+    }
+
+    private mutating func run(_ kind: ServiceRequest.Kind) throws {
+        try cluster.skep(#require(plan(kind).admitted().first).command)
+        try cluster.supervise()
+    }
+
+    @Test(arguments: [1, 2] as [UInt64])
+    mutating func `updates and rollbacks keep each slot on its node, and leave no pin`(
+        replicas: UInt64
+    ) throws {
+        try create(replicas: replicas) { $0.update = UpdateConfig(order: .startFirst) }
+        let original = try cluster.service().spec
+        for kind in [ServiceRequest.Kind.image("plain:2.0"), .restart, .rollback(to: nil)] {
+            try run(kind)
+            #expect(nodes == homes)
+        }
+        #expect(try cluster.service().spec == original && cluster.mostInOneSlot["web"] == 1)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `an automatic rollback stays with the data`(isCanary: Bool) throws {
+        try create {
+            $0.update = .standard
+            $0.update?.failureAction = .rollback
+        }
+        var options = RolloutOptions()
+        options.steps = isCanary ? "1" : nil
+        try run(.image("plain:crash", options.canaryPlan(labels: [:]), with: ["web"]))
+        let service = try cluster.service()
+        #expect(Set(cluster.store.tasks(of: service.id).compactMap(\.nodeID)) == Set(homes))
+        #expect(cluster.images() == ["plain:1.0"] && service.spec.marker == nil)
+    }
+
+    @Test mutating func `a rollback returns to the data that a failing release has left`() throws {
+        try create()
+        try cluster.docker(cluster.update { $0.task.container.image = "plain:crash" })
+        cluster.run(.seconds(12))
+        try run(.rollback(to: nil))
+        #expect(nodes == homes && cluster.images() == ["plain:1.0"])
+    }
+
+    @Test mutating func `a rollback is refused if the node with the data is no longer known`()
+        throws
+    {
+        try create()
+        try cluster.docker(cluster.update { $0.task.container.image = "plain:crash" })
+        cluster.run(.seconds(300))
+        #expect(try plan(.rollback(to: nil)).refusal?.override.description == "data:web")
+    }
+
+    @Test mutating func `an update is refused if the node with the data takes no task`() throws {
+        try create()
+        try cluster.set(.pause, of: cluster.home(of: "web").displayName)
+        #expect(try plan(.restart).refusal?.override.description == "data:web")
+        #expect(try plan(.scale(2)).refusal == nil)
+    }
+
+    @Test mutating func `a scale cannot add a writer to a pinned volume`() throws {
+        try create()
+        try run(.image("plain:crash"))
+        #expect(try plan(.scale(2)).refusal?.override.description == "data:web")
+    }
+}
