@@ -151,7 +151,7 @@ struct DrainRiskTests {
     }
 
     private func step(_ drain: inout OperationRunner<SafeDrain>, _ swarm: inout TestSwarm) throws {
-        for command in drain.step(swarm.snapshot) {
+        for command in drain.step(swarm.snapshot).map(\.command) {
             try swarm.perform(command)
             drain.receive(.success(CommandOutcome()), now: swarm.world.now)
         }

@@ -1,3 +1,4 @@
+import Reports
 import Agents
 import Basics
 import Cells

@@ -38,7 +38,9 @@ struct ReadinessTests {
         task.status.state = .preparing
         task.status.error = error
         snapshot.store.beginTransaction()
-        snapshot.store.put(task)
+        snapshot.store.remove(task.id)
+        snapshot.store.create(task)
+        snapshot.now = snapshot.now + .seconds(31)
         let service = try cluster.service("s_web")
         let diagnosis = ServiceDiagnosis(of: service, in: snapshot)
         #expect(

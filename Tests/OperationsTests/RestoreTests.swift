@@ -76,7 +76,7 @@ struct RestoreTests {
         try target.docker(.createSecret(SecretSpec(name: "key", data: .sealed([1], size: 1))))
         var (first, sent) = (OperationRunner(SwarmRestore(backup, .init())), 0)
         while sent < commands {
-            for command in first.step(target.snapshot).prefix(commands - sent) {
+            for command in first.step(target.snapshot).map(\.command).prefix(commands - sent) {
                 first.receive(target.recorded(command), now: target.now)
                 sent += 1
             }

@@ -72,7 +72,7 @@ struct StagedDeploymentTests {
     ) -> Work {
         var (deployment, sent) = (OperationRunner(deployment), 0)
         for _ in 0..<1_000 where deployment.outcome == nil {
-            for command in deployment.step(cluster.snapshot) {
+            for command in deployment.step(cluster.snapshot).map(\.command) {
                 guard sent < limit else { return deployment.operation }
                 sent += 1
                 let result = cluster.recorded(command)

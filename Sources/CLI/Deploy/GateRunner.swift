@@ -1,6 +1,5 @@
 import Grammar
 import ArgumentParser
-import Basics
 import ClusterSession
 import EngineClient
 import NodeAccess

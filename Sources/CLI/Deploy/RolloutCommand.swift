@@ -1,11 +1,9 @@
 import Grammar
 import ArgumentParser
-import Basics
 import ClusterSession
 import Localization
 import Operations
 import Reports
-import StackDeployment
 import SwarmModel
 import SwarmStore
 

@@ -1,9 +1,7 @@
 import ArgumentParser
 import ClusterSession
 import Operations
-import Reports
 import SwarmModel
-import SwarmStore
 
 /// `skep rollout restart NAME…`: replaces the tasks of services without changing their settings.
 struct RolloutRestartCommand: RequestCommand {

@@ -1,9 +1,7 @@
 import Grammar
 import ArgumentParser
-import Basics
 import ClusterSession
 import Operations
-import Reports
 import SwarmModel
 
 /// `skep scale SERVICE=N…`: sets the replica counts of services.

@@ -1,9 +1,7 @@
 import Grammar
 import ArgumentParser
-import Basics
 import ClusterSession
 import Operations
-import Reports
 import SwarmModel
 import SwarmStore
 

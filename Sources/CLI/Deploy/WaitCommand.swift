@@ -1,11 +1,8 @@
 import Grammar
 import ArgumentParser
-import Basics
 import ClusterSession
 import Operations
-import Reports
 import SwarmModel
-import SwarmStore
 
 /// `skep wait SERVICE|STACK…`: waits for the latest update to finish.
 struct WaitCommand: ScriptCommand {

@@ -1,6 +1,3 @@
-import SwarmModel
-import SwarmStore
-import Synchronization
 import ArgumentParser
 import EngineClient
 import FoundationEssentials

@@ -1,7 +1,6 @@
 import Localization
 import StackDeployment
 import ArgumentParser
-import Basics
 import ClusterSession
 import NodeAccess
 import Operations

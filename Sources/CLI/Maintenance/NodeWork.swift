@@ -4,7 +4,6 @@ import Operations
 import POSIX
 import Reports
 import SwarmModel
-import SwarmStore
 
 /// Changes nodes and waits for the result, for non-interactive commands.
 struct NodeWork: Sendable {

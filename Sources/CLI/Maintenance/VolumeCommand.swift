@@ -1,12 +1,10 @@
 import Grammar
 import ArgumentParser
-import Basics
 import ClusterSession
 import FoundationEssentials
 import NodeAccess
 import Operations
 import SwarmModel
-import SwarmStore
 
 struct VolumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

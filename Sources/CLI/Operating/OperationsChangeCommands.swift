@@ -1,11 +1,7 @@
 import Grammar
 import ArgumentParser
-import Basics
 import ClusterSession
 import Operations
-import SwarmModel
-import SwarmStore
-import Synchronization
 
 struct OperationsResumeCommand: ScriptCommand {
     static let configuration = CommandConfiguration(

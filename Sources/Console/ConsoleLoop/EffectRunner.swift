@@ -2,7 +2,6 @@ import Basics
 import Cells
 import ClusterSession
 import Console
-import DockerCommands
 import Localization
 import NodeCalls
 import StackDeployment

@@ -61,38 +61,18 @@ package struct StackRemoval: Sendable {
     }
 
     private func removals(of contents: StackContents) -> [Removal] {
-        let services = contents.services.map { service in
-            Removal(
-                kind: .service,
-                name: service.name,
-                id: "\(service.id)",
-                command: .removeService(service.id)
-            )
+        var all = contents.services.map {
+            Removal(kind: .service, name: $0.name, id: "\($0.id)", command: .removeService($0.id))
         }
-        let secrets = contents.secrets.map { secret in
-            Removal(
-                kind: .secret,
-                name: secret.name,
-                id: "\(secret.id)",
-                command: .removeSecret(secret.id)
-            )
+        all += contents.secrets.map {
+            Removal(kind: .secret, name: $0.name, id: "\($0.id)", command: .removeSecret($0.id))
         }
-        let configs = contents.configs.map { config in
-            Removal(
-                kind: .config,
-                name: config.name,
-                id: "\(config.id)",
-                command: .removeConfig(config.id)
-            )
+        all += contents.configs.map {
+            Removal(kind: .config, name: $0.name, id: "\($0.id)", command: .removeConfig($0.id))
         }
-        let networks = contents.networks.map { network in
-            Removal(
-                kind: .network,
-                name: network.name,
-                id: "\(network.id)",
-                command: .removeNetwork(network.id)
-            )
+        all += contents.networks.map {
+            Removal(kind: .network, name: $0.name, id: "\($0.id)", command: .removeNetwork($0.id))
         }
-        return services + secrets + configs + networks
+        return all
     }
 }

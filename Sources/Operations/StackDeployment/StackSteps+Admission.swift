@@ -1,5 +1,4 @@
 import Basics
-import ClusterSession
 import Compose
 import Localization
 import Operations

@@ -1,3 +1,4 @@
+import Operations
 import Agents
 import Basics
 import Cells

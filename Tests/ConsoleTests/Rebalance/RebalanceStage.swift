@@ -122,7 +122,9 @@ struct RebalanceStage {
         until isReached: (Rebalance) -> Bool = { $0.phase.isOver }
     ) throws -> Bool {
         for _ in 0..<seconds {
-            for command in rebalance?.step(ClusterSnapshot(of: world.store, now: world.now)) ?? [] {
+            for command in rebalance?.step(ClusterSnapshot(of: world.store, now: world.now)).map(
+                \.command
+            ) ?? [] {
                 requests += 1
                 waiting.insert(requests)
                 take(world.apply(.request(requests, command), at: world.now))

@@ -132,7 +132,7 @@ struct RebalanceTests {
         #expect(rebalance.items.count == 1)
         func follow(_ builder: inout ClusterBuilder) {
             for command in rebalance.step(ClusterSnapshot(of: builder.store, now: builder.now)) {
-                builder.apply(command)
+                builder.apply(command.command)
                 rebalance.receive(.success(CommandOutcome()), now: builder.now)
             }
             builder.pass(.seconds(1))

@@ -113,7 +113,7 @@ struct SafeDrainTests {
             for _ in 0..<seconds {
                 let (store, now) = (store, world.now)
                 let commands = drain?.step(ClusterSnapshot(of: store, now: now)) ?? []
-                for command in commands {
+                for command in commands.map(\.command) {
                     requests += 1
                     waiting.insert(requests)
                     take(world.apply(.request(requests, command), at: world.now))

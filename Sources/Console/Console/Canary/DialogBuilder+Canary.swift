@@ -6,7 +6,6 @@ import Localization
 import Operations
 import Reports
 import SwarmModel
-import SwarmStore
 
 // The dialogs that start, promote and abort a canary.
 extension DialogBuilder {

@@ -1,10 +1,8 @@
 import Cells
-import ClusterSession
 import Localization
 import Operations
 import Reports
 import SwarmModel
-import SwarmStore
 
 // Gives the action of any dialog its plan.
 extension DialogBuilder {

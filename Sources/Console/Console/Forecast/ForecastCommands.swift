@@ -1,6 +1,5 @@
 import ClusterSession
 import Localization
-import Operations
 import Reports
 import SwarmModel
 

@@ -5,7 +5,6 @@ import Localization
 import Operations
 import Reports
 import SwarmModel
-import SwarmStore
 
 // The dialogs that pause, resume and roll back an update.
 extension DialogBuilder {

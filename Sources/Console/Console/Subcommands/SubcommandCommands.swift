@@ -4,9 +4,7 @@ import Localization
 import Reports
 import SwarmModel
 
-/// The console commands that run the subcommand of the same name, with the same options.
-///
-/// Each subcommand that changes the cluster shows a preview and asks before its first change.
+/// The short forms of subcommands that have no screen of their own.
 enum SubcommandCommands {
     static let all: [Command] = [
         Command(

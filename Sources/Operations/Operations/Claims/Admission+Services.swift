@@ -1,4 +1,3 @@
-import Basics
 import Localization
 import SwarmModel
 import SwarmStore

@@ -1,5 +1,4 @@
 package import Basics
-import ClusterSession
 import Localization
 import SwarmModel
 import SwarmStore

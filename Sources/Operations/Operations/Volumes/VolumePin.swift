@@ -54,11 +54,10 @@ struct VolumePin {
             "\(service.name) stays on \(names) with volume \(Amount.list(volumes)) until the update ends."
         let counts = Dictionary(grouping: homes) { $0 }.mapValues(\.count)
         constraints = PinnedService.constraints(allowing: Set(homes), in: store)
-        limit =
-            counts.count == 1
-            ? nil
-            : Self.isPart(of: service.spec)
-                ? service.spec.task.placement.maxReplicas : counts.values.max().map(UInt64.init)
+        let most =
+            Self.isPart(of: service.spec)
+            ? service.spec.task.placement.maxReplicas : UInt64(counts.values.max() ?? 1)
+        limit = counts.count > 1 ? most : nil
     }
 
     /// The node with the data of each slot, or `nil` if that is no longer known.

@@ -92,6 +92,8 @@ extension KoreanTexts {
             콘솔 명령: :%@
         console key: %@ (%@, %@)
             같은 키: %@ (%@, %@)
+        %@ %@ %@
+            =
         Change
             변경
         Signal
