@@ -27,6 +27,8 @@ import UncheckedWrites
         let line: String
         let key: Key
         var input = ""
+        /// Whether the key declines to act on marked rows.
+        var isForOne = false
         /// One decision for each hazard.
         let decisions: [Decision]
 
@@ -56,6 +58,7 @@ import UncheckedWrites
             line: "label db a=1",
             key: .character("L"),
             input: " a=1",
+            isForOne: true,
             decisions: [.sent, .sent, .stopped, .warned, .sent]
         ),
         Verb(
@@ -76,6 +79,7 @@ import UncheckedWrites
         Verb(
             line: "rollout resume db",
             key: .character("Z"),
+            isForOne: true,
             decisions: [.stopped, .stopped, .stopped, .sent, .stopped]
         ),
     ]
@@ -98,7 +102,11 @@ import UncheckedWrites
                     .contains { text.contains($0) }
                 let decision: Decision =
                     !(passes ?? isSent) ? .stopped : isPinned ? .pinned : isWarned ? .warned : .sent
-                #expect(decision == expected, "\(hazard) by \(path): \(text)")
+                let isDeclined = path == .markedRows && verb.isForOne
+                #expect(
+                    decision == (isDeclined ? .stopped : expected),
+                    "\(hazard) by \(path): \(text)"
+                )
                 #expect(path != .dryRun || !isSent)
             }
         }

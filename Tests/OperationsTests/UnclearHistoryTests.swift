@@ -26,7 +26,12 @@ struct UnclearHistoryTests {
         var cluster = try TestCluster()
         try cluster.deploy("web: {image: plain:1}")
         try cluster.deploy("web: {image: plain:2}")
-        for _ in 0..<attempts { try cluster.deployWithDocker("web: {image: plain:crash}") }
+        var failing = try cluster.service("s_web").userSpec
+        failing.task.container.image = "plain:crash"
+        for _ in 0..<attempts {
+            try cluster.docker(cluster.service("s_web").updating(to: failing))
+            cluster.run(.seconds(60))
+        }
         let plan = ServiceRequest(.rollback(to: nil), of: try cluster.service("s_web").id).plan(
             in: cluster.snapshot
         )

@@ -63,7 +63,7 @@ import Testing
                 if code.hasPrefix("//") || code.contains("using: &") { continue }
                 // The session protocols may declare async methods, or implement one method by
                 // calling another.
-                if target == "ClusterSession" {
+                if ["ClusterSession", "UncheckedWrites"].contains(target) {
                     let variants = ["try await perform(command)", "try await resolveImage(image)"]
                     if code.contains("func ") || variants.contains(code) { continue }
                 }

@@ -144,10 +144,10 @@ struct CommandLineTests {
                 "re",
                 "re is ambiguous: resume, requests, request, rebalance, recover, report, restore"
             ),
-            ("scale", "usage: scale SERVICE N"), ("scale nope 3", "service nope not found"),
+            ("scale", "usage: scale SERVICE=N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),
-            ("scale shop_web many", "invalid replica count: many"),
-            ("image shop_web A:B:C", "invalid image reference: A:B:C"),
+            ("scale shop_web many", "The value 'shop_web=many' is invalid"),
+            ("image shop_web A:B:C", "The value 'shop_web=A:B:C' is invalid"),
             ("drain node", "node node is ambiguous (5 matches found)"),
             ("env shop_web nothing", "invalid argument nothing: expected KEY=VALUE or KEY-"),
             ("theme pink", "no such theme: pink (available: dark and nord)"),

@@ -48,7 +48,10 @@ struct DialogWarningTests {
         arguments: [false, true],
         ["image db plain:2.0", "update db", "env db A=1", "kill db.1"]
     )
-    func `warns about a volume unless the task cannot leave its node`(isPinned: Bool, line: String)
+    func `pins a task with a volume or warns, unless the task cannot leave its node`(
+        isPinned: Bool,
+        line: String
+    )
         throws
     {
         var live = try LiveCluster()
@@ -58,7 +61,8 @@ struct DialogWarningTests {
         }
         live.run(.seconds(20))
         live.attachToEngine()
-        #expect(dialog(line, in: &live).contains("db: volume data stays on") != isPinned)
+        let text = line == "kill db.1" ? "db: volume data stays on" : "db stays on"
+        #expect(dialog(line, in: &live).contains(text) != isPinned)
         #expect(!dialog("scale db 2", in: &live).contains("db: volume data stays on"))
     }
 

@@ -115,10 +115,10 @@ struct RegistryTests {
 
     @Test func `completes flags and lists them in the usage message`() {
         var driver = driver()
-        driver.command("image shop_web shop/web:5 --with-registry")
+        driver.command("image")
         #expect(
             driver.prompt?.error
-                == "usage: set image SERVICE IMAGE [--with-registry-auth] [--no-resolve-image]"
+                == "usage: set image SERVICE=IMAGE [--with-registry-auth] [--no-resolve-image]"
         )
         driver.type("<esc>:")
         driver.send(.input(.paste("image shop_web --n")))

@@ -42,24 +42,21 @@ struct StackPageTests {
     }
 
     @Test(arguments: [
-        ("--resolve-image sometimes a.yml s", "invalid option sometimes for flag --resolve-image"),
-        (
-            "--rules docker a.yml s",
-            "invalid option docker for flag --rules: expected stack or compose"
-        ),
-        ("--purge a.yml s", "unknown flag: --purge"), ("a.yml s -c", "flag needs an argument: -c"),
-        ("a.yml", "usage: deploy [FLAGS] FILE[,FILE…] NAME"),
-        ("a.yml s t", "usage: deploy [FLAGS] FILE[,FILE…] NAME"),
-        (
-            "--prune=maybe a.yml s",
-            "invalid argument \"maybe\" for \"--prune\" flag: expected true or false"
-        ),
+        "--resolve-image sometimes -c a.yml s", "--rules docker -c a.yml s", "--purge -c a.yml s",
+        "--prune=maybe -c a.yml s", "a.yml s -c",
     ])
-    func `names an invalid flag in the error`(line: String, message: String) {
+    func `leaves an invalid flag to the subcommand's parser`(line: String) {
         var driver = ConsoleDriver(demo.builder)
         driver.command("deploy \(line)")
-        #expect(driver.prompt?.error == message)
-        _ = driver.text
+        let calls = driver.model.subcommands.runs.map { $1.call.arguments.joined(separator: " ") }
+        #expect(calls == ["deploy \(line)"])
+    }
+
+    @Test(arguments: ["a.yml", "a.yml s t"])
+    func `shows the usage for a wrong number of arguments`(line: String) {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("deploy \(line)")
+        #expect(driver.prompt?.error == "usage: deploy -c FILE NAME [FLAGS]")
     }
 
     @Test func `replans changed secrets with replacements`() {

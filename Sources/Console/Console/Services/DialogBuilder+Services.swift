@@ -181,8 +181,8 @@ extension DialogBuilder {
     ) {
         if service.spec.mode.isJob { return reportNextRun(of: service, &contents) }
         let count = ReplicaCounts(of: service, in: store).slots
-        let config =
-            config ?? (contents.plan?.commands.first?.spec ?? service.spec).update ?? .standard
+        let spec = contents.plan?.commands.first?.spec ?? service.spec
+        let config = config ?? spec.withoutMarker.update ?? .standard
         contents.addLine("\(Amount.count(count, "task")): \(config.arguments)")
         if isRollback, [.updating, .paused].contains(service.updateStatus?.state) {
             contents.addLine("The unfinished update is canceled.")

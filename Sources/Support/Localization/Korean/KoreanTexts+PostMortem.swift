@@ -140,8 +140,8 @@ extension KoreanTexts {
             수정한 릴리스를 배포하세요
         run skep rollout resume %@ to continue it
             계속하려면 skep rollout resume %@ 실행
-        %@ or more
-            %@ 이상
+        task stalled
+            태스크 멈춤
         the registry limits the pulls of %@: wait, or log in and run docker service update --with-registry-auth %@
             레지스트리가 %@의 풀 횟수를 제한합니다. 기다리거나 로그인 후 실행: docker service update --with-registry-auth %@
         the image has no build for the platform of %@: build it, or add a constraint on node.platform.arch
