@@ -1,9 +1,9 @@
-import Grammar
-import Synchronization
 import ArgumentParser
 import Glibc
+import Grammar
 import Operations
 import StackDeployment
+import Synchronization
 
 /// The entry point, both for direct invocation and as a Docker CLI plugin.
 package enum Program {

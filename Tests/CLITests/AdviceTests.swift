@@ -1,5 +1,5 @@
-import ClusterSession
 import Basics
+import ClusterSession
 import Localization
 import Operations
 import ProgramKit

@@ -1,4 +1,3 @@
-import Reports
 import Agents
 import Basics
 import Cells
@@ -6,6 +5,7 @@ import ClusterSession
 import Hosting
 import Localization
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization

@@ -1,5 +1,5 @@
-import UncheckedWrites
 import Agents
+import UncheckedWrites
 @testable import CLI
 import ClusterSession
 import ConsoleLoop

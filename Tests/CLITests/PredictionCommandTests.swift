@@ -33,8 +33,7 @@ struct PredictionCommandTests {
         #expect(first.code == 0 && !first.errors.contains("volume"))
         let path = try file("plain:2.0", extra)
         for arguments in [
-            ["plan", "-c", path, "s"], ["what-if", "image", "s_db", "plain:2.0"],
-            ["deploy", "-c", path, "s"],
+            ["plan", "-c", path, "s"], ["what-if", "kill", "s_db.1"], ["deploy", "-c", path, "s"],
         ] {
             let result = try await swarm.skep(arguments)
             #expect((result.output + result.errors).contains("volume s_data stays") != isPinned)

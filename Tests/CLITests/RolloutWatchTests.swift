@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import Hosting
@@ -7,6 +6,7 @@ import Reports
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// Tests the outcomes of waiting for a rollout.
 @Suite struct RolloutWatchTests {

@@ -61,7 +61,7 @@ struct SetImageCommandTests {
         #expect(names == "shop\nshop_api\nshop_cron\nshop_web\n")
     }
 
-    @Test func `a task that could lose its volume is replaced only on request`() async throws {
+    @Test func `a task that could lose its volume stays on its node`() async throws {
         let text =
             "services: {db: {image: 'plain:1.0', volumes: ['data:/data']}}\nvolumes: {data: {}}\n"
         _ = try await swarm.skep(
@@ -72,8 +72,8 @@ struct SetImageCommandTests {
             "--wait"
         )
         for command in [["rollout", "restart", "store"], ["set", "image", "store_db=plain:2.0"]] {
-            let refused = try await swarm.skep(command)
-            #expect(refused.code == 1 && refused.errors.contains("--accept data:store_db"))
+            let result = try await swarm.skep(command)
+            #expect(result.code == 0 && result.errors.contains("store_db stays on"))
         }
         #expect(try await swarm.skep("rollout", "restart", "store", "--accept", "data").code == 0)
     }

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession
@@ -8,6 +7,7 @@ import Reports
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// A three-node cluster whose clock advances only while the test waits.
 struct Waiting {

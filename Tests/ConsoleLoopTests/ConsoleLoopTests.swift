@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Basics
 import Cells
 import ClusterSession
@@ -9,6 +8,7 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 import Testing
+import UncheckedWrites
 
 /// Tests the event loop with a fake cluster and a fake terminal.
 @Suite struct ConsoleLoopTests {

@@ -1,7 +1,7 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import EngineClient
+import UncheckedWrites
 @testable import NodeAccess
 import ProgramKit
 import SwarmModel

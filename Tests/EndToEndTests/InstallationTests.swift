@@ -1,7 +1,7 @@
-import JourneyKit
-import TerminalKit
 import Foundation
+import JourneyKit
 import ProgramKit
+import TerminalKit
 import Testing
 
 extension EndToEndTests {

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import EngineClient
@@ -6,6 +5,7 @@ import Foundation
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// Compares skep's forecasts for a real swarm with the actual outcomes.
 ///

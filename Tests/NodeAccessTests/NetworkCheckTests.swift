@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import Hosting
@@ -8,6 +7,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 struct NetworkCheckTests {
     private let cluster = TestCluster()

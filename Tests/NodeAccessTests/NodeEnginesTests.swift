@@ -1,9 +1,9 @@
-import UncheckedWrites
-import Basics
 import Agents
+import Basics
 import ClusterSession
 import EngineClient
 import Hosting
+import UncheckedWrites
 @testable import NodeAccess
 import NodeCalls
 import SwarmModel

@@ -1,8 +1,8 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import EngineClient
 import Hosting
+import UncheckedWrites
 @testable import NodeAccess
 import NodeCalls
 import SwarmModel

@@ -1,6 +1,6 @@
-import UncheckedWrites
 import ClusterSession
 import Hosting
+import UncheckedWrites
 @testable import NodeAccess
 import NodeCalls
 import SwarmModel

@@ -1,10 +1,10 @@
-import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession
 import EngineClient
 import Glibc
 import Hosting
+import UncheckedWrites
 @testable import NodeAccess
 import NodeCalls
 import Reports

@@ -1,8 +1,8 @@
-import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession
 import Hosting
+import UncheckedWrites
 @testable import NodeAccess
 import NodeCalls
 import Reports

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession
@@ -9,6 +8,7 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// Deploys every stack from chapters 13 and 14 of the notes to a running simulated cluster.
 @Suite struct NotesStacksTests {

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession
@@ -8,6 +7,7 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// Tests pulling images before a deployment, and the objects that remain after a stack is removed.
 @Suite struct PullAheadTests {

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import Compose
@@ -6,6 +5,7 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 @Suite struct StackDeployerTests {
     static let demo = """

@@ -1,12 +1,12 @@
-import UncheckedWrites
-import Operations
-import Localization
 import Basics
 import ClusterSession
 import Compose
+import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 @testable import StackDeployment
 

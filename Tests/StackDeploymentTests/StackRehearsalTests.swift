@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession
@@ -8,6 +7,7 @@ import StackDeployment
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// Compares the forecast of a deployment with its actual result.
 @Suite struct StackRehearsalTests {

@@ -1,11 +1,11 @@
-import UncheckedWrites
-import Operations
 import ClusterSession
 import Compose
+import Operations
 import StackDeployment
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// Tests deployments that the cluster rejects partway through.
 @Suite struct StackUndoingTests {

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import Compose
@@ -7,6 +6,7 @@ import SwarmModel
 import SwarmStore
 import Synchronization
 import Testing
+import UncheckedWrites
 
 /// A stub cluster that only stores objects.
 ///

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Agents
 import Basics
 import ClusterSession
@@ -9,6 +8,7 @@ import Glibc
 import Hosting
 import SwarmModel
 import SwarmStore
+import UncheckedWrites
 
 /// An embedded cluster with many tasks that serves the Engine API.
 struct EngineStage: Sendable {

@@ -1,6 +1,6 @@
-import Glibc
 import Basics
 import ContainerShell
+import Glibc
 import Machines
 import Operations
 import POSIX

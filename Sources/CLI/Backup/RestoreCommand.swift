@@ -1,9 +1,9 @@
-import Grammar
-import Reports
 import ArgumentParser
 import Basics
 import ClusterSession
+import Grammar
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,7 +1,7 @@
-import Grammar
 import ArgumentParser
 import ClusterSession
 import Compose
+import Grammar
 import Operations
 import SwarmModel
 import SwarmStore

@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import Compose
@@ -8,6 +7,7 @@ import Lessons
 import StackDeployment
 import SwarmModel
 import SwarmStore
+import UncheckedWrites
 
 /// The demo's scripted actions.
 ///

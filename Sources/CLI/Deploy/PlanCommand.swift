@@ -1,8 +1,8 @@
-import Grammar
-import Compose
 import ArgumentParser
 import Basics
 import ClusterSession
+import Compose
+import Grammar
 import Reports
 import StackDeployment
 import SwarmModel

@@ -1,6 +1,6 @@
-import Grammar
 import Basics
 import ClusterSession
+import Grammar
 import Localization
 import NodeAccess
 import Operations

@@ -1,8 +1,8 @@
-import Grammar
-import Localization
 import ArgumentParser
 import Basics
 import ClusterSession
+import Grammar
+import Localization
 import Operations
 import Reports
 import StackDeployment

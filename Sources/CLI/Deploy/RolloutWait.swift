@@ -1,8 +1,8 @@
-import Reports
-import Grammar
 import Basics
 import ClusterSession
+import Grammar
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 

@@ -1,6 +1,6 @@
-import Grammar
 import ArgumentParser
 import Basics
+import Grammar
 import SwarmModel
 import SwarmStore
 

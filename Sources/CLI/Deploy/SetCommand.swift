@@ -1,6 +1,6 @@
-import Grammar
 import ArgumentParser
 import ClusterSession
+import Grammar
 import Operations
 import SwarmModel
 import SwarmStore

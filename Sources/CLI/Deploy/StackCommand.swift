@@ -1,7 +1,7 @@
-import Grammar
 import ArgumentParser
 import Basics
 import Compose
+import Grammar
 import SwarmModel
 
 /// `skep stack`: inspects and exports Compose files.
@@ -31,9 +31,7 @@ struct StackCommand: AsyncParsableCommand {
         do {
             try progress.write(TerminalText(work(progress)))
         } catch {
-            for line in errorText(error).split(separator: "\n", omittingEmptySubsequences: false) {
-                progress.warn(String(line))
-            }
+            progress.writeError(errorText(error))
             throw ExitCode.failure
         }
     }
@@ -99,10 +97,7 @@ struct StackSpecsCommand: ScriptCommand {
     func run(in console: HostingConsole?) async throws {
         try StackCommand.complaining(in: console) { progress in
             let stack = try StackFiles.load(input.files, rules: rules)
-            for warning in stack.warnings {
-                for line in warning.message.split(separator: "\n", omittingEmptySubsequences: false)
-                { progress.warn(String(line)) }
-            }
+            for warning in stack.warnings { progress.writeError(warning.message) }
             let requests = try stack.requests(of: StackName(name)) { "id-of-\($0)" }
             let list = requests.map { request in
                 JSONValue.object([

@@ -1,7 +1,7 @@
-import Grammar
 import Basics
 import ClusterSession
 import Compose
+import Grammar
 import Localization
 import Operations
 import POSIX

@@ -1,10 +1,10 @@
-import Reports
 import ArgumentParser
 import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
 import Operations
+import Reports
 
 /// The console in which a subcommand runs.
 ///

@@ -1,9 +1,9 @@
-import StackDeployment
 import Basics
 import ClusterSession
 import Console
 import ConsoleLoop
 import Operations
+import StackDeployment
 import SwarmModel
 import SwarmStore
 

@@ -1,8 +1,8 @@
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
 import ConfigFile
+import Grammar
 import Localization
 import NodeAccess
 import NodeCalls

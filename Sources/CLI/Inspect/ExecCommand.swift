@@ -1,4 +1,3 @@
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -7,6 +6,7 @@ import EngineAPI
 import EngineClient
 import FoundationEssentials
 import Glibc
+import Grammar
 import NodeAccess
 import POSIX
 import Reports

@@ -1,9 +1,9 @@
-import POSIX
 import ArgumentParser
 import Basics
 import ClusterSession
 import Console
 import Grammar
+import POSIX
 import SwarmModel
 
 struct NodesCommand: ScriptCommand {

@@ -1,9 +1,9 @@
-import Localization
-import StackDeployment
 import ArgumentParser
 import ClusterSession
+import Localization
 import NodeAccess
 import Operations
+import StackDeployment
 import SwarmModel
 import SwarmStore
 

@@ -1,12 +1,12 @@
-import StackDeployment
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
 import FoundationEssentials
+import Grammar
 import Localization
 import Operations
 import POSIX
+import StackDeployment
 import SwarmModel
 import SwarmStore
 

@@ -1,7 +1,7 @@
-import Grammar
 import ArgumentParser
 import ClusterSession
 import EngineClient
+import Grammar
 import Operations
 import Reports
 import SwarmModel

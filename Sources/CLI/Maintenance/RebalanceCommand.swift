@@ -1,7 +1,7 @@
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
+import Grammar
 import Localization
 import Operations
 import POSIX

@@ -1,8 +1,8 @@
-import POSIX
 import ArgumentParser
 import Basics
 import ClusterSession
 import Operations
+import POSIX
 import Reports
 import SwarmModel
 import SwarmStore

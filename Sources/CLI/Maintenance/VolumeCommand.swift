@@ -1,7 +1,7 @@
-import Grammar
 import ArgumentParser
 import ClusterSession
 import FoundationEssentials
+import Grammar
 import NodeAccess
 import Operations
 import SwarmModel

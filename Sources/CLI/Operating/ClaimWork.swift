@@ -1,9 +1,9 @@
-import NodeAccess
-import StackDeployment
 import Basics
 import ClusterSession
 import Localization
+import NodeAccess
 import Operations
+import StackDeployment
 import SwarmModel
 import SwarmStore
 

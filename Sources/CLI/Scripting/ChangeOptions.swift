@@ -1,6 +1,6 @@
+import ArgumentParser
 import ClusterSession
 import Grammar
-import ArgumentParser
 
 // The options that every command that changes a cluster spells the same way.
 

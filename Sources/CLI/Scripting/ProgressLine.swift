@@ -44,6 +44,13 @@ final class ProgressLine: Sendable {
         return true
     }
 
+    /// Writes a message of several lines to stderr.
+    func writeError(_ message: String) {
+        let text = TerminalText(message + "\n")
+        guard let console else { return StandardOutput.writeError(text) }
+        console.print(text.string, isWarning: true)
+    }
+
     /// Creates a destination that prints nothing, for work that runs in the console.
     static func collecting() -> ProgressLine {
         let progress = ProgressLine()

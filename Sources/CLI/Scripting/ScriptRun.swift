@@ -1,9 +1,9 @@
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
 import EngineClient
 import Glibc
+import Grammar
 
 /// Runs a non-interactive command: opens the cluster, performs the work and closes the cluster.
 ///

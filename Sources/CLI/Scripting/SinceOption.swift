@@ -1,7 +1,7 @@
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
+import Grammar
 
 /// The value of `--since`: a duration ago, or an RFC 3339 time.
 enum SinceOption {

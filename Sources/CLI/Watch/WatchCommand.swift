@@ -1,4 +1,3 @@
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -6,6 +5,7 @@ import DockerCommands
 import EngineClient
 import FoundationEssentials
 import GoTemplate
+import Grammar
 import SwarmModel
 import SwarmStore
 

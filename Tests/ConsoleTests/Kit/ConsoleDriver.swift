@@ -1,9 +1,9 @@
-import Operations
 import Basics
 import Cells
 import ClusterSession
 import Localization
 import NodeCalls
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing

@@ -1,10 +1,10 @@
-import Operations
 import Agents
 import Basics
 import Cells
 import ClusterSession
 import Forecasting
 import MirrorKit
+import Operations
 import SwarmModel
 import SwarmStore
 import SwarmWorld

@@ -1,7 +1,7 @@
-import Operations
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 import Testing

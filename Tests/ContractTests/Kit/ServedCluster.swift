@@ -1,4 +1,3 @@
-import UncheckedWrites
 import Agents
 import ClusterSession
 import EngineAPI
@@ -7,6 +6,7 @@ import Hosting
 import ProgramKit
 import SwarmModel
 import SwarmStore
+import UncheckedWrites
 
 /// skep's engines, each with its own socket, on machines that have not joined a swarm yet.
 struct ServedCluster {

@@ -1,10 +1,10 @@
-import UncheckedWrites
 import Basics
 import ClusterSession
 import EngineClient
 import SwarmModel
 import SwarmStore
 import Testing
+import UncheckedWrites
 
 /// Tests that Docker and skep can take turns on a real swarm with identical results.
 @Suite(

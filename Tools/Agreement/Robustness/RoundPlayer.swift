@@ -135,6 +135,7 @@ final class RoundPlayer {
         try judge.beginRound(on: round.subject)
         setting.subject = round.subject
         setting.isKilled = round.overlap == .kill
+        setting.hasCronRun = round.disturbance == .cronRun
         updateFile()
         if round.second?.operation == "restore" {
             try runner.perform(Disturbance.backupStep.command)

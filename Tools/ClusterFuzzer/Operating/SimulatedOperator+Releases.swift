@@ -24,13 +24,10 @@ extension SimulatedOperator {
                 in: store,
                 now: now
             )
+            let command = service.updating(to: spec)
+            guard ChangePlan([command], in: snapshot).refusals.isEmpty else { return [] }
             reports.append(.canaryStarted(service.id, plan))
-            return send(
-                service.updating(to: spec),
-                .skepEdit(change),
-                about: service,
-                snapshot
-            )
+            return send(command, .skepEdit(change), about: service, snapshot)
         case .promote(let name, let isFull):
             guard let service = store.service(named: name),
                 let canary = Canary(of: service, in: store, now: now),

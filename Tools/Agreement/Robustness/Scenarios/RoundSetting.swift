@@ -15,6 +15,8 @@ struct RoundSetting {
     var speed = 1
     /// Whether the first action ends with `kill -9`.
     var isKilled = false
+    /// Whether a cron run lasts for the whole round, so that a maintenance can only time out.
+    var hasCronRun = false
 
     var service: String { subject.name }
 
@@ -147,7 +149,8 @@ struct RoundSetting {
     func maintenance(_ options: [String], command: String = "true") -> ShellStep {
         // The service discovery of simulated nodes cannot be checked through the Engine API.
         let common =
-            ["--steady 1s", "--node-timeout 5m"] + (speed > 1 ? ["--no-discovery-check"] : [])
+            ["--steady 1s", "--node-timeout \(hasCronRun ? "30s" : "5m")"]
+            + (speed > 1 ? ["--no-discovery-check"] : [])
         let start = (["skep maintenance", node] + options + common).joined(separator: " ")
         // After `kill -9`, another machine must wait a minute before it can take over.
         let machine = isKilled ? "" : "XDG_STATE_HOME=$PWD/machine2 "
