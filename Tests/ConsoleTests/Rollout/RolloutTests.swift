@@ -25,7 +25,6 @@ struct RolloutTests {
     /// Checks that the other screens report a stalled update as the rollout screen does.
     private func expectStandstill(of demo: DemoCluster) {
         var driver = ConsoleDriver(demo.builder)
-        driver.command("services shop")
         #expect(driver.text.contains("update stalled 6/6"))
         driver.command("describe service shop_web")
         #expect(driver.text.contains("all slots are updated, but Swarm waits"))
