@@ -19,7 +19,6 @@ struct HistoryJudge {
         let tag: String
         let action: Int
         let createsService: Bool
-        var isFromSkep = true
         var isGood = false
     }
 
@@ -108,12 +107,7 @@ struct HistoryJudge {
         defer { releases[name] = known }
         if seen.step.releases[name] == service.release || !seen.step.isSkep {
             return known.append(
-                KnownRelease(
-                    tag: service.release,
-                    action: action,
-                    createsService: old == nil,
-                    isFromSkep: seen.step.isSkep
-                )
+                KnownRelease(tag: service.release, action: action, createsService: old == nil)
             )
         }
         let change =
@@ -142,9 +136,7 @@ struct HistoryJudge {
         if let skipped = known[index...].dropFirst().dropLast().last(where: {
             !mayRevert($0) && $0.tag != old?.release
         }),
-            skipped.action > forgotten, !undone.contains(skipped.action),
-            skipped.isFromSkep
-                || !seen.output.contains("forgotten a newer good release of \(service.name)")
+            skipped.action > forgotten, !undone.contains(skipped.action)
         {
             throw seen.violation(
                 .rollbackTooFar,
