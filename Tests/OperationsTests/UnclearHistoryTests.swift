@@ -50,4 +50,50 @@ struct UnclearHistoryTests {
         ])
         #expect(StackPlan(request, in: cluster.store).isEmpty)
     }
+
+    @Test func `a release stays undone if the restored one has left the history`() throws {
+        var cluster = try TestCluster()
+        try cluster.deploy("web: {image: plain:1}")
+        for tag in 2...13 {
+            try cluster.skep(cluster.update("s_web") { $0.task.container.image = "plain:\(tag)" })
+            cluster.run(.seconds(60))
+        }
+        let first = try cluster.update("s_web") { $0.task.container.image = "plain:1" }
+        _ = try cluster.recorded(first, isRollback: true).get()
+        cluster.run(.seconds(60))
+        #expect(
+            ReleaseHistory(of: try cluster.service("s_web"), in: cluster.store, now: cluster.now)
+                .previousGood == nil
+        )
+    }
+
+    @Test func `a repair survives when docker deploys the same failing release again`() throws {
+        var cluster = try TestCluster()
+        try cluster.deploy("web: {image: plain:1}")
+        try cluster.deployWithDocker("web: {image: plain:crash}")
+        try cluster.deploy("web: {image: plain:2}")
+        try cluster.deployWithDocker("web: {image: plain:crash}")
+        cluster.run(.seconds(120))
+        let rollback = try Rollback(
+            of: cluster.service("s_web"),
+            in: cluster.store,
+            now: cluster.now
+        )
+        #expect(rollback.spec.task.container.image == "plain:2")
+    }
+
+    @Test func `an undone change of settings does not hide an earlier release by docker`() throws {
+        var cluster = try TestCluster()
+        try cluster.deployWithDocker("web: {image: plain:1}", "api: {image: plain:1}")
+        try cluster.skep(cluster.update("s_api") { $0.task.container.image = "plain:2" })
+        cluster.run(.seconds(300))
+        try cluster.deployWithDocker("web: {image: plain:2}", "api: {image: plain:2}")
+        try cluster.deploy(
+            "web: {image: plain:2, deploy: {labels: [a=b]}}",
+            "api: {image: plain:3}"
+        )
+        try cluster.undoStack()
+        try cluster.undoStack()
+        #expect([cluster.tags("web"), cluster.tags("api")] == ["1", "2"])
+    }
 }

@@ -82,7 +82,7 @@ package struct ReleaseRecord: Codable, Sendable {
             next = Release(
                 number: history.current.number + 1,
                 spec: spec,
-                restores: restored?.number,
+                restores: restored?.number ?? (isRollback ? forgottenNumber(of: spec) : nil),
                 initialSettings: ServiceSettings(spec),
                 author: author,
                 canary: marked.hasUnpromotedRelease ? .open : nil
@@ -129,6 +129,15 @@ package struct ReleaseRecord: Codable, Sendable {
         record.serviceCreatedAt = service.meta.createdAt
         return [record.creation(for: service, generation: (old.last.map(generation) ?? 0) + 1)]
             + old.map { .removeConfig($0.id) }
+    }
+
+    /// The number to record for a restored release that has left the history.
+    ///
+    /// It is the newest missing number, so that all later releases count as rolled back.
+    private func forgottenNumber(of spec: ServiceSpec) -> Int? {
+        guard !releases.contains(where: { $0.spec.hasRelease(of: spec) }) else { return nil }
+        let known = releases.map(\.number)
+        return known.map { $0 - 1 }.last { $0 > 0 && !known.contains($0) }
     }
 
     private init(releases: [Release], now: Moment) { (self.releases, writtenAt) = (releases, now) }

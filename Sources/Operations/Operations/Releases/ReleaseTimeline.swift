@@ -35,7 +35,10 @@ struct ReleaseTimeline {
         var start = runs.last?.spec == current ? runs.popLast()?.start : nil
         for run in runs { observe(run.spec, since: run.start) }
         if let failed = forgottenFailure { observe(failed, since: nil) }
-        if let previous, releases.last?.spec.isSameRelease(as: current) != true || !runs.isEmpty {
+        if let previous,
+            releases.last?.spec.isSameRelease(as: current) != true || !runs.isEmpty
+                || isRecordedUpdate(previous)
+        {
             if isRollback, releases.isEmpty { observe(current, since: nil) }
             observe(previous, since: nil)
             noteCanary(in: service.previousSpec)
@@ -50,6 +53,12 @@ struct ReleaseTimeline {
         // Only an automatic rollback leaves no previous spec (UPD-61).
         if isRollback, service.previousSpec == nil { releases[last].outcome = .failed }
         return release
+    }
+
+    /// Whether a spec can only come from the update that skep recorded last, so that it was applied.
+    private func isRecordedUpdate(_ spec: ServiceSpec) -> Bool {
+        record?.next?.spec.isSameRelease(as: spec) == true
+            && releases.dropLast().last?.spec.isSameRelease(as: spec) != true
     }
 
     /// The release that skep deployed and Swarm rolled back, if Swarm has since removed its tasks.

@@ -61,6 +61,7 @@ struct InferredDeployment {
         let isLeftOver = recorded.undone.contains {
             time <= releases.time(of: $0.record)
                 && releases.matches(history.current.spec, $0.deltas[name]?.after, of: $0.record)
+                && !releases.matches(history.current.spec, $0.deltas[name]?.before, of: $0.record)
         }
         if isLeftOver { return nil }
         if !isAfterHistory(time) {

@@ -20,6 +20,8 @@ struct HistoryJudge {
         let action: Int
         let createsService: Bool
         var isGood = false
+        /// Whether it was deployed into a canary that has not ended since (G3).
+        var awaitsPromotion = false
     }
 
     /// The number of the current action.
@@ -106,9 +108,15 @@ struct HistoryJudge {
         var known = releases[name] ?? []
         defer { releases[name] = known }
         if seen.step.releases[name] == service.release || !seen.step.isSkep {
-            return known.append(
-                KnownRelease(tag: service.release, action: action, createsService: old == nil)
+            var release = KnownRelease(
+                tag: service.release,
+                action: action,
+                createsService: old == nil
             )
+            release.awaitsPromotion =
+                seen.step.isSkep && seen.step.isDeployment
+                && seen.after.services.contains(where: \.isHeld)
+            return known.append(release)
         }
         let change =
             "\(service.name) went from release \(old?.release ?? "none") to \(service.release)"
@@ -134,7 +142,7 @@ struct HistoryJudge {
             return
         }
         if let skipped = known[index...].dropFirst().dropLast().last(where: {
-            !mayRevert($0) && $0.tag != old?.release
+            !mayRevert($0) && !$0.awaitsPromotion && $0.tag != old?.release
         }),
             skipped.action > forgotten, !undone.contains(skipped.action)
         {
@@ -204,6 +212,7 @@ struct HistoryJudge {
         for service in after.services where after.works(service) {
             guard let last = releases[service.shortName]?.indices.last else { continue }
             releases[service.shortName]?[last].isGood = true
+            if !hasCanary { releases[service.shortName]?[last].awaitsPromotion = false }
         }
         let isPlain =
             step.isDeployment && before.isWorking && unrepaired.isEmpty
