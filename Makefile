@@ -1,7 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
 .PHONY: fuzz-parsers build-tests build-all test-system test-long test-sockets test-simulator test-real test-smoke
-.PHONY: robustness robustness-cluster
+.PHONY: robustness robustness-cluster random-user
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -117,6 +117,7 @@ test-system: build-all ## test sockets, terminals, the simulator, agreement and 
 	$(MAKE) test-long
 	$(MAKE) -j2 test-sockets test-simulator
 	$(MAKE) robustness SEEDS=1..4
+	$(MAKE) random-user SEEDS=1..8
 
 test-real: contract lab-test ## run the contract and lab tests on real engines (needs root and an idle machine)
 
@@ -154,6 +155,10 @@ robustness: build ## check the guarantees under overlapping operations (SEEDS=20
 robustness-cluster: build ## start the cluster of a robustness scenario, to reproduce a failure by hand (SCENARIO=text)
 	@$(BUILD) --product skep-simulate
 	@$(ROBUSTNESS) --cluster
+
+random-user: build ## press 1,000 random keys per seed in the real console, and fail on a crash or a hang (SEEDS=200, SEED=17, SKEP=path)
+	@$(BUILD) --product skep-simulate
+	@.build/release/skep-simulate random-user $(SKEP) $(if $(SEED),--seed $(SEED),--seeds $(SEEDS))
 
 simulate-flaws: deps ## plant known bugs and print the number of seeds needed to find each
 	@$(BUILD) --product skep-simulate

@@ -62,12 +62,14 @@ final class RoundPlayer {
         let second = try playSecond(of: round, whileRunning: isRunning ? first : nil)
         if round.disturbance == .lostQuorum { return try judge.check(loseQuorum) }
         for command in repair { try runner.perform(command) }
+        try runner.checkScreens()
         try close(first, second, round.recovery)
         if round.disturbance == .cronRun {
             try runner.run(setting.docker("service scale -d \(ShopService.cron.name)=0"))
         }
         let culprit = step.subcommand == nil ? second?.step ?? step : step
         try judge.check { try judge.endRound(blaming: culprit) }
+        try runner.checkScreens()
     }
 
     private func playSecond(of round: ScenarioRound, whileRunning first: RunningStep?) throws

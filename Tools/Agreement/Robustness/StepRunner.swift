@@ -13,12 +13,14 @@ final class StepRunner {
     private(set) var violations: [(violation: GuaranteeViolation, script: [String])] = []
     /// Whether the judge observes the cluster, which blocks while there is no quorum.
     var isWatching = true
+    private let screen: ScreenJudge
     private var processes: [RunningStep] = []
     private var suspended: RunningStep?
     private let started = ContinuousClock.now
 
     init(_ shell: TestShell) throws {
         self.shell = shell
+        screen = try ScreenJudge(shell)
         judge = try GuaranteeJudge(shell.testbed)
         judge.report = { [unowned self] violation in
             trace.append("VIOLATION \(violation.signature): \(violation.detail)")
@@ -38,6 +40,11 @@ final class StepRunner {
 
     func killProcesses() {
         for running in processes { running.send(SIGKILL) }
+    }
+
+    /// Compares the attached console with the cluster, which must be idle.
+    func checkScreens() throws {
+        try judge.check(screen.check)
     }
 
     func record(_ line: String) {
@@ -178,6 +185,7 @@ final class StepRunner {
             if RunInterruption.isRequested { throw CancellationError() }
             guard .now < deadline else { return false }
             Thread.sleep(forTimeInterval: 0.025)
+            screen.keepUp()
             checks += 1
             if isWatching, checks.isMultiple(of: checksPerObservation) { try judge.observe() }
         }
@@ -196,6 +204,7 @@ final class StepRunner {
                 try judge.observe() ? judge.cluster.steadyState : nil
             }
             if isSettled { return }
+            screen.keepUp()
             Thread.sleep(forTimeInterval: isReal ? 0.5 : 0.21)
         }
     }

@@ -47,6 +47,7 @@ final class HistoryPlayer {
             )
             try runner.judge.check { try judge.check(result) }
         }
+        try runner.checkScreens()
         if action == .pruneConfigs { judge.noteLostRecords() }
         if step.isDeployment { lastDeployment = step }
     }

@@ -19,6 +19,7 @@ struct GuaranteeViolation: Error, Sendable {
         case restoreDiffers = "restore-differs"
         case removedService = "removed-service"
         case revertedChange = "reverted-change"
+        case wrongScreen = "wrong-screen"
 
         var guarantee: String {
             switch self {
@@ -30,6 +31,7 @@ struct GuaranteeViolation: Error, Sendable {
             case .undoneChange, .brokenOperation, .serviceLeftDown, .leftoverChange: "G6"
             case .restoreFails, .restoreDiffers: "G7"
             case .removedService, .revertedChange: "G9"
+            case .wrongScreen: "G10"
             }
         }
     }
