@@ -1,3 +1,4 @@
+import Localization
 import Agents
 import Basics
 import ClusterSession
@@ -54,6 +55,41 @@ import Testing
                 "ssh://ann@10.0.0.4:2222"
             ]
         )
+    }
+
+    @Test func `a failover uses the node settings, and otherwise keeps its transport`() throws {
+        let attached = EngineTarget(
+            address: try EngineAddress("tcp://manager:2376"),
+            name: "production"
+        )
+        let routes = NodeEngines.failoverRoutes(
+            from: attached,
+            to: try [node("m2"), node("m3")],
+            settings: ["m2": NodeSettings(address: "ssh://alias")]
+        )
+        #expect(routes.map { "\($0.address)" } == ["ssh://alias", "tcp://10.0.0.4:2376"])
+        #expect(routes.first?.name == "production via m2")
+    }
+
+    @Test(arguments: [
+        ("ops@node4: Permission denied (publickey).", "ssh-add"),
+        ("dial unix /var/run/docker.sock: connect: permission denied", "docker group"),
+        (
+            "dial unix /var/run/docker.sock: connect: no such file or directory",
+            "Start the Docker daemon"
+        ),
+    ])
+    func `each ssh error gets its own fix`(message: String, fix: String) {
+        #expect("\(AttachFailure.noShell("ssh://node4", message))".contains(fix))
+    }
+
+    @Test func `a node without a route is offered the manager as a jump host`() throws {
+        let failure = UnreachedNode([
+            FailedConnection(address: "ssh://10.0.0.4", reason: "No route to host")
+        ])
+        let help = failure.offeringJump(through: try EngineAddress("ssh://ops@manager:2222"))
+            .attempts[0].help
+        #expect(help.english.contains(#"{jump: "ops@manager:2222"}"#))
     }
 
     @Test func `tries the local socket first for the local engine`() throws {

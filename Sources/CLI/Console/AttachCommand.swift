@@ -1,3 +1,5 @@
+import ConfigFile
+import NodeAccess
 import ArgumentParser
 import ClusterSession
 import EngineClient
@@ -139,12 +141,28 @@ enum EngineChoice {
     func attach(
         onDelay: @Sendable (String) -> Void = { _ in }
     ) async throws(AttachFailure) -> EngineSession {
-        try await EngineSession.attach(to: try target(), onDelay: onDelay)
+        try await EngineSession.attach(
+            to: try target(),
+            findRoutes: Self.findRoutes,
+            onDelay: onDelay
+        )
     }
 
     /// Opens a session even if the manager cannot report the cluster's state yet.
     func attachConsole() async throws(AttachFailure) -> EngineSession {
-        try await EngineSession.attach(to: try target(), needsState: false)
+        try await EngineSession.attach(
+            to: try target(),
+            needsState: false,
+            findRoutes: Self.findRoutes
+        )
+    }
+
+    private static let findRoutes: EngineSession.RouteFinder = { attached, managers in
+        NodeEngines.failoverRoutes(
+            from: attached,
+            to: managers,
+            settings: UserConfig.load().configuration.settings(for: attached.name).nodes
+        )
     }
 
     private func target() throws(AttachFailure) -> EngineTarget {

@@ -14,15 +14,17 @@ extension EngineSession {
     ///   - timeout: the longest time that a healthy engine takes to respond.
     ///   - needsState: false to return as soon as the manager is slow or has no leader. The session
     ///     then reports the reason until it has loaded the state.
+    ///   - findRoutes: gives the routes that a failover tries before the advertised addresses.
     ///   - onDelay: receives a message if the state is late, and when the likely cause changes.
     /// - Returns: the session.
     package static func attach(
         to target: EngineTarget,
         timeout: Duration = .seconds(3),
         needsState: Bool = true,
+        findRoutes: @escaping RouteFinder = { _, _ in [] },
         onDelay: @Sendable (String) -> Void = { _ in }
     ) async throws(AttachFailure) -> EngineSession {
-        let session = EngineSession(try await EngineConnection.open(target), timeout)
+        let session = EngineSession(try await EngineConnection.open(target), timeout, findRoutes)
         do throws(AttachFailure) {
             try await session.begin(needsState: needsState, onDelay: onDelay)
         } catch {

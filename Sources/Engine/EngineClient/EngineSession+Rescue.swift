@@ -36,6 +36,9 @@ extension EngineSession {
     }
 
     private func begin(problem message: String) {
+        if failure == nil {
+            managerRoutes = findRoutes(attached, mirror.store.nodes.filter { $0.manager != nil })
+        }
         failure = message
         publisher.publish(current)
         guard rescue == nil, !otherTargets.isEmpty else { return }
@@ -58,9 +61,9 @@ extension EngineSession {
 
     /// The original engine and the managers that it listed, except for the engine in use.
     private var otherTargets: [EngineTarget] {
-        let others = mirror.managerHosts.compactMap { attached.on(host: $0) }
-        return ([attached] + others.filter { $0.address != attached.address })
-            .filter { $0.address != connection.target.address }
+        let advertised = mirror.managerHosts.compactMap { attached.on(host: $0) }
+        var seen = Set([connection.target.address])
+        return ([attached] + managerRoutes + advertised).filter { seen.insert($0.address).inserted }
     }
 
     /// A message suffix that describes the reconnection attempts.
@@ -87,7 +90,7 @@ extension EngineSession {
                 return await goOver(to: found.connection, status: found.status)
             }
             guard (try? await Task.sleep(for: pause)) != nil else { return }
-            pause = min(pause * 2, .seconds(10))
+            pause = min(pause * 2, ReadSchedule.longestPause)
         }
     }
 

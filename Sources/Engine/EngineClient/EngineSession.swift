@@ -13,7 +13,13 @@ import SwarmStore
 /// changes. It keeps reconnecting until it is closed. If the engine was reached over the network,
 /// the session also tries the swarm's other managers.
 package actor EngineSession: ClusterSession {
+    /// Returns the routes to the managers, given the route to the attached engine.
+    package typealias RouteFinder = @Sendable (EngineTarget, [Node]) -> [EngineTarget]
+
     let attached: EngineTarget
+    let findRoutes: RouteFinder
+    /// The routes for a failover, as they were when the engine became unreachable.
+    var managerRoutes: [EngineTarget] = []
     let timeout: Duration
     var connection: EngineConnection
     let pin = ClusterPin()
@@ -63,7 +69,8 @@ package actor EngineSession: ClusterSession {
     /// The number of requests for the full task list.
     package internal(set) var fullListings = 0
 
-    init(_ connection: EngineConnection, _ timeout: Duration) {
+    init(_ connection: EngineConnection, _ timeout: Duration, _ findRoutes: @escaping RouteFinder) {
+        self.findRoutes = findRoutes
         self.timeout = timeout
         attached = connection.target
         knownManagers = KnownManagers(cachedFor: connection.target)

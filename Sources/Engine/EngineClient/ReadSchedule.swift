@@ -140,7 +140,7 @@ struct ReadSchedule: Sendable {
                 containersFrom = start + max(Self.volumesPace, Self.backoff(took, times: 20))
                 containersDue = isCurrent ? nil : containersFrom
             case .tasks:
-                allTasksFrom = start + took * 10
+                allTasksFrom = start + Self.backoff(took, times: 10)
                 touched = touched.filter { isTouched($0, after: start) }
                 shaken = shaken.filter { $0.value > start }
                 setPace(at: start, took: took, differs: differs)

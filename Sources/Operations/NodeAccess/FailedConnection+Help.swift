@@ -19,26 +19,40 @@ extension FailedConnection {
 
     /// Returns the steps that let skep log in with `ssh` without a prompt.
     private static func help(_ complaint: String, _ destination: SSHDestination) -> LocalizedText {
-        let text = complaint.lowercased()
         let line = destination.typed
-        if text.contains("host key") {
-            return "\(line)  shows the host key and saves it when you accept"
-        }
-        if text.contains("docker daemon socket") || text.contains("docker.sock") {
+        switch SSHProblem(message: complaint) {
+        case .hostKey: return "\(line)  shows the host key and saves it when you accept"
+        case .socketDenied:
             return
                 "\(line)  and add the user to the docker group, or set another user under nodes: in config.yml"
-        }
-        if text.contains("permission denied") || text.contains("too many authentication") {
+        case .loginDenied:
             let copy = line.replacing("ssh ", with: "ssh-copy-id ", maxReplacements: 1)
-            return "\(copy)  installs your key; if the key has a passphrase, run ssh-add"
-        }
-        if text.contains("not found") {
+            return
+                "if your key has a passphrase, run ssh-add; otherwise install the key with \(copy)"
+        case .noDocker:
             return
                 "docker was not found for this user on the node: install it, or set another connection under nodes: in config.yml"
-        }
-        if text.contains("resolve") || text.contains("no route") || text.contains("no answer") {
+        case .noRoute:
             return "if the node is reachable at another address, set it under nodes: in config.yml"
+        case .noDaemon, .other: return "\(line) docker version  shows the full error"
         }
-        return "\(line) docker version  shows the full error"
+    }
+}
+
+extension UnreachedNode {
+    /// Whether a host has rejected the login, so that quick retries could get the user banned.
+    var isDenied: Bool { attempts.contains { SSHProblem(message: $0.reason) == .loginDenied } }
+
+    /// Suggests the attached manager as a jump host, where this machine has no route to the node.
+    func offeringJump(through manager: EngineAddress?) -> UnreachedNode {
+        guard case .ssh(var jump)? = manager else { return self }
+        jump.socket = nil
+        var failure = self
+        for index in attempts.indices where SSHProblem(message: attempts[index].reason) == .noRoute
+        {
+            failure.attempts[index].help =
+                "to connect through the manager, add \"*\": {jump: \"\(jump)\"} under nodes: in config.yml"
+        }
+        return failure
     }
 }

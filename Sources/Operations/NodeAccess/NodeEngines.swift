@@ -22,7 +22,8 @@ package actor NodeEngines {
         package var timeout = Duration.seconds(5)
         package var idle = Duration.seconds(60)
         package var rest = Duration.seconds(2)
-        package var longestRest = Duration.seconds(60)
+        package var longestRest = Duration.seconds(5)
+        package var longestRestAfterDenial = Duration.seconds(60)
 
         package init() {}
     }
@@ -238,7 +239,8 @@ extension NodeEngines {
             lastTransport = link.connection.target.address.kind
             if sweep == nil { sweep = Task { await closeIdle() } }
         case .failure(let failure):
-            let rest = min(limits.rest * (1 << min(times, 10)), limits.longestRest)
+            let longest = failure.isDenied ? limits.longestRestAfterDenial : limits.longestRest
+            let rest = min(limits.rest * (1 << min(times, 10)), longest)
             standings[node.id] = .failed(
                 failure,
                 until: .now + rest,
@@ -285,7 +287,12 @@ extension NodeEngines {
             let search = TransportSearch(node: node, timeout: limits.timeout, leftovers: leftovers)
             switch await search.first(of: transports) {
             case .success(let link): return .success(link)
-            case .failure(let failure): return .failure(await reported(failure))
+            case .failure(let failure):
+                let hasJump = settings(await context.value).values.contains { $0.jump != nil }
+                let manager =
+                    hasJump || node.status.state != .ready
+                    ? nil : await attached?.connection.target.address
+                return .failure(await reported(failure.offeringJump(through: manager)))
             }
         } catch {
             return .failure(UnreachedNode([FailedConnection(address: "", reason: "\(error)")]))

@@ -1,6 +1,6 @@
-import EngineClient
-import NodeCalls
-import SwarmModel
+package import EngineClient
+package import NodeCalls
+package import SwarmModel
 
 /// The candidate transports to a node's engine, in the order in which they are tried.
 struct NodeTransports {
@@ -84,5 +84,32 @@ struct NodeTransports {
         }
         let useless = ["", "0.0.0.0", "127.0.0.1", "[::]", "::", "::1"]
         return [node.status.address, manager].compactMap(\.self).first { !useless.contains($0) }
+    }
+}
+
+extension NodeEngines {
+    /// Returns the routes of node access on which a session can continue with another manager.
+    ///
+    /// Another kind of transport needs an entry in the settings, because it could bypass a socket proxy.
+    package static func failoverRoutes(
+        from attached: EngineTarget,
+        to managers: [Node],
+        settings: [String: NodeSettings]
+    ) -> [EngineTarget] {
+        if case .socket = attached.address { return [] }
+        let transports = NodeTransports(attached: attached, settings: settings, names: SSHNames())
+        return managers.flatMap { node in
+            let isConfigured = settings["\(node.id)"] ?? settings[node.description.hostname] != nil
+            let routes = ((try? transports.transports(to: node)) ?? []).filter {
+                isConfigured || $0.address.kind == attached.address.kind
+            }
+            return routes.map { route in
+                var named = route
+                if attached.name != "\(attached.address)" {
+                    named.name = "\(attached.name) via \(node.displayName)"
+                }
+                return named
+            }
+        }
     }
 }

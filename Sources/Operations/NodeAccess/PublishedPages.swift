@@ -1,8 +1,8 @@
-import StackDeployment
 import Basics
 import ClusterSession
 import EngineServer
 import PortBalancing
+import StackDeployment
 import SwarmModel
 import SwarmStore
 import Synchronization

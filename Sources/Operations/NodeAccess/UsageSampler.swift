@@ -146,7 +146,9 @@ final class UsageSampler: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 state.withLock { $0.reply.rejections[node] = error }
-                try? await Task.sleep(for: call.isBackground ? Self.backgroundRetry : Self.retry)
+                let isDenied = SSHProblem(message: error.message) == .loginDenied
+                let mayNeverWork = call.isBackground && (known.isEmpty || isDenied)
+                try? await Task.sleep(for: mayNeverWork ? Self.backgroundRetry : Self.retry)
                 continue
             }
             guard new.isEmpty else {

@@ -94,8 +94,13 @@ package struct SpawnedProcess: Sendable {
         return signal == 0 ? status >> 8 & 0xFF : 128 + signal
     }
 
-    /// Sends SIGTERM to the process, but not to its children.
-    package func terminate() { kill(id, SIGTERM) }
+    /// Sends SIGTERM to the process, but not to its children, and reaps it when it has exited.
+    package func terminate() {
+        kill(id, SIGTERM)
+        Task {
+            while exitCode() == nil { try? await Task.sleep(for: .milliseconds(200)) }
+        }
+    }
 
     /// Sends a signal to the process, and to its children if it has its own group or session.
     package func send(_ signal: Int32) { kill(group == .inherited ? id : -id, signal) }
@@ -129,7 +134,10 @@ package struct SpawnedProcess: Sendable {
         send(SIGTERM)
         for child in children { kill(child, SIGTERM) }
         let code = await exitCode(within: gracePeriod)
-        guard group != .inherited else { return }
+        guard group != .inherited else {
+            if code == nil { terminate() }
+            return
+        }
         send(SIGKILL)
         if code == nil { wait() }
     }
