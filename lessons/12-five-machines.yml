@@ -98,13 +98,13 @@ steps:
     explanation:
       en: |
         `node5` is empty, and all ten replicas run on other nodes. Docker's drain stops tasks before their
-        replacements run, so fewer replicas are available for a moment. A safe drain (`:safe-drain node5`) starts
+        replacements run, so fewer replicas are available for a moment. A safe drain (`:drain node5 --safe`) starts
         each replacement first.
 
         You can also drain a manager. Its tasks move, but it still counts toward the quorum.
       ko: |
         `node5`는 비었고, 레플리카 열 개는 모두 다른 노드에서 실행 중입니다. 도커의 드레인은 대체 태스크가 뜨기 전에
-        기존 태스크를 멈추므로 잠깐 레플리카가 줄어듭니다. 안전한 드레인(`:safe-drain node5`)은 대체 태스크를 먼저
+        기존 태스크를 멈추므로 잠깐 레플리카가 줄어듭니다. 안전한 드레인(`:drain node5 --safe`)은 대체 태스크를 먼저
         시작합니다.
 
         매니저도 비울 수 있습니다. 태스크는 옮겨 가지만 쿼럼에는 계속 포함됩니다.

@@ -67,12 +67,12 @@ steps:
         The rollout screen (`z`) compares the old and the new release. Both are healthy, but look at ERRORS/MIN and at
         the logs of the new task.
 
-        Abort the canary with `A` on that screen, or with `:rollout abort api`.
+        Abort the canary with `X` on that screen, or with `:rollout abort api`.
       ko: |
         롤아웃 화면(`z`)은 이전 릴리스와 새 릴리스를 비교합니다. 둘 다 정상으로 보이지만 분당 오류 수와 새 태스크의
         로그를 확인해 보세요.
 
-        그 화면에서 `A`를 누르거나 `:rollout abort api`를 입력해 카나리를 중단하세요.
+        그 화면에서 `X`를 누르거나 `:rollout abort api`를 입력해 카나리를 중단하세요.
     goal:
       - {service: api, image: "shop/api:1"}
       - {tasks: 4, service: api, image: "shop/api:1", state: running, say: {en: four replicas run version 1, ko: 레플리카 넷이 버전 1로 실행됨}}
@@ -99,12 +99,12 @@ steps:
         Version 3 has the fix. This time, let skep promote it: one replica, then half, then all, with ten seconds for
         each step. Type `:canary api shop/api:3 1,50%,100% 10s`.
 
-        If a new task fails, skep aborts the canary. To go to the next step early, press `P`.
+        If a new task fails, skep aborts the canary. To go to the next step early, press `+`.
       ko: |
         버전 3에는 수정이 들어 있습니다. 이번에는 skep이 승격하게 하세요. 레플리카 하나, 절반, 전체 순서로 단계마다
         10초씩 지켜봅니다. `:canary api shop/api:3 1,50%,100% 10s`를 입력하세요.
 
-        새 태스크가 실패하면 skep이 카나리를 중단합니다. 다음 단계로 먼저 넘어가려면 `P`를 누르세요.
+        새 태스크가 실패하면 skep이 카나리를 중단합니다. 다음 단계로 먼저 넘어가려면 `+`를 누르세요.
     goal:
       - once:
           - {tasks: 1, service: api, image: "shop/api:3", state: running}

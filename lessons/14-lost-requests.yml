@@ -30,13 +30,13 @@ steps:
         Swarm reports an update as completed even if users saw errors. A probe measures what users see. It sends 20
         requests per second and counts the failures.
 
-        Press `z` on `web`, and type `:probe 8080`. Then release version 2 with `:image web shop/web:2`, and watch
+        Press `z` on `web`, and type `:probe 8080`. Then release version 2 with `:set image web=shop/web:2`, and watch
         the probe row under the timeline.
       ko: |
         사용자가 오류를 겪어도 스웜은 업데이트가 완료되었다고 보고합니다. 프로브는 사용자가 겪는 일을 측정합니다. 초당
         요청 20개를 보내고 실패를 셉니다.
 
-        `web`에서 `z`를 누르고 `:probe 8080`을 입력하세요. 그다음 `:image web shop/web:2`로 버전 2를 배포하고 타임라인
+        `web`에서 `z`를 누르고 `:probe 8080`을 입력하세요. 그다음 `:set image web=shop/web:2`로 버전 2를 배포하고 타임라인
         아래의 프로브 줄을 지켜보세요.
     goal:
       - {service: web, image: "shop/web:2", update: completed, running: all}
@@ -51,10 +51,10 @@ steps:
     hints:
       - {en: Start the probe before the update., ko: 업데이트 전에 프로브를 시작하세요.}
       - {en: "On the rollout screen, `b` also starts and stops the probe.", ko: 롤아웃 화면에서는 `b`로도 프로브를 시작하고 멈춥니다.}
-      - {en: "Type `:image web shop/web:2`, then press `Enter` twice.", ko: "`:image web shop/web:2`를 입력하고 `Enter`를 두 번 누르세요."}
+      - {en: "Type `:set image web=shop/web:2`, then press `Enter` twice.", ko: "`:set image web=shop/web:2`를 입력하고 `Enter`를 두 번 누르세요."}
     solution:
       docker: [docker service update --detach --image shop/web:2 web]
-      keys: [z, ":probe 8080<enter>", ":image web shop/web:2<enter>", <enter>]
+      keys: [z, ":probe 8080<enter>", ":set image web=shop/web:2<enter>", <enter>]
     explanation:
       en: |
         By default, Swarm stops the old task before it starts the new one. With one replica, no task served requests

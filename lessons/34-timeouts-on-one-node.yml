@@ -51,9 +51,9 @@ steps:
         say:
           en: |
             You drained a node that reaches most other nodes. Activate it again, and look for the node whose whole row
-            and column fail in `:netcheck --probe`.
+            and column fail in `:network check --probe`.
           ko: |
-            다른 노드와 대부분 통신되는 노드를 드레인했습니다. 다시 활성화한 다음, `:netcheck --probe`에서 행과 열이
+            다른 노드와 대부분 통신되는 노드를 드레인했습니다. 다시 활성화한 다음, `:network check --probe`에서 행과 열이
             모두 실패하는 노드를 찾으세요.
         try:
           - docker node update --availability drain node2
@@ -70,8 +70,8 @@ steps:
     hints:
       - en: A node is ready if it reaches a manager. Traffic between containers uses other ports.
         ko: 노드는 매니저와 통신되면 준비 상태입니다. 컨테이너 사이의 트래픽은 다른 포트를 사용합니다.
-      - en: "`:netcheck --probe` sends test packets between the tasks on each pair of nodes."
-        ko: "`:netcheck --probe`는 노드 쌍마다 태스크 사이에 테스트 패킷을 보냅니다."
+      - en: "`:network check --probe` sends test packets between the tasks on each pair of nodes."
+        ko: "`:network check --probe`는 노드 쌍마다 태스크 사이에 테스트 패킷을 보냅니다."
       - en: "Run `docker node update --availability drain node3`."
         ko: "`docker node update --availability drain node3`을 실행하세요."
     solution:

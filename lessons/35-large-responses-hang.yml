@@ -48,9 +48,9 @@ steps:
         say:
           en: |
             `vpn-net` has the same problem. A network's options cannot be changed, so remove it, and create it again
-            with the option that `:netcheck --probe` suggests.
+            with the option that `:network check --probe` suggests.
           ko: |
-            `vpn-net`에도 같은 문제가 있습니다. 네트워크 옵션은 바꿀 수 없으므로 삭제한 다음 `:netcheck --probe`가
+            `vpn-net`에도 같은 문제가 있습니다. 네트워크 옵션은 바꿀 수 없으므로 삭제한 다음 `:network check --probe`가
             제안하는 옵션으로 다시 만드세요.
         try:
           - docker network create --driver overlay vpn-net
@@ -66,8 +66,8 @@ steps:
     hints:
       - en: A ping is a small packet, and a web page needs full-size packets.
         ko: 핑은 작은 패킷이고, 웹 페이지에는 최대 크기의 패킷이 필요합니다.
-      - en: "`:netcheck --probe` tests both sizes, and suggests an option for the new network."
-        ko: "`:netcheck --probe`는 두 크기를 모두 시험하고 새 네트워크에 쓸 옵션을 제안합니다."
+      - en: "`:network check --probe` tests both sizes, and suggests an option for the new network."
+        ko: "`:network check --probe`는 두 크기를 모두 시험하고 새 네트워크에 쓸 옵션을 제안합니다."
       - en: |
           Run `docker network create -d overlay --opt com.docker.network.driver.mtu=1400 vpn-net`. Then update each
           service with `--network-rm shop-net --network-add vpn-net`.

@@ -88,7 +88,9 @@ import UncheckedWrites
             end: String?
         ) async -> EngineError? { nil }
         func read(_ path: String) -> Result<[UInt8], EngineError> { .success([1]) }
-        func save(_ text: String, to destination: SaveDestination) -> SaveOutcome { .written("x") }
+        func save(_ text: String, to destination: SaveDestination, isPrivate: Bool) -> SaveOutcome {
+            .written("x")
+        }
     }
 
     @Test func `quits on typed keys and restores the terminal`() async throws {
@@ -151,7 +153,7 @@ import UncheckedWrites
 
     private final class Watcher: ConsoleWatcher {
         func viewed(_: String) {}
-        func presented(_: Presentation) {}
+        func presented(_: Presentation, dialog _: Grid?) {}
         let seen = Recorder<String>()
         func saw(_ snapshot: ClusterSnapshot) { seen.record("snapshot") }
         func saw(_ lines: [LogLine]) { seen.record("lines") }

@@ -99,10 +99,12 @@ extension EndToEndTests {
 
         @Test func `skep has every subcommand and flag in the manual`() throws {
             let program = try CommandDescription.ofSkep()
-            let lines = try Manual.lines().filter { $0.text.contains(/^skep( [a-z-]|$)/) }
+            let lines = try Manual.lines().filter { $0.text.contains(/^(\$ )?skep( [a-z-]|$)/) }
             #expect(lines.count > 20, "too few commands were found in the manual")
             for line in lines {
-                var arguments = line.arguments.dropFirst().prefix { !["|", ">"].contains($0) }
+                var arguments = line.arguments.drop { $0 == "$" }.dropFirst().prefix {
+                    !["|", ">"].contains($0)
+                }
                 // The command that runs in the container has its own flags.
                 if arguments.first == "exec" { arguments = arguments.prefix(1) }
                 // After `--`, `skep record` takes skep's arguments and `skep maintenance` takes a

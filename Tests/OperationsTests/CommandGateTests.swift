@@ -9,12 +9,23 @@ import Testing
         var gate = CommandGate()
         let commands: [ClusterCommand] = [.createConfig(ConfigSpec(name: "a", data: [1]))]
         _ = gate.send(commands + commands, now: .zero)
-        gate.receive(.failure(.outOfSequence), now: .zero)
+        gate.receive(
+            .failure(
+                EngineError(status: 503, message: "rpc error: code = Unavailable desc = no leader")
+            ),
+            now: .zero
+        )
         gate.receive(.success(CommandOutcome()), now: .zero)
-        #expect(gate.lastError == EngineError.outOfSequence.message)
+        #expect(gate.lastError == "no leader")
         _ = gate.send(commands, now: .zero)
-        #expect(gate.lastError == EngineError.outOfSequence.message)
+        #expect(gate.lastError == "no leader")
         gate.receive(.success(CommandOutcome()), now: .zero)
+        #expect(gate.lastError == nil)
+    }
+
+    @Test func `a version conflict is retried without an error`() {
+        var gate = CommandGate()
+        gate.receive(.failure(.outOfSequence), now: .zero)
         #expect(gate.lastError == nil)
     }
 }

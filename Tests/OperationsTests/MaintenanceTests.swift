@@ -1,3 +1,4 @@
+import Localization
 import Basics
 import ClusterSession
 import Operations
@@ -131,5 +132,39 @@ struct MaintenanceTests {
         #expect(accepted.accepts(.capacity, service: "db", node: "node2"))
         #expect(!accepted.accepts(.capacity, service: "db", node: "node1"))
         #expect(["", "data:", "db"].compactMap { RiskAcceptance($0) } == [])
+    }
+
+    @Test
+    mutating func `a maintenance fails if docker starts a stopped service away from its data`()
+        throws
+    {
+        try cluster.create(replicas: 1) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        let (spec, home) = (try cluster.service().spec, try cluster.home(of: "web"))
+        var maintenance = maintenance(of: home, stopping: ["web"])
+        try follow(&maintenance)
+        try cluster.docker(cluster.service().updating(to: spec))
+        cluster.run(.seconds(30))
+        let record = try #require(MaintenanceRecord(in: cluster.store))
+        let displaced = try #require(DisplacedService.all(in: record.plan, cluster.store).first)
+        #expect(displaced.message.english.hasSuffix("which is on \(home.displayName)"))
+        maintenance.finish(.runCommand(home.id), .exited(0), now: cluster.now)
+        try follow(&maintenance)
+        #expect(
+            maintenance.failure
+                == DisplacedService.all(in: record.plan, cluster.store).first.map { .displaced($0) }
+        )
+        #expect(maintenance.failure != nil)
+
+        try cluster.docker(
+            cluster.update { $0.task.placement.constraints = ["node.id==\(home.id)"] }
+        )
+        cluster.run(.seconds(30))
+        var resumed = Maintenance(maintenance.plan, owner: .named("second"))
+        try follow(&resumed)
+        #expect(
+            try resumed.isOver && resumed.failure == nil && cluster.home(of: "web").id == home.id
+        )
     }
 }

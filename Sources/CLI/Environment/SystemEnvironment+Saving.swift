@@ -20,12 +20,15 @@ extension SystemEnvironment {
         return ScreenEncoder.Format(path: path) == .html ? film.html : film.svg
     }
 
-    func save(_ text: String, to destination: SaveDestination) -> SaveOutcome {
+    func save(_ text: String, to destination: SaveDestination, isPrivate: Bool = false)
+        -> SaveOutcome
+    {
+        let mode: mode_t = isPrivate ? 0o600 : 0o666
         switch destination {
         case .named(let name):
             for number in 1...Self.nameLimit {
                 let path = Self.path(of: Self.name(name, number))
-                switch Self.create(path, text) {
+                switch Self.create(path, text, mode: mode) {
                 case 0: return .written(SafeText(sanitizing: path))
                 case EEXIST: continue
                 case let error: return Self.failure(path, error)
@@ -36,10 +39,10 @@ extension SystemEnvironment {
             let path = Self.path(of: typed)
             let safe = SafeText(sanitizing: path)
             guard let line else {
-                let error = Self.replace(path, text)
+                let error = Self.replace(path, text, limit: isPrivate ? mode : 0o777)
                 return error == 0 ? .written(safe) : Self.failure(path, error)
             }
-            switch Self.create(path, text) {
+            switch Self.create(path, text, mode: mode) {
             case 0: return .written(safe)
             case EEXIST where !Self.isDirectory(path):
                 return .exists(path: safe, forcedBy: SafeText(sanitizing: line))
@@ -95,11 +98,11 @@ extension SystemEnvironment {
     /// Replaces a file atomically, without widening its permissions.
     ///
     /// Returns 0 or an `errno` value.
-    private static func replace(_ path: String, _ text: String) -> Int32 {
+    private static func replace(_ path: String, _ text: String, limit: mode_t = 0o777) -> Int32 {
         if isDirectory(path) { return EISDIR }
         let draft = "\(path).skep-\(getpid())"
         var old = stat()
-        let error = create(draft, text, mode: stat(path, &old) == 0 ? old.st_mode & 0o777 : 0o666)
+        let error = create(draft, text, mode: (stat(path, &old) == 0 ? old.st_mode : 0o666) & limit)
         guard error == 0, rename(draft, path) != 0 else { return error }
         defer { _ = unlink(draft) }
         return errno

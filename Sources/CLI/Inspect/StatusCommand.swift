@@ -121,7 +121,7 @@ struct StatusCommand: ScriptCommand {
                 json: [:],
                 cells: [
                     .init(finding.severity.symbol, finding.severity.color), .init(finding.subject),
-                    .init(finding.message), .init(finding.reason, .dim),
+                    .init(finding.explanation.english), .init(finding.reason, .dim),
                 ]
             )
             if case .object(let members) = finding.json { row.json = members }

@@ -48,8 +48,12 @@ struct MaintenanceWork: Sendable {
             progress.console?.report(maintenance.plan)
             saved = maintenance.plan
         }
-        loop.report = { runner, _ in
-            for warning in runner.drain?.warnings ?? [] where warnings.insert(warning).inserted {
+        loop.report = { runner, snapshot in
+            let displaced = DisplacedService.all(in: runner.plan, snapshot.store).map {
+                "skep: \($0.name) \($0.message)"
+            }
+            for warning in (runner.drain?.warnings ?? []) + displaced
+            where warnings.insert(warning).inserted {
                 progress.warn(warning)
             }
             // The user's command has the terminal, and the checks show their own progress.
@@ -166,6 +170,7 @@ struct MaintenanceWork: Sendable {
             for (service, obstacle) in blocked.sorted(by: { $0.key < $1.key }) {
                 progress.warn("  \(service): \(obstacle.message)")
             }
+        case .displaced(let service): progress.warn("skep: \(service.name): \(service.fix)")
         case .verificationFailed(let problem): progress.warn("skep: \(problem)")
         case .takenOver:
             return progress.warn(

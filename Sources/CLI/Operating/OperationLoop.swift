@@ -66,9 +66,7 @@ struct OperationLoop<Work: ClusterOperation> {
             for result in await send(commands, options: requestOptions(runner.operation)) {
                 runner.receive(result, now: await session.snapshot().now)
             }
-            if let error = runner.lastError, error != lastError, runner.rejection == nil,
-                error != EngineError.outOfSequence.message
-            {
+            if let error = runner.lastError, error != lastError, runner.rejection == nil {
                 progress.note("retrying after an error: \(error)")
             }
             lastError = runner.lastError

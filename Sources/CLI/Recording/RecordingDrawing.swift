@@ -80,7 +80,9 @@ struct RecordingDrawing {
                 streams[id]?.position = time
                 if !lines.isEmpty { _ = model.update(.logLines(id, lines, ended: false)) }
             }
-            let frame = AsciicastEncoder.Frame(grid: view(model, size: size), theme: theme)
+            var grid = view(model, size: size)
+            if screen == nil { records.dialog(at: time)?.draw(on: &grid) }
+            let frame = AsciicastEncoder.Frame(grid: grid, theme: theme)
             bytes += try scribe.bytes(for: frame, at: time / speed)
         }
         bytes += try scribe.ending(at: playback.index.length / speed)

@@ -85,7 +85,9 @@ final class RunRecorder: ConsoleWatcher {
     func typed(_ event: InputEvent) { first?.typed(event) }
 
     func viewed(_ address: String) { first?.viewed(address) }
-    func presented(_ presentation: Presentation) { first?.presented(presentation) }
+    func presented(_ presentation: Presentation, dialog: Grid?) {
+        first?.presented(presentation, dialog: dialog)
+    }
 
     func showed(_ grid: Grid, theme name: String) {
         guard let cast, let theme = theme(named: name) else { return }

@@ -17,7 +17,7 @@ final class TabRecorder: ConsoleWatcher {
     private let writer: BackgroundWriter<MaskingEncoder>
     private let keys = Mutex(KeystrokeRecorder())
     private let view = Mutex("")
-    private let presentation = Mutex<Presentation?>(nil)
+    private let presentation = Mutex<RecordedPresentation?>(nil)
     private let hasSeen = Mutex(false)
 
     /// Creates the file.
@@ -53,7 +53,8 @@ final class TabRecorder: ConsoleWatcher {
         if isNew { writer.record(.view(address)) }
     }
 
-    func presented(_ latest: Presentation) {
+    func presented(_ shown: Presentation, dialog: Grid?) {
+        let latest = RecordedPresentation(shown, dialog: dialog)
         let isNew = presentation.withLock { exchange(&$0, with: latest) != latest }
         if isNew { writer.record(.presentation(latest)) }
     }

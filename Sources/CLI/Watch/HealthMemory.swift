@@ -1,3 +1,4 @@
+import Localization
 import Basics
 import Reports
 
@@ -102,7 +103,7 @@ struct HealthMemory: Hashable, Codable, Sendable {
     private mutating func note(_ finding: ClusterFinding, at now: WallTime) {
         if let index = troubles.firstIndex(where: { $0.isAbout(finding) }) {
             guard !finding.isAftermath || !troubles[index].isTold else { return }
-            troubles[index].words = finding.message
+            troubles[index].words = finding.explanation.english
             troubles[index].reason = finding.reason
             return
         }
@@ -116,7 +117,7 @@ struct HealthMemory: Hashable, Codable, Sendable {
                 kind: finding.kind.rawValue,
                 id: finding.id,
                 name: finding.name,
-                words: finding.message,
+                words: finding.explanation.english,
                 reason: finding.reason,
                 since: now,
                 rolledBackUpdate: finding.rolledBackUpdate

@@ -37,7 +37,7 @@ struct WatchWork {
             let cost = ContinuousClock.now - start
             try await notices.deliver(at: now)
             // Evaluate a large cluster less often to limit CPU usage.
-            try await Task.sleep(for: max(Self.pause, cost * Self.share))
+            try await Task.sleep(for: max(Self.pause, min(cost * Self.share, .seconds(5))))
         }
     }
 

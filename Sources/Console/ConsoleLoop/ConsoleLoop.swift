@@ -142,7 +142,7 @@ extension ConsoleLoop {
         let tabs = sessions.tabs
         if let own = sessions.watcher, let address = tabs.address { own.viewed(address) }
         if let own = sessions.watcher, let presentation = tabs.presentation {
-            own.presented(presentation)
+            own.presented(presentation, dialog: tabs.recordedDialog)
         }
         let grid = view(tabs, size: screen.size, keeping: &drawn)
         screen.show(grid)

@@ -43,7 +43,7 @@ package protocol ConsoleWatcher: Sendable {
     func typed(_ event: InputEvent)
     /// Reports the address of the screen that the tab shows.
     func viewed(_ address: String)
-    func presented(_ presentation: Presentation)
+    func presented(_ presentation: Presentation, dialog: Grid?)
     /// Reports a frame and the name of the theme in which it is shown.
     func showed(_ grid: Grid, theme: String)
 }

@@ -1,8 +1,8 @@
-import Operations
 import Basics
 import ClusterSession
 import Console
 import Localization
+import Operations
 import StackDeployment
 import SwarmModel
 import SwarmStore

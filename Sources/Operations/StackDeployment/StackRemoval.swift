@@ -1,5 +1,5 @@
-import Operations
 package import ClusterSession
+import Operations
 import SwarmModel
 import SwarmStore
 

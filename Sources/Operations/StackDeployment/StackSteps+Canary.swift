@@ -209,7 +209,7 @@ extension StackSteps {
                 )
             ]
         }
-        var notes = [StackNote.canary(service: spec.name, steps: canary.plan.steps)]
+        var notes = [StackNote.canary(service: spec.name, steps: canary.plan.stepsText)]
         guard let total = spec.mode.replicas.map({ Int(clamping: $0) }) else { return notes }
         if let count = canary.plan.oversizedStep(for: total) {
             notes.append(

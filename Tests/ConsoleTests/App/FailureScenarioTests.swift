@@ -121,7 +121,9 @@ struct FailureScenarioTests {
         scenario.driver.type("h")
         #expect(scenario.driver.text.contains("Restore all links"))
         #expect(
-            scenario.driver.text.contains("Old tasks that were already replaced are then stopped.")
+            scenario.driver.details.contains(
+                "Old tasks that were already replaced are then stopped."
+            )
         )
         scenario.driver.type("<enter>")
         #expect(scenario.driver.takeCommands() == [.fault(.heal)])

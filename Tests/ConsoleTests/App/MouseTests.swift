@@ -99,7 +99,6 @@ struct MouseTests {
         let alternative = try #require(driver.dialog?.contents.alternative)
         let safe = "[ \(alternative.verb.english) ]"
         try click(safe, &driver)
-        try click("[ Safe drain anyway ]", &driver)
         #expect(driver.dialog == nil)
         #expect(driver.model.surface == .safeDrain)
     }

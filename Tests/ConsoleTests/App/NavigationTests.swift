@@ -130,7 +130,7 @@ struct NavigationTests {
         var live = try LiveCluster()
         try live.create("web", image: "team/" + String(repeating: "long-", count: 30) + "name:7.1")
         live.command("services")
-        #expect(live.text.contains("long-name:7.1") && !live.text.contains("team/"))
+        #expect(live.text.contains("…:7.1") && !live.text.contains("team/"))
     }
 
     @Test(arguments: 22...28)
@@ -150,7 +150,7 @@ struct NavigationTests {
     @Test func `the menu runs the selected action`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
-        driver.type("mj<enter>")
+        driver.type("mjjj<enter>")
         #expect(driver.model.surface == .rollout)
     }
 

@@ -52,7 +52,7 @@ struct CheckScreenTests {
                 size: Size(columns: columns, rows: rows)
             )
             driver.command("checks")
-            try Golden.check(driver.summaryGrid(), "checks")
+            try Golden.check(driver.grid(), "checks")
         }
     }
 }

@@ -1,3 +1,4 @@
+import Reports
 import Basics
 import Cells
 import SwarmModel
@@ -9,7 +10,6 @@ struct DialogSummaryTests {
     /// Returns a cluster whose services all run on node2.
     private func cluster(services: Int, replicas: UInt64) throws -> LiveCluster {
         var live = try LiveCluster(workers: 1, size: Size(columns: 80, rows: 24))
-        live.driver.model.showsDialogDetails = false
         try live.set(.drain, of: "node1")
         for number in 1...services { try live.create("web\(number)", replicas: replicas) }
         live.run(.seconds(20))
@@ -25,7 +25,7 @@ struct DialogSummaryTests {
         #expect(live.text.contains("Safe drain is selected, because Drain causes downtime (web1)."))
         #expect(live.text.contains("Enter: safe drain"))
         live.type("<left>")
-        #expect(live.text.contains("▲ This change causes downtime. ▲ web1 will be down"))
+        #expect(live.text.contains("▲ web1 will be down"))
         #expect(live.text.contains("web1 1 0 1 1 moved to node1"))
     }
 
@@ -54,11 +54,12 @@ struct DialogSummaryTests {
 
     @Test func `the docker command is one key away`() {
         var driver = ConsoleDriver()
-        driver.model.showsDialogDetails = false
         driver.command("scale shop_web 8")
         #expect(!driver.text.contains("$ docker"))
         driver.type("^o")
         #expect(driver.text.contains("$ docker service scale shop_web=8"))
+        driver.type("<esc>s")
+        #expect(driver.dialog?.showsDetails == false)
     }
 
     @Test(arguments: [("s8", "8"), ("s<end>8", "38"), ("i<backspace>2", "shop/api:2.2")])
@@ -66,5 +67,48 @@ struct DialogSummaryTests {
         var driver = ConsoleDriver()
         driver.type(keys)
         #expect(driver.dialog?.field.text == text)
+    }
+
+    @Test func `the default button drains a node whose database waits for its return`() throws {
+        var live = try cluster(services: 1, replicas: 1)
+        try live.create("db") {
+            $0.task.placement.constraints = ["node.hostname==node2"]
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        live.run(.seconds(20))
+        live.command("drain node2")
+        live.run(.seconds(1))
+        let dialog = try #require(live.driver.dialog)
+        let lines = DialogText(dialog, in: live.driver.model, width: 90).lines(rows: 20).map {
+            $0.text.string.split(separator: " ").joined(separator: " ")
+        }
+        #expect(
+            lines == [
+                "▲ db keeps its data on node2, so it will be down until the node returns.", "",
+                "SERVICE NOW LOWEST AFTER TASKS", "db 1 0 0 waits for node2",
+                "web1 1 1 1 1 moved to node1",
+            ]
+        )
+        live.type("<enter>")
+        live.run(.seconds(60))
+        #expect(try live.node("node2").spec.availability == .drain)
+    }
+
+    @Test func `an update that is predicted to fail says so first`() throws {
+        var live = try cluster(services: 1, replicas: 3)
+        live.command("set image web1=plain:crash")
+        let dialog = try #require(live.driver.dialog)
+        let first = DialogText(dialog, in: live.driver.model, width: 90).lines(rows: 20).first
+        #expect(first?.text == "✗ The update of web1 does not complete")
+    }
+
+    @Test func `an update that ends does not interrupt a scale`() throws {
+        var live = try cluster(services: 1, replicas: 3)
+        try live.update("web1") { $0.task.container.image = "plain:2.0" }
+        live.run(.seconds(1))
+        live.type("s5")
+        live.run(.seconds(90))
+        live.type("<enter>")
+        #expect(try live.service("web1").spec.mode.replicas == 5)
     }
 }

@@ -32,7 +32,7 @@ import Testing
     @Test mutating func `a dialog does not scroll past its end`() {
         driver.send(.input(.resize(Size(columns: 80, rows: 6))))
         driver.command("drain node2")
-        driver.type(String(repeating: "<down>", count: 60))
+        driver.type("^o" + String(repeating: "<down>", count: 60))
         let end = driver.text
         #expect(end.contains("↑│"))
         driver.type("<up>")

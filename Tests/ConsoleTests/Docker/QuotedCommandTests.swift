@@ -125,7 +125,7 @@ struct QuotedCommandTests {
         var driver = ConsoleDriver()
         driver.command("env shop_web 'A=$(touch ran)'")
         let line = "docker service update --env-add 'A=$(touch ran)' shop_web"
-        #expect(driver.text.contains(line))
+        #expect(driver.details.contains(line))
         driver.type("^y")
         #expect(driver.takeEffects().contains(.copy(line)))
     }

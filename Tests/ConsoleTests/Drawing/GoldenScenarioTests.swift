@@ -16,7 +16,7 @@ struct GoldenScenarioTests {
             var demo = DemoCluster()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             scenario(&driver, &demo)
-            try Golden.check(driver.summaryGrid(), name)
+            try Golden.check(driver.grid(), name)
         }
     }
 
@@ -148,7 +148,7 @@ struct GoldenScenarioTests {
             let demo = NetworkDemo()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             scenario(&driver, demo)
-            try Golden.check(driver.summaryGrid(), name)
+            try Golden.check(driver.grid(), name)
         }
     }
 
@@ -191,7 +191,7 @@ struct GoldenScenarioTests {
             var demo = ZoneDemo()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             scenario(&driver, &demo)
-            try Golden.check(driver.summaryGrid(), name)
+            try Golden.check(driver.grid(), name)
         }
     }
 
@@ -315,7 +315,7 @@ struct GoldenScenarioTests {
             var builder = ClusterBuilder()
             builder.node("node1", role: .manager, leader: true)
             let driver = ConsoleDriver(builder, size: Size(columns: columns, rows: rows))
-            try Golden.check(driver.summaryGrid(), "empty")
+            try Golden.check(driver.grid(), "empty")
         }
     }
 
@@ -329,7 +329,7 @@ struct GoldenScenarioTests {
             builder.change(builder.store.nodes[9].id) { $0.spec.availability = .drain }
             var driver = ConsoleDriver(builder, size: Size(columns: columns, rows: rows))
             driver.type("<tab><tab>")
-            try Golden.check(driver.summaryGrid(), "map-\(name)")
+            try Golden.check(driver.grid(), "map-\(name)")
         }
     }
 }

@@ -73,7 +73,7 @@ struct GoldenScreenTests {
         let route = try #require(Self.routes.first { $0.name == name }?.way)
         for (columns, rows) in Golden.sizes {
             let driver = route.driver(columns, rows)
-            try Golden.check(driver.summaryGrid(), name)
+            try Golden.check(driver.grid(), name)
         }
     }
 }

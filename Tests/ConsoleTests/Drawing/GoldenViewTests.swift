@@ -73,7 +73,7 @@ struct GoldenViewTests {
         let route = try #require(Self.routes.first { $0.name == name }?.way)
         for (columns, rows) in Golden.sizes {
             let driver = route.driver(columns, rows)
-            try Golden.check(driver.summaryGrid(), name)
+            try Golden.check(driver.grid(), name)
         }
     }
 
@@ -231,7 +231,7 @@ extension GoldenScenarioTests {
             let id = try #require(ids.first)
             driver.send(.pluginOutput(id, ["64 bytes from node1: time=0.3 ms"], status: nil))
             driver.send(.pluginOutput(id, [], status: 0))
-            try Golden.check(driver.summaryGrid(), "plugin")
+            try Golden.check(driver.grid(), "plugin")
         }
     }
 
@@ -256,7 +256,7 @@ extension GoldenScenarioTests {
                     driver.send(.dockerOutput(id, [piece], status: status))
                 }
             }
-            try Golden.check(driver.summaryGrid(), "docker")
+            try Golden.check(driver.grid(), "docker")
         }
     }
 }

@@ -24,7 +24,7 @@ struct FaultCommandTests {
     func dialog(_ line: String, _ demo: ZoneDemo? = nil) -> String {
         var driver = ConsoleDriver((demo ?? self.demo).builder)
         driver.command(line)
-        return driver.dialog == nil ? "no box: \(driver.prompt?.error ?? "")" : driver.text
+        return driver.dialog == nil ? "no box: \(driver.prompt?.error ?? "")" : driver.details
     }
 
     // MARK: - Commands

@@ -15,7 +15,7 @@ struct DialogWarningTests {
     private func dialog(_ line: String, in live: inout LiveCluster) -> String {
         live.preview(line)
         defer { live.type("<esc>") }
-        return live.text
+        return live.details
     }
 
     private func node(of service: ServiceID, in live: LiveCluster) throws -> String {
@@ -73,7 +73,7 @@ struct DialogWarningTests {
         live.preview("drain \(try node(of: web, in: live))")
         #expect(live.text.contains("web will be down") && live.text.contains("without waiting"))
         live.type("<tab>")
-        #expect(live.text.contains("Replacements start first"))
+        #expect(live.details.contains("Replacements start first"))
         #expect(!live.text.contains("web will be down") && !live.text.contains("without waiting"))
     }
 
@@ -166,7 +166,7 @@ struct DialogWarningTests {
         live.run(.seconds(20))
         live.command("fault \(error)")
         #expect(live.text.contains("node3 is marked down after about") == isDown)
-        #expect(live.text.contains("node3 → node") == isDown)
+        #expect(live.details.contains("node3 → node") == isDown)
         live.type("<enter>")
         live.run(.seconds(60))
         #expect((try live.node("node3").status.state == .down) == isDown)

@@ -31,13 +31,13 @@ struct ForecastScreenTests {
         driver.command("drain node4")
         let (request, id) = try #require(asked(&driver).first)
         #expect(request.commands.count == 1)
-        #expect(driver.text.contains("Expected result: calculating …"))
+        #expect(driver.details.contains("Expected result: calculating …"))
         driver.send(.forecast(id, .success(demo.drain())))
-        #expect(driver.text.contains("Expected result"))
-        #expect(driver.text.contains("node4 → node5  after 1.9s"))
-        #expect(driver.text.contains("✗ pending:"))
-        #expect(driver.text.contains("Converges in about 2.3s"))
-        #expect(driver.text.contains("shop_web: 6 running → at least 5 for 1.9s → 6"))
+        #expect(driver.details.contains("Expected result"))
+        #expect(driver.details.contains("node4 → node5  after 1.9s"))
+        #expect(driver.details.contains("✗ pending:"))
+        #expect(driver.details.contains("Converges in about 2.3s"))
+        #expect(driver.details.contains("shop_web: 6 running → at least 5 for 1.9s → 6"))
     }
 
     @Test func `a stalled forecast names the updates that never finish`() throws {
@@ -51,11 +51,11 @@ struct ForecastScreenTests {
         forecast.lastMove = .seconds(18)
         driver.send(.forecast(id, .success(forecast)))
         #expect(
-            driver.text.contains("Stalls after 18.0s without converging")
+            driver.details.contains("Stalls after 18.0s without converging")
         )
         forecast.services[0].update = .updating
         driver.send(.forecast(id, .success(forecast)))
-        #expect(driver.text.contains("with unfinished updates: \(forecast.services[0].name)"))
+        #expect(driver.details.contains("with unfinished updates: \(forecast.services[0].name)"))
     }
 
     @Test func `typing replaces the pending forecast request and esc cancels it`() throws {
@@ -88,8 +88,8 @@ struct ForecastScreenTests {
         #expect(asked(&driver).isEmpty)
         driver.pass(.seconds(4))
         let second = try #require(asked(&driver).first?.1)
-        #expect(driver.text.contains("Converges in about 2.3s"))
-        #expect(driver.text.contains("Expected result · refreshing …"))
+        #expect(driver.details.contains("Converges in about 2.3s"))
+        #expect(driver.details.contains("Expected result · refreshing …"))
         driver.send(.forecast(second, .failure(EngineError(status: 500, message: "too far"))))
         #expect(driver.text.contains("✗ too far"))
     }
@@ -99,15 +99,17 @@ struct ForecastScreenTests {
         var driver = driver(demo)
         driver.command("drain node4")
         _ = try #require(asked(&driver).first)
-        #expect(driver.text.contains("$ docker node update --availability drain node4"))
+        #expect(driver.details.contains("$ docker node update --availability drain node4"))
         driver.type("<tab>")
         #expect(driver.dialog?.focus == .alternative)
         let rehearsals = driver.takeEffects().compactMap { effect -> DryRun? in
             guard case .rehearse(let rehearsal, _) = effect else { return nil }
             return rehearsal
         }
-        #expect(rehearsals == [.safeDrain(demo.shop.nodes[3], parallelism: 1)])
-        #expect(driver.text.contains("$ docker node update --availability pause node4"))
+        #expect(
+            rehearsals == [.safeDrain(demo.shop.nodes[3], parallelism: 1, stopsBoundServices: true)]
+        )
+        #expect(driver.details.contains("$ docker node update --availability pause node4"))
         #expect(!driver.text.contains("--availability drain"))
         driver.type("<left>")
         #expect(asked(&driver).count == 1)
@@ -180,7 +182,7 @@ struct ForecastScreenTests {
             default: false
             }
         }
-        #expect(driver.text.contains("Expected result: calculating") == isAsked)
+        #expect(driver.details.contains("Expected result: calculating") == isAsked)
         // A rejected change does not run, so it has no result.
         let isRejected = driver.text.contains("✗ rejected: ")
         #expect(driver.text.contains("No forecast: ") == (!isAsked && !isRejected))
@@ -247,7 +249,7 @@ struct ForecastScreenTests {
         driver.command("whatif rm node node1")
         #expect(driver.text.contains("demote the node first: a manager cannot be removed"))
         driver.command("whatif safe-drain node4")
-        guard case .rehearse(.safeDrain(_, 1), let id)? = driver.takeEffects().last else {
+        guard case .rehearse(.safeDrain(_, 1, false), let id)? = driver.takeEffects().last else {
             Issue.record("no rehearsal")
             return
         }
@@ -442,7 +444,7 @@ struct ForecastScreenTests {
             )
             var driver = driver(demo, columns, rows)
             scenario(&driver, demo)
-            try Golden.check(driver.summaryGrid(), name)
+            try Golden.check(driver.grid(), name)
         }
     }
 

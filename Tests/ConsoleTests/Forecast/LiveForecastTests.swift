@@ -52,7 +52,7 @@ struct LiveForecastTests {
         }
         live.run(.seconds(20))
         live.command("scale app 2")
-        #expect(live.text.contains(message))
+        #expect(live.details.contains(message))
     }
 
     @Test(arguments: [1, 3])
@@ -63,7 +63,7 @@ struct LiveForecastTests {
         try live.create("a") { $0.task.placement.constraints = ["node.labels.for==a"] }
         live.run(.seconds(20))
         live.command("update a")
-        #expect(live.text.contains("with unfinished updates: a"))
+        #expect(live.details.contains("with unfinished updates: a"))
     }
 
     @Test func `a forecast opens with the worst outcome, or says that nothing is lost`()
@@ -91,7 +91,7 @@ struct LiveForecastTests {
 
     @Test func `w shows which filter rejects a task on how many nodes, and a fix`() throws {
         var live = try LiveCluster(workers: 2)
-        try live.create("far", image: "alpine") {
+        try live.create("far") {
             $0.task.placement.constraints = ["node.labels.disk == ssd"]
         }
         live.run(.seconds(5))

@@ -103,7 +103,7 @@ struct ForwardTests {
             let error = EngineError(status: 409, message: "the task's container is not running")
             driver.send(.nodes(second, .forward(.failure(error))))
             driver.pass(.seconds(60))
-            try Golden.check(driver.summaryGrid(), "forwards")
+            try Golden.check(driver.grid(), "forwards")
         }
     }
 }

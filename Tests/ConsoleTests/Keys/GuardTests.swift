@@ -276,7 +276,7 @@ struct BoxTests {
         driver.command("scale worker 6")
         driver.type("<enter><enter>")
         driver.send(.outcome(OperationID(number: 1), .failure(.outOfSequence)))
-        #expect(driver.text.contains("update out of sequence"))
+        #expect(driver.text.contains("the object changed before the request arrived"))
         #expect(driver.text.contains("another client changed this object"))
         #expect(driver.dialog?.field.text == "6")
     }
@@ -325,6 +325,7 @@ struct BoxTests {
     @Test func `a dialog scrolls on a small screen`() {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 40, rows: 12))
         driver.command("drain node1")
+        driver.type("^o")
         #expect(!driver.text.contains("Expected result"))
         driver.type(String(repeating: "<down>", count: 12))
         #expect(driver.text.contains("Expected result"))

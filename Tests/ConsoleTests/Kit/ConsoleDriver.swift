@@ -27,8 +27,6 @@ struct ConsoleDriver {
         var korean = settings
         korean.language = .korean
         twin = ConsoleModel(settings: korean)
-        // Most tests check a dialog's facts, which the details state in full.
-        model.showsDialogDetails = true
         send(.input(.resize(size)))
         if let builder { show(builder) }
         effects = []
@@ -96,19 +94,21 @@ struct ConsoleDriver {
         _ = Wording.$gaps.withValue(gaps) { view(twin, size: size) }
         if case .dialog = twin.layer {
             var other = twin
-            other.showsDialogDetails.toggle()
+            _ = other.update(.input(.key(.control("o"))))
             _ = Wording.$gaps.withValue(gaps) { view(other, size: size) }
         }
         #expect(gaps.all == [], "texts without Korean words")
         return view(model, size: size)
     }
 
-    /// Renders the screen with a dialog's summary, as it first appears.
-    func summaryGrid() -> Grid {
+    /// The same console after Ctrl-O has opened the details of its dialog.
+    var withDetails: ConsoleDriver {
         var copy = self
-        copy.model.showsDialogDetails = false
-        return copy.grid()
+        if dialog?.showsDetails == false { copy.type("^o") }
+        return copy
     }
+
+    var details: String { withDetails.text }
 
     /// Renders the screen in Korean.
     func koreanGrid() -> Grid { view(twin, size: model.size) }

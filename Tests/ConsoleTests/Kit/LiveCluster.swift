@@ -48,6 +48,9 @@ struct LiveCluster {
         driver.text.split { " │\n".contains($0) }.joined(separator: " ")
     }
 
+    /// The same after Ctrl-O has opened the details of the dialog.
+    var details: String { driver.details.split { " │\n".contains($0) }.joined(separator: " ") }
+
     /// The findings that `skep status` would report.
     var findings: [ClusterFinding] {
         ClusterFindings(snapshot, at: snapshot.wallTime(of: world.now)).all

@@ -236,7 +236,7 @@ import Testing
         #expect(driver.text.contains("◐  1  The title  1/2  :learn first"))
         for (columns, rows) in Golden.sizes {
             driver.send(.input(.resize(Size(columns: columns, rows: rows))))
-            try Golden.check(driver.summaryGrid(), "lessons")
+            try Golden.check(driver.grid(), "lessons")
         }
         driver.command("learn 1")
         #expect(driver.effects.last == .tab(.attach("lesson:first")))

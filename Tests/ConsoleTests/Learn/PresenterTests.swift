@@ -10,7 +10,7 @@ struct PresenterTests {
         var driver = ConsoleDriver(size: Size(columns: 60, rows: 16))
         driver.command(#"caption Watch "web""#)
         driver.type("jjj")
-        try Golden.check(driver.summaryGrid(), "presenter")
+        try Golden.check(driver.grid(), "presenter")
         #expect(driver.text.contains(#"Watch "web""#) && driver.text.contains("j ×3  Down"))
         driver.pass(.seconds(5))
         driver.type(":unlock<esc>")

@@ -65,7 +65,7 @@ struct AccessPageTests {
         #expect(driver.text.contains("ssh 10.0.0.2  shows the host key"))
         for (columns, rows) in Golden.sizes {
             driver.send(.input(.resize(Size(columns: columns, rows: rows))))
-            try Golden.check(driver.summaryGrid(), "reach")
+            try Golden.check(driver.grid(), "reach")
         }
         driver.type("<esc>")
         #expect(driver.takeEffects().contains(.stopAsking(asked.id)))

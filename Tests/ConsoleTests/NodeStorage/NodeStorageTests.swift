@@ -75,7 +75,7 @@ import Testing
             driver.command("disks")
             let id = try #require(calls(&driver).first).id
             respond(&driver, id)
-            try Golden.check(driver.summaryGrid(), "disks")
+            try Golden.check(driver.grid(), "disks")
         }
     }
 

@@ -20,7 +20,7 @@ struct LiveDrainTests {
         if attached { live.attachToEngine() }
         live.command("drain node4")
         #expect(live.text.contains("▲ web: 1 task will stay pending"))
-        #expect(live.text.contains("host-mode port already in use on 4 nodes"))
+        #expect(live.details.contains("host-mode port already in use on 4 nodes"))
     }
 
     @Test(arguments: UInt64(1)...20)

@@ -85,13 +85,13 @@ struct NodeActionTests {
     @Test func `the drain dialog shows the docker command`() {
         var driver = driver(at: 4)
         driver.type("r")
-        #expect(driver.text.contains("$ docker node update --availability drain node4"))
+        #expect(driver.details.contains("$ docker node update --availability drain node4"))
     }
 
     @Test func `a drained manager keeps its vote`() {
         var driver = driver(at: 1)
         driver.type("r")
-        #expect(driver.text.contains("The node keeps its leader role and its vote"))
+        #expect(driver.details.contains("The node keeps its leader role and its vote"))
     }
 
     @Test func `the role dialog promotes a worker`() throws {

@@ -42,7 +42,7 @@ struct SharedNameTests {
         for (line, id) in [("drain", new), ("promote", new), ("rm node", old)] {
             live.command("\(line) \(id)")
             #expect(
-                live.text.firstMatch(of: /\$ docker node [a-z -]+ (\w{25})/)?.1 == "\(id)"[...]
+                live.details.firstMatch(of: /\$ docker node [a-z -]+ (\w{25})/)?.1 == "\(id)"[...]
             )
             live.type("<esc>")
         }

@@ -158,10 +158,10 @@ struct PostMortemTests {
             "web.1 was killed: it exceeded its memory limit of 64M",
             "docker service update --limit-memory 128M web", "137: SIGKILL", "OOMKilled",
             "3.5s", "1 × task: non-zero exit (1)", "any: replaced after 5.0s", "heap",
-            "Placement",
         ] {
             #expect(text.contains(message), "\(message)")
         }
+        #expect(!text.contains("Placement"))
         #expect(!text.contains("\u{1B}"))
         driver.type("<esc>")
         #expect(driver.takeEffects().contains(.stopAsking(call.id)))

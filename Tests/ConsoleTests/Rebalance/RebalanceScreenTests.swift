@@ -46,7 +46,7 @@ struct RebalanceScreenTests {
         driver.command("rebalance")
         #expect(driver.text.contains("Balancing requires moving 2 tasks"))
         #expect(driver.text.contains("web  node1 → node3"))
-        #expect(driver.text.contains("docker node update --availability pause node1;"))
+        #expect(driver.details.contains("docker node update --availability pause node1;"))
         driver.type("<left><enter>")
         #expect(driver.takeCommands() == [])
         driver.command("rebalance db")
@@ -109,7 +109,7 @@ struct RebalanceScreenTests {
             driver.type("<enter>")
             follow(&driver, &builder)
             follow(&driver, &builder)
-            try Golden.check(driver.summaryGrid(), "rebalance")
+            try Golden.check(driver.grid(), "rebalance")
         }
     }
 }

@@ -119,7 +119,7 @@ struct LiveRolloutTests {
         try live.create("web", replicas: 2) { $0.update = UpdateConfig(order: .startFirst) }
         live.run(.seconds(20))
         live.command("image web myapp:crash")
-        #expect(live.text.contains("✗ fails repeatedly: task: non-zero exit"))
+        #expect(live.details.contains("✗ fails repeatedly: task: non-zero exit"))
         #expect(!live.text.contains("No tasks move"))
     }
 

@@ -179,8 +179,8 @@ struct DrainScreenTests {
         var driver = ConsoleDriver(DemoCluster().builder)
         driver.command("safe-drain node4 2")
         #expect(driver.text.contains("Safe drain of node node4"))
-        #expect(driver.text.contains("Replacements start first, 2 at a time per service"))
-        #expect(driver.text.contains("docker node update --availability pause node4"))
+        #expect(driver.details.contains("Replacements start first, 2 at a time per service"))
+        #expect(driver.details.contains("docker node update --availability pause node4"))
         driver.type("<esc>")
         #expect(driver.dialog == nil)
         #expect(driver.takeCommands() == [])
@@ -201,7 +201,7 @@ struct DrainScreenTests {
             var demo = DemoCluster()
             var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
             begin(&driver, &demo)
-            try Golden.check(driver.summaryGrid(), "safe-drain")
+            try Golden.check(driver.grid(), "safe-drain")
         }
     }
 }

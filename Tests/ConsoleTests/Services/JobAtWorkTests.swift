@@ -125,7 +125,7 @@ struct JobAtWorkTests {
         try live.create("agent", replicas: nil)
         live.run(.seconds(10))
         live.command(line)
-        let message = live.text
+        let message = live.details
         live.type("node3<enter>")
         live.run(.seconds(120))
         let isReplaced = live.store.tasks(of: try live.service("job").id).count > 5
@@ -139,6 +139,6 @@ struct JobAtWorkTests {
         live.command("why job@node4")
         #expect(live.text.contains("Node node4"))
         live.command("rm service job")
-        #expect(live.text.contains("job on node4"))
+        #expect(live.details.contains("job on node4"))
     }
 }

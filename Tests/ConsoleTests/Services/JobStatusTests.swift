@@ -73,7 +73,9 @@ struct JobStatusTests {
     {
         var live = try job(.globalJob, ["sleep", "5"])
         live.command("update job")
-        for node in 1...5 { #expect(live.text.contains("job on node\(node) new on node\(node)")) }
+        for node in 1...5 {
+            #expect(live.details.contains("job on node\(node) new on node\(node)"))
+        }
         #expect(live.text.contains("jobs run until they complete"))
         #expect(!live.text.contains("Converges in"))
     }

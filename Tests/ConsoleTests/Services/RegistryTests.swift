@@ -92,9 +92,9 @@ struct RegistryTests {
     @Test func `a simulated cluster accepts the flag and notes that it has no effect`() {
         var driver = driver(isLive: false)
         driver.command("image shop_web shop/web:5 --with-registry-auth")
-        #expect(driver.text.contains("--with-registry-auth --image shop/web:5"))
+        #expect(driver.details.contains("--with-registry-auth --image shop/web:5"))
         #expect(
-            driver.text.contains(
+            driver.details.contains(
                 "A simulated cluster uses no registry, so --with-registry-auth has no effect."
             )
         )
@@ -138,7 +138,7 @@ struct RegistryTests {
         #expect(
             driver.text.contains("The current digest of shop/web:4 is resolved from the registry.")
         )
-        #expect(driver.text.contains("Tasks are replaced if the digest has changed."))
+        #expect(driver.details.contains("Tasks are replaced if the digest has changed."))
         driver.type("<enter><enter>")
         #expect(options(&driver) == RequestOptions(resolvesImage: true))
     }

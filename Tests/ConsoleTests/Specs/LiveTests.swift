@@ -128,7 +128,7 @@ struct LiveTests {
         )
         driver.command("label worker tier=front")
         #expect(driver.text.contains("Labels of service worker"))
-        #expect(driver.text.contains("do not apply to containers"))
+        #expect(driver.details.contains("do not apply to containers"))
         driver.type("<enter><enter>")
         #expect(driver.takeCommands() == [command])
         driver.command("label service worker tier=front")

@@ -20,7 +20,7 @@ struct MarkTests {
     @Test func `applies an action to all marked objects, each with its own version`() throws {
         var driver = driver("services")
         driver.type("<space>jj<space>r")
-        let text = driver.text
+        let text = driver.details
         #expect(text.contains("Update 2 services"))
         #expect(text.contains("service shop_api ·"))
         #expect(text.contains("service shop_web ·"))
@@ -44,7 +44,7 @@ struct MarkTests {
         #expect(driver.model.situation.service?.name == "shop_proxy")
         driver.type("s")
         #expect(driver.text.contains("Scale 2 services"))
-        #expect(driver.text.contains("service shop_api ·"))
+        #expect(driver.details.contains("service shop_api ·"))
         #expect(!driver.text.contains("service shop_proxy ·"))
         // The replica counts differ, so the field is not prefilled.
         #expect(driver.dialog?.field.text == "")

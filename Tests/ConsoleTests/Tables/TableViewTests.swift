@@ -80,7 +80,7 @@ struct TableViewTests {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 80, rows: 24))
         driver.command("images")
         #expect(driver.text.contains("TASKS"))
-        #expect(driver.text.contains("registry.example.com:5000/"))
+        #expect(driver.text.contains("│some/deeply/nested/path/of/an/image "))
         driver.send(.input(.resize(Size(columns: 120, rows: 24))))
         #expect(
             driver.text.contains("registry.example.com:5000/some/deeply/nested/path/of/an/image ")

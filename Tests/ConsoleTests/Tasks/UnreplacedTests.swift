@@ -61,7 +61,7 @@ struct UnreplacedTests {
             workload: "server"
         )
         live.command("safe-drain \(node)")
-        #expect(live.text.contains("web.1 \(node) → node") && !live.text.contains("▲ web"))
+        #expect(live.details.contains("web.1 \(node) → node") && !live.details.contains("▲ web"))
         live.type("<enter>")
         live.run(.seconds(60))
         #expect(live.store.tally(of: try live.service("web").id).running == 1)

@@ -126,7 +126,7 @@ struct PastTests {
     @Test func `why and whatif are unavailable in history`() {
         var (driver, _) = scenario()
         driver.type("<f8>")
-        driver.command("why worker")
+        driver.command("why shop_web")
         #expect(
             driver.text.contains(
                 "placement is not available in the history: press F8 to return to the present"
@@ -172,7 +172,9 @@ struct PastTests {
         settings.isForgotten = true
         var (driver, _) = scenario(settings: settings)
         driver.type("<f8><lt><lt>B")
-        #expect(driver.text.contains("Both files are deleted when this cluster's console exits."))
+        #expect(
+            driver.details.contains("Both files are deleted when this cluster's console exits.")
+        )
         driver.type("<enter>")
         guard case .branch(_, let id)? = driver.takeEffects().first else {
             Issue.record("nothing was asked for")
@@ -213,7 +215,7 @@ struct PastTests {
         for (columns, rows) in Golden.sizes + [(100, 30)] {
             var (driver, _) = scenario(columns, rows)
             driver.type("<f8><lt>")
-            try Golden.check(driver.summaryGrid(), "past")
+            try Golden.check(driver.grid(), "past")
         }
     }
 

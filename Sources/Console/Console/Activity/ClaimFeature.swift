@@ -1,10 +1,10 @@
-import SwarmStore
 import Basics
 import Cells
 import Localization
 import Operations
 import Reports
 import SwarmModel
+import SwarmStore
 
 /// The unfinished operations of every skep on this cluster, for the header and the operations page.
 struct ClaimFeature: ConsoleFeature {

@@ -54,13 +54,7 @@ extension Painter {
     }
 
     private mutating func draw(_ lines: [Line], _ slot: StyleRole, row: Int, in area: Rect) {
-        let width = lines.map(\.width).max() ?? 0
-        let rect = Rect(
-            row: row,
-            column: max(area.column, area.endColumn - width - 4),
-            rows: lines.count,
-            columns: width + 2
-        )
+        let rect = Rect(row: row, column: area.column, rows: lines.count, columns: area.columns)
         grid.fill(rect.intersection(area), slot: slot)
         for (offset, line) in lines.enumerated() {
             grid.write(line, row: row + offset, column: rect.column + 1, in: area)

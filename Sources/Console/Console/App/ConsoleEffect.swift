@@ -1,8 +1,8 @@
-package import Operations
-package import Reports
 package import Basics
 package import ClusterSession
 package import NodeCalls
+package import Operations
+package import Reports
 package import SwarmModel
 
 /// Work that the console model asks its caller to perform, such as sending a request to the

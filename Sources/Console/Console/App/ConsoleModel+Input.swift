@@ -104,17 +104,18 @@ extension ConsoleModel {
 
     // MARK: - Menu
 
-    mutating func openMenu() { layer = .menu(Menu()) }
+    mutating func openMenu() { layer = .menu(Menu(actions: menuActions)) }
 
-    /// The actions in the menu, which exclude cursor movement.
+    /// The available actions, without cursor movement.
     var menuActions: [Action] {
-        settings.keymap.actions(on: surface).filter {
-            !$0.contexts.contains(.list) && $0.id != "menu"
+        let situation = situation
+        return settings.keymap.actions(on: surface).filter {
+            !$0.contexts.contains(.list) && $0.id != "menu" && $0.whyNot(in: situation) == nil
         }
     }
 
     private mutating func handle(_ key: Key, _ menu: Menu) -> [ConsoleEffect] {
-        let actions = menuActions
+        let actions = menu.actions
         var menu = menu
         switch key {
         case .down, .character("j"): menu.index = min(menu.index + 1, actions.count - 1)

@@ -1,7 +1,7 @@
-import Operations
 import Basics
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 

@@ -45,8 +45,7 @@ package struct ConsoleModel: Sendable {
     var hints: Hints
     var showsHeader = true
     var showsCrumbs = true
-    /// Whether dialogs show their details and the docker command.
-    var showsDialogDetails = false
+
     /// The key that started the current change, for the operation log.
     var origin = SafeText()
     var hasStarted = false
@@ -70,6 +69,7 @@ package struct ConsoleModel: Sendable {
     var docker = DockerFeature()
     var drains = DrainFeature()
     var emptying = EmptyingFeature()
+    var findings = FindingsFeature()
     var forecasts = ForecastFeature()
     var forwards = ForwardFeature()
     var history = HistoryFeature()
@@ -230,5 +230,7 @@ indirect enum Layer: Sendable {
 
 /// The menu of actions for the current screen.
 struct Menu: Sendable {
+    /// The list is fixed, so that a change in the cluster cannot move another action under the cursor.
+    let actions: [Action]
     var index = 0
 }

@@ -1,6 +1,6 @@
-import ClusterSession
 import Basics
 import Cells
+import ClusterSession
 import Localization
 import Operations
 import Reports
@@ -50,7 +50,7 @@ enum CanaryCommands {
     }
 
     static let actions: [Action] =
-        steps(["rollout.promote", "rollout.abort"], keys: ["P", "A"], in: [.rollout])
+        steps(["rollout.promote", "rollout.abort"], keys: ["+P", "XA"], in: [.rollout])
         // In a table, P and A sort the rows.
         + steps(["table.promote", "table.abort"], keys: ["+", "X"], in: [.services, .stacks]) + [
             Action(
@@ -70,7 +70,7 @@ enum CanaryCommands {
             )
         ]
 
-    private static func steps(_ ids: [String], keys: [Character], in contexts: [KeyGroup])
+    private static func steps(_ ids: [String], keys: [String], in contexts: [KeyGroup])
         -> [Action]
     {
         [
@@ -78,7 +78,7 @@ enum CanaryCommands {
                 ids[0],
                 "Promote the canary to its next step",
                 hint: "promote",
-                key: keys[0],
+                keys: keys[0],
                 in: contexts,
                 docker: "skep rollout promote NAME"
             ) {
@@ -88,7 +88,7 @@ enum CanaryCommands {
                 ids[1],
                 "Abort the canary or the unfinished deployment",
                 hint: "abort",
-                key: keys[1],
+                keys: keys[1],
                 in: contexts,
                 docker: "skep rollout abort NAME"
             ) {
@@ -108,7 +108,7 @@ enum CanaryCommands {
         _ id: String,
         _ title: LocalizedText,
         hint: LocalizedText,
-        key: Character,
+        keys: String,
         in contexts: [KeyGroup],
         docker: String,
         _ change: @escaping @Sendable (ObjectReference) -> Change
@@ -117,7 +117,7 @@ enum CanaryCommands {
             id,
             title,
             hint: hint,
-            keys: [.character(key)],
+            keys: keys.map { .character($0) },
             in: contexts,
             risk: .change,
             docker: docker,

@@ -1,10 +1,10 @@
-import StackDeployment
 import Basics
 import Cells
 import ClusterSession
 import Localization
 import Operations
 import Reports
+import StackDeployment
 import SwarmModel
 
 // The dialogs that start, promote and abort a canary.
@@ -57,7 +57,7 @@ extension DialogBuilder {
             )
         } else {
             contents.addLine(
-                "\(plan.replicas(at: 0, of: total)) of \(total) tasks get \(input). The steps are \(plan.steps)."
+                "\(plan.replicas(at: 0, of: total)) of \(total) tasks get \(input). The steps are \(plan.stepsText)."
             )
         }
         if !service.isGlobal, let count = plan.oversizedStep(for: total) {

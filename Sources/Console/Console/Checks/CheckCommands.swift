@@ -45,7 +45,7 @@ struct CheckMemory: Sendable {
     private static let rest = Duration.seconds(2)
 
     /// The parts of the cluster state that are compared to decide whether cached results are stale.
-    private struct Context: Equatable {
+    struct Context: Equatable {
         let version: UInt64
         let era: UInt64
         let lostContact: LostContact?
@@ -59,7 +59,7 @@ struct CheckMemory: Sendable {
             era = snapshot.era
             lostContact = snapshot.lostContact
             managers = snapshot.managers
-            caution = snapshot.caution
+            caution = snapshot.storageFailure ?? snapshot.caution
             unreadable = snapshot.unreadable
         }
     }

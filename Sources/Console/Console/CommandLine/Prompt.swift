@@ -1,8 +1,8 @@
-import Operations
 import Basics
 import ClusterSession
 import DockerCommands
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -112,6 +112,10 @@ struct Completion: Sendable {
     private(set) var isPath = false
 
     private static let limit = 200
+    private static let common = [
+        "services", "nodes", "tasks", "rollout", "logs", "scale", "drain", "promote", "status",
+        "why",
+    ]
 
     init(line: String, model: ConsoleModel) {
         if line.hasPrefix("docker ") {
@@ -148,7 +152,8 @@ struct Completion: Sendable {
             CommandRegistry.all.map { $0.sharedName?.words.first ?? $0.name }
             + model.settings.aliases.map(\.name) + Subcommands.withoutScreen
         let isKnown = current.contains { $0.hasPrefix(word) }
-        return Set(isKnown ? current : SharedName.all.map(\.command)).sorted()
+        guard isKnown else { return SharedName.all.map(\.command).sorted() }
+        return common + Set(current).subtracting(common).sorted()
     }
 
     private static func isPath(_ typed: [String]) -> Bool {

@@ -35,6 +35,20 @@ extension Painter {
         if layout.isVisible(.events) { drawEvents(dashboard, in: layout.rect(of: .events)) }
         if layout.isVisible(.logs) { drawDashboardLogs(dashboard, in: layout.rect(of: .logs)) }
         drawTicker(in: layout.ticker)
+        drawWorstFinding(
+            below: layout.rect(of: layout.isVisible(.services) ? .services : dashboard.focus)
+        )
+    }
+
+    /// Uses the pane's border, so that the finding stays in view however the rows are scrolled.
+    private mutating func drawWorstFinding(below pane: Rect) {
+        guard let finding = model.findings.headline, PaneLayout(pane).isFramed else { return }
+        let border = pane.splitBottom(1).bottom
+        // A long finding replaces the row number, instead of covering a part of it.
+        if finding.line.width + 26 > border.columns {
+            grid.rule(row: border.row, in: border.inset(rows: 0, columns: 1))
+        }
+        drawTitle(finding.line, on: border)
     }
 
     /// Registers the draggable borders, which exist only when all panes are visible.

@@ -42,7 +42,8 @@ enum MapScale: Hashable, Sendable {
         let longest = cluster.serviceOrder.prefix(60).reduce(0) {
             max($0, cluster.store.service($1)?.name.utf8.count ?? 0)
         }
-        let room = area.columns - cluster.nodeOrder.count * 8
+        let room =
+            area.columns - (cluster.nodeOrder.count + min(1, cluster.store.taskTally.waiting)) * 8
         return min(longest + 1, max(area.columns / 4, room), 32)
     }
 }
@@ -85,10 +86,10 @@ extension Painter {
         let (heading, body) = area.splitTop(area.rows >= 3 ? 1 : 0)
         let shown = cluster.serviceOrder.dropFirst(top).prefix(body.rows)
         let rowOf = Dictionary(uniqueKeysWithValues: zip(shown, body.row...))
-        for (id, row) in zip(shown, body.row...) {
-            let name = (cluster.store.service(id)?.name ?? "").safe.truncatedFront(
-                toWidth: names - 1
-            )
+        for (name, row) in zip(
+            Self.names(in: cluster, width: names - 1).dropFirst(top),
+            body.rowRange
+        ) {
             grid.write(name, row: row, column: body.column, slot: .text, in: body)
         }
         for (index, node) in cluster.nodeOrder.enumerated() {
@@ -110,6 +111,17 @@ extension Painter {
             in: waiting.intersection(heading)
         )
         drawWaiting(cluster, rowOf, in: waiting.intersection(body))
+    }
+
+    /// Returns the services' names, without their stack prefixes if some do not fit and they stay unique.
+    private static func names(in cluster: ClusterState, width: Int) -> [SafeText] {
+        let services = cluster.serviceOrder.compactMap { cluster.store.service($0) }
+        if services.allSatisfy({ $0.name.utf8.count <= width }) { return services.map(\.name.safe) }
+        let short = services.map { String($0.name.trimmingPrefix(($0.stack ?? "") + "_")) }
+        return zip(services, short).map { service, name in
+            let unique = short.count { $0 == name } == 1 ? name : service.name
+            return unique.safe.shortenedName(toWidth: width).truncated(toWidth: width)
+        }
     }
 
     /// Draws unassigned tasks, which belong in no node's column.

@@ -12,7 +12,7 @@ indirect enum Change: Hashable, Sendable {
     case availability(NodeID, NodeAvailability)
     /// Drains a node by starting replacement tasks first, moving `parallelism` tasks of a service
     /// at a time.
-    case safeDrain(NodeID, parallelism: UInt64)
+    case safeDrain(NodeID, parallelism: UInt64, stopsBoundServices: Bool = false)
     /// Balances the nodes by moving as few tasks as possible.
     case rebalance(RebalancePlan)
     case role(NodeID, NodeRole)
@@ -88,7 +88,8 @@ indirect enum Change: Hashable, Sendable {
     /// single existing target.
     var subject: ObjectReference? {
         switch self {
-        case .availability(let id, _), .safeDrain(let id, _), .role(let id, _), .nodeLabels(let id),
+        case .availability(let id, _), .safeDrain(let id, _, _), .role(let id, _),
+            .nodeLabels(let id),
             .removeNode(let id),
             .leave(let id), .forceNewCluster(let id), .unlock(let id, _):
             .node(id)
@@ -228,7 +229,9 @@ enum AlternativeAction: Hashable, Sendable {
     /// The change that performs this alternative on its own, without the dialog's main action.
     var change: Change {
         switch self {
-        case .safeDrain(let id, _): .safeDrain(id, parallelism: ConsoleModel.drainParallelism)
+        // The plain drain, which this one replaces, would stop those services too.
+        case .safeDrain(let id, _):
+            .safeDrain(id, parallelism: ConsoleModel.drainParallelism, stopsBoundServices: true)
         case .pullFirst(let order): .storage(.pull(order))
         }
     }
@@ -248,6 +251,8 @@ struct DialogContent: Sendable {
     var title: LocalizedText
     /// Warnings, which are shown first.
     var dangers: [Line] = []
+    /// The node that a service waits for after a drain, by the service's name.
+    var awaitedNodes: [String: String] = [:]
     /// Commands that avoid a risk, which are shown below the risks.
     var suggestions: [LocalizedText] = []
     /// A description of the change's effects.

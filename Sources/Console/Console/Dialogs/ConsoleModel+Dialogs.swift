@@ -44,7 +44,7 @@ extension ConsoleModel {
         dialog.awaitsForecast = false
         switch key {
         case .control("o"):
-            showsDialogDetails.toggle()
+            dialog.showsDetails.toggle()
             dialog.scroll = 0
         case .escape:
             layer = nil
@@ -306,8 +306,17 @@ extension ConsoleModel {
             }
             if !warnings.isEmpty { toast(warnings.safe, .warning) }
         case .failure(let error):
-            let message = error.message.safe
-            guard let operation = operations.finish(id, .failed(message), at: now) else {
+            let message =
+                (error == .outOfSequence
+                ? localized("the object changed before the request arrived") : error.message).safe
+            // The log of the user's own requests can be exported, and keeps the engine's text.
+            guard
+                let operation = operations.finish(
+                    id,
+                    .failed(isReported ? message : error.message.safe),
+                    at: now
+                )
+            else {
                 return []
             }
             if !areRequests { toast(operation.title + ": " + message, .failure) }

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import Localization
@@ -36,6 +37,8 @@ struct DialogItem: Sendable {
         let fields = cluster.differences(from: known, to: object)
         known = object
         version = current
+        // No service label affects the number of replicas.
+        if case .scale = change { return fields.filter { !$0.hasPrefix("deploy.labels") } }
         return fields
     }
 }
@@ -70,6 +73,7 @@ struct Dialog: Sendable {
     /// Messages shown at the top of the dialog, such as the fields that changed while it was open.
     private(set) var notice: [String] = []
     var scroll = 0
+    var showsDetails = false
     /// Whether the user has already pressed Enter once while the forecast was late.
     var skipsForecast = false
     /// Whether the user pressed Enter before the forecast could choose the safe button.
@@ -108,6 +112,20 @@ struct Dialog: Sendable {
         contents = DialogContent(merging: parts)
         focus = .field
         if !hasField { focus = isReady && !contents.needsAcceptance ? .accept : .cancel }
+    }
+
+    /// The dialog for a recording, without the details, whose docker command has all the values.
+    var withoutCredentials: Dialog {
+        var mask = CredentialMask()
+        var masked = self
+        masked.showsDetails = false
+        masked.field = LineEditor(mask.text(field.text))
+        masked.contents.title = LocalizedText(named: mask.text(contents.title.localized))
+        masked.contents.lines = contents.lines.map { line in
+            let text = mask.change(line.text.string)
+            return text == line.text.string ? line : Line(text)
+        }
+        return masked
     }
 
     /// The change, if there is only one.

@@ -61,7 +61,8 @@ struct DialogBuilder {
         switch change {
         case .availability(let id, let availability):
             node(id) { availabilityContents($0, availability, leaving: leaving) }
-        case .safeDrain(let id, let count): node(id) { safeDrainContents($0, count) }
+        case .safeDrain(let id, let count, let stopsBound):
+            node(id) { safeDrainContents($0, count, stopsBoundServices: stopsBound) }
         case .rebalance(let plan): rebalanceContents(plan)
         case .role(let id, let role): node(id) { roleContents($0, role) }
         case .nodeLabels(let id): node(id) { labelContents($0, input: input) }

@@ -29,13 +29,16 @@ struct DialogText {
         contents?.dangers.removeAll { line in predicted.contains { line.text.string.hasSuffix($0) }
         }
         let summary = forecast.map { DialogSummary($0, contents: contents) }
-        let warnings = model.showsDialogDetails ? forecast?.warningLines : summary?.risks
+        let warnings = dialog.showsDetails ? forecast?.warningLines : summary?.risks
         let risks =
             (warnings ?? []) + (contents?.dangers ?? [])
             + (contents?.suggestions ?? []).map { Line($0, .accent) }
-        let head = wrapped(notices + [summary?.verdict].compactMap(\.self) + risks + reminders)
+        let head = wrapped(
+            notices + [summary?.verdict].compactMap(\.self) + risks
+                + reminders(hasOwnHarm: summary?.statesOutcome == true)
+        )
         let description = contents?.lines ?? []
-        if model.showsDialogDetails { return head + wrapped(command + description + details) }
+        if dialog.showsDetails { return head + wrapped(command + description + details) }
         let impact = summary?.impact ?? []
         var body = wrapped(description.filter { !isDetail($0) } + unknownResult)
         if head.isEmpty, body.isEmpty { body = wrapped(description) }
@@ -80,9 +83,9 @@ struct DialogText {
         return lines
     }
 
-    private var reminders: [Line] {
+    private func reminders(hasOwnHarm: Bool) -> [Line] {
         var lines: [Line] = []
-        if let harm = dialog.avoided, let alternative = dialog.chosenAlternative {
+        if !hasOwnHarm, let harm = dialog.avoided, let alternative = dialog.chosenAlternative {
             lines.append(
                 Line(
                     "\(alternative.verb) is selected, because \(dialog.contents.verb) \(harm).",

@@ -111,7 +111,7 @@ extension Painter {
     private mutating func drawKeys(of dialog: Dialog, on frame: Rect) {
         var line: Line = [
             Span(" ^o".safe, .key),
-            Span(model.showsDialogDetails ? " summary " : " details ", .keyText),
+            Span(dialog.showsDetails ? " summary " : " details ", .keyText),
         ]
         if !dialog.dockerLine.isEmpty {
             let isOwn = dialog.contents.docker.text.hasPrefix("skep ")

@@ -46,7 +46,7 @@ extension Painter {
     // MARK: - Menu
 
     private mutating func drawMenu(_ menu: Menu) {
-        let actions = model.menuActions
+        let actions = menu.actions
         let screen = overlayArea
         let area = screen.centered(
             rows: actions.count + 2,
@@ -63,7 +63,7 @@ extension Painter {
         for (offset, action) in actions.dropFirst(top).prefix(inner.rows).enumerated() {
             let row = inner.row + offset
             let rejection = action.whyNot(in: situation)
-            let keys = action.keys.map(\.description).joined(separator: " ").safe
+            let keys = (action.keys.first?.description ?? "").safe
             var line: Line = [
                 Span(keys.padded(toWidth: 12), rejection == nil ? .key : .dim),
                 Span(action.title, rejection == nil ? .text : .dim),

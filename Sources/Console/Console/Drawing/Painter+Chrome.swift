@@ -14,6 +14,7 @@ struct HeaderContent: Equatable, Sendable {
     let connection: ConnectionState
     let isReadOnly: Bool
     let operations: Line
+    let problems: Line
 }
 
 extension Painter {
@@ -31,7 +32,8 @@ extension Painter {
                         look: look,
                         connection: model.connection,
                         isReadOnly: model.settings.isReadOnly,
-                        operations: operations
+                        operations: operations,
+                        problems: problems
                     )
                 )
             } : nil
@@ -41,10 +43,11 @@ extension Painter {
     private mutating func redrawHeader(in rect: Rect) {
         let identity = identity(in: rect)
         let first = identity + pastBanner + managers
-        let second = counts
+        let (totals, details) = counts
+        let second = totals + [problems]
         if rect.rows == 1 {
             drawParts(
-                identity + pastBanner + condition + counts + managers,
+                identity + pastBanner + condition + [problems] + totals + details + managers,
                 row: rect.row,
                 in: rect
             )
@@ -54,7 +57,13 @@ extension Painter {
         // A stale or frozen notice comes first, so it is truncated rather than omitted.
         let isLost = if case .lost = model.connection { true } else { false }
         let isOld = isLost || model.history.frozen != nil
-        drawParts(isOld ? condition + second : second + condition, row: rect.row + 1, in: rect)
+        let fits = second.reduce(0) { $0 + $1.width + 3 } - 3 <= rect.columns
+        let parts = fits || problems.isEmpty ? second : [problems] + totals
+        drawParts(
+            (isOld ? condition + parts : parts + condition) + details,
+            row: rect.row + 1,
+            in: rect
+        )
     }
 
     /// Draws the parts in order, skipping any that do not fit.
@@ -128,8 +137,8 @@ extension Painter {
         return parts
     }
 
-    private var counts: [Line] {
-        guard let cluster = known else { return [] }
+    private var counts: (totals: [Line], details: [Line]) {
+        guard let cluster = known else { return ([], []) }
         let total = cluster.nodeOrder.count
         let nodes: StyleRole = cluster.readyNodes == total ? .text : .bad
         let (running, desired) = (cluster.runningReplicas, cluster.store.taskTally.desired)
@@ -144,10 +153,24 @@ extension Painter {
         let parts: [Line] = [
             [Span("nodes ", .dim), Span("\(cluster.readyNodes)/\(total) ready", nodes)],
             [Span("tasks ", .dim), Span("\(running)/\(desired) running", tasks)],
-            operations, cause,
-            [Span("services ", .dim), Span("\(cluster.serviceOrder.count)")],
         ]
-        return caution + parts
+        let services: Line = [Span("services ", .dim), Span("\(cluster.serviceOrder.count)")]
+        return (caution + parts, [operations, cause, services])
+    }
+
+    /// The number of problems in the color of the worst, and the key that lists them.
+    private var problems: Line {
+        let problems = model.findings.problems
+        guard let worst = problems.first?.severity, known != nil else { return Line() }
+        let key = model.settings.keymap.text(for: "checks.anywhere")
+        return [
+            Span(
+                "\(worst.symbol) \(Amount.count(problems.count, "problem"))".safe,
+                worst.slot,
+                .bold
+            ),
+            Span(" " + (key.isEmpty ? ":status" : key), .key),
+        ]
     }
 
     /// The number of unfinished operations, after the command that lists them.
@@ -323,7 +346,7 @@ extension Painter {
         }
     }
 
-    private var hinted: [HintedAction] {
+    private var hinted: [Action] {
         model.settings.keymap.hinted(
             on: model.surface,
             width: layout.footer.columns,
@@ -332,19 +355,16 @@ extension Painter {
     }
 
     /// Draws the bar that lists the screen's keys.
-    ///
-    /// Actions that are currently unavailable are dimmed.
-    private mutating func drawHints(_ hinted: [HintedAction], in rect: Rect) {
+    private mutating func drawHints(_ hinted: [Action], in rect: Rect) {
         guard !rect.isEmpty else { return }
         let last = fixedHints(width: rect.columns)
         let room = rect.endColumn - last.reduce(0) { $0 + $1.line.width + 2 }
         var column = rect.column
-        for item in hinted where !last.contains(where: { $0.id == item.action.id }) {
-            let (action, isRefused) = (item.action, item.isRefused)
+        for action in hinted where !last.contains(where: { $0.id == action.id }) {
             guard let hint = model.hint(of: action), let key = action.keys.first else { continue }
             let line: Line = [
-                Span(key.description, isRefused ? .dim : .key),
-                Span(" " + hint.localized + "  ", isRefused ? .dim : .keyText),
+                Span(key.description, .key),
+                Span(" " + hint.localized + "  ", .keyText),
             ]
             guard column + line.width <= room else { break }
             let start = column
@@ -373,7 +393,10 @@ extension Painter {
             if !DashboardPage.Pane.allCases.allSatisfy({ layout.isVisible($0) }) {
                 var next = dashboard
                 next.moveFocus(by: 1)
-                hints.insert(("pane.next", LocalizedText(next.focus.title)), at: 0)
+                // The main actions need the room of the command line's hint.
+                hints =
+                    [("pane.next", LocalizedText(next.focus.title))]
+                    + hints.suffix(width < 100 ? 1 : 2)
             }
         }
         return hints.compactMap { id, message in

@@ -15,7 +15,22 @@ struct DialogSummary {
         self.contents = contents
     }
 
-    private var warnings: [ForecastWarning] { text.entry.warnings }
+    /// The warnings that state an outcome, the worst first.
+    private static let outcomes: [ForecastWarning.Kind] = [.update, .failing, .data, .downtime]
+
+    /// The warnings that the dialog's own text does not already explain.
+    private var warnings: [ForecastWarning] {
+        text.entry.warnings.filter {
+            ![.downtime, .pending].contains($0.kind)
+                || contents?.awaitedNodes[$0.service ?? ""] == nil
+        }
+    }
+
+    /// Whether the first risk is the outcome, so that no verdict has to precede it.
+    var statesOutcome: Bool {
+        warnings.contains { Self.outcomes.contains($0.kind) }
+            || contents?.awaitedNodes.isEmpty == false
+    }
 
     /// Returns the harm that a safe drain would avoid, as the end of a sentence.
     static func harm(of warnings: [ForecastWarning]) -> LocalizedText? {
@@ -37,8 +52,8 @@ struct DialogSummary {
             (message, slot) = ("✗ This change does not complete.", .bad)
         } else if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
             (message, slot) = ("▲ This change breaks the quorum.", .bad)
-        } else if let harm = Self.harm(of: warnings) {
-            (message, slot) = ("▲ This change \(harm).", .bad)
+        } else if statesOutcome {
+            return nil
         } else if contents.isDestructive {
             (message, slot) = ("▲ This change cannot be undone.", .warn)
         } else if forecast.isCut {
@@ -70,20 +85,27 @@ struct DialogSummary {
     /// Beyond this number, the warnings of one kind share a line.
     private static let mostAlike = 2
 
-    /// The warnings, each with the error of the affected tasks.
+    /// The warnings, starting with the outcome, each with the error of the affected tasks.
     var risks: [Line] {
-        let lines = text.warningLines
-        guard text.entry.forecast != nil else { return lines + text.problem }
-        let byKind = Dictionary(grouping: warnings.indices) { warnings[$0].kind }
-        return warnings.indices.compactMap { index in
-            let (warning, alike) = (warnings[index], byKind[warnings[index].kind] ?? [])
-            var line = lines[index] + Line(warning.reason.map { ": " + $0 } ?? "", .warn)
+        guard text.entry.forecast != nil else { return text.warningLines + text.problem }
+        var warnings = warnings
+        let outcome =
+            verdict == nil
+            ? Self.outcomes.first { kind in warnings.contains { $0.kind == kind } } : nil
+        warnings = warnings.filter { $0.kind == outcome } + warnings.filter { $0.kind != outcome }
+        let byKind = Dictionary(grouping: warnings, by: \.kind)
+        var lines = warnings.compactMap { warning -> Line? in
+            let alike = byKind[warning.kind] ?? []
+            var line =
+                ForecastText.line(of: warning) + Line(warning.reason.map { ": " + $0 } ?? "", .warn)
             guard warning.service != nil, alike.count > Self.mostAlike else { return line }
-            guard index == alike.first else { return nil }
-            let others = alike.dropFirst().compactMap { warnings[$0].service }.uniqued()
+            guard warning == alike.first else { return nil }
+            let others = alike.dropFirst().compactMap(\.service).uniqued()
             line += Span(". Also affected: \(Amount.list(others, limit: 4))", .warn)
             return line
         }
+        if outcome != nil { lines[0] = Line(lines[0].text, .bad, .bold) }
+        return lines
     }
 
     /// A table of the affected services, followed by any change to the quorum.
@@ -122,7 +144,8 @@ struct DialogSummary {
     }
 
     private static func severity(_ outlook: Forecast.Outlook) -> Int {
-        outlook.isShort ? (outlook.lowest == 0 ? 2 : 1) : 0
+        if outlook.before > 0, outlook.lowest == 0 { return 2 }
+        return outlook.isShort ? 1 : 0
     }
 
     private func cells(of outlook: Forecast.Outlook, _ replicas: [Forecast.Replica]) -> [Span] {
@@ -131,7 +154,8 @@ struct DialogSummary {
             Span(SafeText(outlook.lowest), [.text, .warn, .bad][Self.severity(outlook)]),
             Span(SafeText(outlook.after), outlook.after < outlook.before ? .warn : .text),
             Span(
-                changes(to: replicas),
+                contents?.awaitedNodes[outlook.name].map { localized("waits for \($0)") }
+                    ?? changes(to: replicas),
                 replicas.contains(where: \.outcome.isProblem) ? .warn : .text
             ),
         ]

@@ -9,7 +9,7 @@ import SwarmStore
 /// A multi-step operation to simulate on a copy of the cluster, because each step depends on
 /// earlier results.
 package enum DryRun: Hashable, Sendable {
-    case safeDrain(NodeID, parallelism: UInt64)
+    case safeDrain(NodeID, parallelism: UInt64, stopsBoundServices: Bool = false)
     case rebalance(RebalancePlan)
     case rotation(DataRotation)
     /// The removal of temporary changes, for one node or the whole cluster.
@@ -22,9 +22,14 @@ package enum DryRun: Hashable, Sendable {
     /// model.
     package var script: (any ForecastScript)? {
         switch self {
-        case .safeDrain(let node, let parallelism):
+        case .safeDrain(let node, let parallelism, let stopsBound):
             // The dialog itself asks the user to accept the risks to data.
-            SafeDrain.dryRun(of: node, parallelism: parallelism, accepting: [.data, .operation])
+            SafeDrain.dryRun(
+                of: node,
+                parallelism: parallelism,
+                accepting: [.data, .operation],
+                stopsBoundServices: stopsBound
+            )
         case .rebalance(let plan): OperationDryRun { _ in Rebalance(plan) }
         case .rotation(let rotation): RotationDryRun(rotation)
         case .cleanup(let node): OperationDryRun { MarkerCleanup(node, in: $0) }
@@ -78,8 +83,10 @@ extension Dialog {
     ///
     /// The plan covers the action that Enter would run, so each button has its own forecast.
     func forecastPlan(in cluster: ClusterState) -> ForecastPlan? {
-        if case .safeDrain(let id, let parallelism)? = chosenAlternative?.change {
-            return .rehearsal(.safeDrain(id, parallelism: parallelism))
+        if case .safeDrain(let id, let parallelism, let stopsBound)? = chosenAlternative?.change {
+            return .rehearsal(
+                .safeDrain(id, parallelism: parallelism, stopsBoundServices: stopsBound)
+            )
         }
         var request = ForecastRequest([])
         var reason: ForecastOmission?
@@ -118,7 +125,13 @@ extension DialogItem {
         case .deployStack(let id)?: return .rehearsal(.deployment(id))
         case .rotateData(let rotation)?: return .rehearsal(.rotation(rotation))
         case .safeDrain(let id, let options)?:
-            return .rehearsal(.safeDrain(id, parallelism: options.parallelism))
+            return .rehearsal(
+                .safeDrain(
+                    id,
+                    parallelism: options.parallelism,
+                    stopsBoundServices: options.stopsBoundServices
+                )
+            )
         case .rebalance(let plan)?: return .rehearsal(.rebalance(plan))
         case .docker(let change)?: return Self.forecastPlan(change.commands)
         case .cleanup(let node)?: return .rehearsal(.cleanup(node))

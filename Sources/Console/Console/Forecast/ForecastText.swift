@@ -27,10 +27,12 @@ struct ForecastText {
                 ? [Line("▲ The result is not known yet.", .warn)]
                 : [Line("▲ The result is unknown, so skep cannot warn you about it.", .warn)]
         }
-        return entry.warnings.map { warning in
-            [.rejected, .blocked].contains(warning.kind)
-                ? Line("✗ " + warning.text.safe, .bad) : Line("▲ " + warning.text.safe, .warn)
-        }
+        return entry.warnings.map(Self.line(of:))
+    }
+
+    static func line(of warning: ForecastWarning) -> Line {
+        [.rejected, .blocked, .update].contains(warning.kind)
+            ? Line("✗ " + warning.text.safe, .bad) : Line("▲ " + warning.text.safe, .warn)
     }
 
     /// Returns the short form, which appears below the dialog's own text.

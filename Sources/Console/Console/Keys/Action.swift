@@ -39,6 +39,8 @@ final class Action: Sendable {
     /// selection.
     let needsSelection: Bool
     let isOnEnter: Bool
+    /// The position in hints, menus and the help.
+    let rank: Int
     /// Whether the action supports only one object, so it is unavailable while other rows are
     /// marked.
     let isForOne: Bool
@@ -73,10 +75,17 @@ final class Action: Sendable {
             isAboutSelection && !contexts.contains(.zones)
             && contexts.contains(where: Self.aboutObjects.contains)
         isOnEnter = keys.contains(.enter)
+        rank =
+            isOnEnter ? -1 : Self.main.firstIndex(of: id) ?? Self.main.count + (hint == nil ? 1 : 0)
         self.isForOne = isForOne
         self.rejection = rejection
         self.perform = perform
     }
+
+    private static let main = [
+        "service.scale", "service.rollback", "stack.rollback", "node.drain", "node.role",
+        "service.rollout", "stack.rollout", "service.logs", "stack.logs", "task.logs", "node.logs",
+    ]
 
     private static let aboutObjects: [KeyGroup] = [
         .nodes, .services, .service, .tasks, .stacks, .stack, .networks, .configs, .secrets,

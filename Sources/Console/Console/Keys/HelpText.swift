@@ -28,14 +28,20 @@ enum HelpText {
     }
 
     /// Returns one screen with the keys that are specific to a screen, and the ways to find the rest.
-    static func summary(for surface: ScreenKind, keymap: Keymap, size: Size) -> [Line] {
+    static func summary(
+        for surface: ScreenKind,
+        keymap: Keymap,
+        hiding hidden: Set<String>,
+        size: Size
+    ) -> [Line] {
         let general = ["command", "menu", "back", "commands"]
         let own = keymap.actions(on: surface).filter {
             !$0.keys.isEmpty && !$0.contexts.contains(.list) && !$0.contexts.contains(.global)
+                && !hidden.contains($0.id)
         }
         let columns = max(1, min(2, size.columns / 38))
         let rows = max(1, size.rows - 2 - general.count / columns)
-        let shown = (own.filter { $0.hint != nil } + own.filter { $0.hint == nil }).prefix(
+        let shown = own.prefix(
             rows * columns
         )
         func grid(_ actions: [Action]) -> [Line] {

@@ -1,3 +1,4 @@
+import SwarmModel
 import Localization
 
 extension ConsoleModel {
@@ -9,6 +10,7 @@ extension ConsoleModel {
         case ("logs.follow", .logs(let page)) where page.view.follows: "stop following"
         case ("logs.pause", .logs(let page)) where page.view.pausedAt != nil: "resume"
         case ("swarm.reveal", .text(let page)) where page.content == .swarm(reveals: true): "hide"
+        case ("node.role", _): situation.node?.spec.role == .manager ? "demote" : "promote"
         default: action.hint
         }
     }

@@ -13,11 +13,7 @@ package enum KeyDocs {
             This page is generated from the console's list of actions. A test checks that it is \
             up to date.
 
-            Every change to the cluster opens a confirmation dialog. The dialog names the \
-            object and shows
-            any warnings, the effects and the equivalent docker command. Press Enter to \
-            confirm. For an
-            irreversible change, you must type the object's name first.
+            Every change to the cluster opens a [confirmation dialog](console.md#preview-and-confirm-changes).
 
             - `▲` marks an action that changes the cluster. `✗` marks an irreversible action.
             - An uppercase letter means Shift: `M` is Shift-M. `^d` is Ctrl-D.

@@ -14,7 +14,7 @@ package struct Keymap: Sendable {
     /// If several apply to a screen, the last one wins.
     private let byKey: [Key: [Action]]
     private let byID: [String: Action]
-    /// The actions for each screen, most specific first.
+    /// The actions for each screen, the main ones first.
     private let bySurface: [ScreenKind: [Action]]
     /// The actions for each screen that can appear in the bar of keys at the bottom.
     private let withHints: [ScreenKind: [Action]]
@@ -29,7 +29,8 @@ package struct Keymap: Sendable {
         "replay.forward": .character("."), "releases": .character("H"), "report": .character("R"),
         "node.maintenance": .character("W"), "service.canary": .character("a"),
         "table.promote": .character("+"),
-        "table.abort": .character("X"), "volume.move": .character("M"),
+        "table.abort": .character("X"), "rollout.promote": .character("+"),
+        "rollout.abort": .character("X"), "volume.move": .character("M"),
         "stack.rollback": .control("l"),
         "operation.open": .enter, "operation.resume": .character("r"),
         "operation.cancel": .character("x"),
@@ -66,7 +67,7 @@ package struct Keymap: Sendable {
                     actions.append(all[index])
                 }
             }
-            bySurface[surface] = actions
+            bySurface[surface] = actions.sorted { $0.rank < $1.rank }
         }
         self.all = all
         self.byKey = byKey
@@ -77,36 +78,25 @@ package struct Keymap: Sendable {
         byID = Dictionary(all.map { ($0.id, $0) }) { first, _ in first }
     }
 
-    /// Returns a screen's actions, most specific first.
+    /// Returns a screen's actions, the main ones first.
     func actions(on surface: ScreenKind) -> [Action] { bySurface[surface] ?? [] }
 
-    /// Returns the actions for the bar of keys at the bottom of the screen, in display order.
+    /// Returns the available actions for the bar of keys at the bottom of the screen, in display order.
     ///
     /// Plugins come first, limited to two in a narrow bar. They are followed by the Enter action,
-    /// the suggested next steps, other available actions and finally unavailable actions.
-    func hinted(on surface: ScreenKind, width: Int, in situation: ActionContext) -> [HintedAction] {
+    /// the suggested next steps and the other actions.
+    func hinted(on surface: ScreenKind, width: Int, in situation: ActionContext) -> [Action] {
         let steps = situation.nextSteps
-        var (own, entering, next) = ([HintedAction](), [HintedAction](), [HintedAction]())
-        var (possible, refused) = ([HintedAction](), [HintedAction]())
         let isThere = situation.hasSelectedObject
-        for action in withHints[surface] ?? [] {
-            let isRefused = action.whyNot(in: situation, hasObject: isThere) != nil
-            let item = HintedAction(action: action, isRefused: isRefused)
-            if !plugins.isEmpty, action.id.hasPrefix(Plugin.idPrefix) {
-                if width >= 120 || own.count < 2 { own.append(item) }
-            } else if action.isOnEnter {
-                entering.append(item)
-            } else if steps.contains(action.id) {
-                next.append(item)
-            } else if isRefused {
-                refused.append(item)
-            } else {
-                possible.append(item)
-            }
+        let available = (withHints[surface] ?? []).filter {
+            $0.whyNot(in: situation, hasObject: isThere) == nil
         }
-        own += entering
-        for step in steps { own += next.filter { $0.action.id == step } }
-        return own + possible + refused
+        let plugins = available.filter { $0.id.hasPrefix(Plugin.idPrefix) }
+        let own = available.filter { !$0.id.hasPrefix(Plugin.idPrefix) }
+        let others = own.filter { !$0.isOnEnter }
+        let next = steps.compactMap { id in others.first { $0.id == id } }
+        let first: [Action] = plugins.prefix(width >= 120 ? .max : 2) + own.filter(\.isOnEnter)
+        return first + next + others.filter { !steps.contains($0.id) }
     }
 
     /// The IDs of the actions that are always shown at the end of the bar of keys.
@@ -159,17 +149,6 @@ extension Keymap: Hashable {
     package func hash(into hasher: inout Hasher) {
         hasher.combine(overrides)
         hasher.combine(plugins)
-    }
-}
-
-/// An action in the bar of keys at the bottom of the screen, and whether it is currently
-/// unavailable.
-struct HintedAction: Equatable, Sendable {
-    let action: Action
-    let isRefused: Bool
-
-    static func == (left: Self, right: Self) -> Bool {
-        left.action === right.action && left.isRefused == right.isRefused
     }
 }
 

@@ -41,6 +41,6 @@ extension ActionContext {
             return ["why", "service.force"]
         }
         if health.restarting > 0 { return ["service.logs", "service.rollback"] }
-        return health.taskHealth >= .degraded ? ["why"] : []
+        return health.hasProblem ? ["why"] : []
     }
 }

@@ -8,12 +8,14 @@ extension ConsoleModel {
     /// Returns the status below the text, with as many rows as a short screen can spare.
     func lessonStatusLines(in size: Size) -> [Line] {
         guard let run = lessons.run else { return [] }
-        let rows = state(of: run).wrapped(toWidth: max(10, size.columns - 1), indent: 6)
-        return rows.isEmpty ? [Line()] : Array(rows.prefix(size.rows >= 20 ? 4 : 1))
+        let rows = (state(of: run).map { [$0] } ?? goals(of: run)).flatMap {
+            $0.wrapped(toWidth: max(10, size.columns - 1), indent: 8)
+        }
+        return rows.isEmpty ? [Line()] : Array(rows.prefix(size.rows >= 20 ? size.rows / 4 : 1))
     }
 
-    /// Returns the status line, which shows the conditions of the goal that are met.
-    private func state(of run: LessonRun) -> Line {
+    /// Returns the status line, or `nil` while the learner works toward the goal.
+    private func state(of run: LessonRun) -> Line? {
         switch run.pending {
         case nil: break
         case .happen?: return Line("running the scenario …", .progress)
@@ -32,16 +34,23 @@ extension ConsoleModel {
         case .reached: return Line("✔ goal reached", .ok, .bold)
         case .question: return Line("press the number of an answer to see what happens", .key)
         case .finished: return Line()
-        case .working, .answered:
-            let language = settings.language.rawValue
-            var line = run.phase == .working ? Line("GOAL  ", .key) : Line()
-            // List unmet conditions first, because a short screen shows only one row.
-            for finding in run.verdict.findings.sorted(by: { !$0.holds && $1.holds }) {
-                let message = message(of: finding, in: language)
-                line += Span(finding.holds ? "✔ " : "◐ ", finding.holds ? .ok : .progress)
-                line += Span(message + "  ", finding.holds ? .dim : .text)
-            }
-            return line
+        case .working, .answered: return nil
+        }
+    }
+
+    /// Returns one line for each unmet condition, and then one for all that are met.
+    private func goals(of run: LessonRun) -> [Line] {
+        let language = settings.language.rawValue
+        let findings = run.verdict.findings
+        let unmet = findings.filter { !$0.holds }.map {
+            Line([Span("◐ ", .progress), Span(message(of: $0, in: language))])
+        }
+        let met = findings.filter(\.holds).flatMap {
+            [Span("✔ ", .ok), Span(message(of: $0, in: language) + "  ", .dim)]
+        }
+        let label = run.phase == .working ? Line("GOAL  ", .key) : Line()
+        return (unmet + (met.isEmpty ? [] : [Line(met)])).enumerated().map {
+            ($0.offset == 0 ? label : Line(SafeText.space.repeated(label.width))) + $0.element
         }
     }
 

@@ -1,6 +1,6 @@
-import Localization
 import Basics
 import ClusterSession
+import Localization
 import Reports
 import SwarmModel
 import SwarmStore

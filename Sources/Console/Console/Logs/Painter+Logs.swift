@@ -108,6 +108,9 @@ extension Painter {
                     column: shift,
                     in: clip
                 )
+                if !view.wraps, shift + part.row.text.width > body.endColumn {
+                    grid.write("…", row: row, column: body.endColumn - 1, slot: .accent, in: body)
+                }
                 row += 1
             }
             position = LogWindow.Position(index: position.index + 1, row: 0)

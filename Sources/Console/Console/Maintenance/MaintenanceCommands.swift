@@ -1,11 +1,11 @@
-import SwarmStore
+import Basics
 import Cells
 import ClusterSession
-import Basics
 import Localization
 import Operations
 import Reports
 import SwarmModel
+import SwarmStore
 
 /// The command and the keys that start and steer a maintenance.
 enum MaintenanceCommands {

@@ -11,12 +11,15 @@ import SwarmStore
 struct MaintenanceText {
     let board: MaintenanceBoard
     let cluster: ClusterState
+    let problems: ArraySlice<ClusterFinding>
     let size: Size
 
     private var store: Store { cluster.store }
 
     func lines() -> [Line] {
-        var lines = wrapped([headline])
+        // The headline and the quorum have their own lines.
+        let shown = problems.filter { $0.kind != .maintenance && $0.kind != .managers }.prefix(2)
+        var lines = wrapped([headline] + shown.map(\.line))
         if let plan = board.plan { lines += nodes(of: plan) + wrapped([quorum]) }
         let moving = movingTasks
         if !moving.isEmpty {
@@ -47,7 +50,8 @@ struct MaintenanceText {
             }
             let isCommand = stop.step == .running && run.plan?.command.isEmpty == false
             let status =
-                isCommand ? localized("\(stop.name): running the command").safe : run.status
+                isCommand
+                ? localized("\(stop.name) is drained, and the command is running").safe : run.status
             let line =
                 status.isEmpty ? Line("checking the nodes …", .progress) : Line(status, .progress)
             return run.isPaused ? line + Line(" · pauses before the next node", .warn) : line

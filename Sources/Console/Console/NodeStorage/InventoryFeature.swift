@@ -9,12 +9,19 @@ struct InventoryFeature: ConsoleFeature {
     private static let interval = Duration.seconds(10)
 
     private var known: [NodeID: NodeInventory] = [:]
+    /// The nodes that did not respond to the last request.
+    private(set) var unreached: Set<NodeID> = []
     private var request: (nodes: [NodeID], call: NodeCallID, at: WallTime)?
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
-        case .received(.nodes(_, .inventory(let node, let inventory)))
-        where model.inventory.known[node] != inventory:
+        case .received(.nodes(_, .inventory(let node, let inventory))):
+            if inventory == nil {
+                model.inventory.unreached.insert(node)
+            } else {
+                model.inventory.unreached.remove(node)
+            }
+            guard model.inventory.known[node] != inventory else { break }
             model.inventory.known[node] = inventory
             model.cluster?.inventories = model.inventory.known
             model.forEachTable { table in
@@ -41,6 +48,21 @@ struct InventoryFeature: ConsoleFeature {
 }
 
 extension ConsoleModel {
+    /// The nodes whose images, volumes or containers are missing from a table.
+    func unreachedNodes(in kind: TableKind) -> [String] {
+        if case .images = kind, let cluster {
+            return cluster.nodeOrder.filter { storage.memory.rejections[$0] != nil }.map {
+                cluster.nodeName($0).string
+            }
+        }
+        guard let cluster, case let shown = nodesWithShownInventory, !shown.isEmpty else {
+            return []
+        }
+        let nodes = if case .volumes(.all) = kind { cluster.nodeOrder } else { shown }
+        let reached = Set(shown).subtracting(inventory.unreached)
+        return nodes.filter { !reached.contains($0) }.map { cluster.nodeName($0).string }
+    }
+
     /// The nodes whose volumes or containers the screen lists.
     ///
     /// An embedded cluster reports them all.

@@ -50,6 +50,7 @@ extension DialogBuilder {
                 let role: LocalizedText = manager.isLeader ? "leader" : "manager"
                 contents.addLine("The node keeps its \(role) role and its vote.", .dim)
             }
+            addBoundServices(of: node, to: &contents)
             addVolumeMoves(from: node, to: &contents)
             if leaving.count == 1 {
                 contents.alternative = .safeDrain(node.id, docker: safeDrainDocker(node))
@@ -58,21 +59,28 @@ extension DialogBuilder {
         return contents
     }
 
-    func safeDrainContents(_ node: Node, _ parallelism: UInt64) -> DialogContent {
+    func safeDrainContents(_ node: Node, _ parallelism: UInt64, stopsBoundServices: Bool)
+        -> DialogContent
+    {
         var contents = DialogContent(
             title: "Safe drain of node \(node.displayName)",
             docker: safeDrainDocker(node),
             verb: "Safe drain"
         )
         contents.addLine(
-            "Replacements start first, \(parallelism) at a time per service, except for services that write data."
+            "Replacements start first, \(parallelism) at a time per service, except for services that write data.",
+            .dim
         )
         contents.addLine("skep pauses the node and changes each service's spec temporarily.", .dim)
+        if stopsBoundServices { addBoundServices(of: node, to: &contents) }
         addVolumeMoves(from: node, to: &contents)
         var options = SafeDrain.Options(for: node, parallelism: parallelism)
         options.asksUser = true
+        options.stopsBoundServices = stopsBoundServices
         for service in servicesWithData(on: node)
-        where !options.accepted.accepts(.data, service: service.name, node: node.displayName) {
+        where contents.awaitedNodes[service.name] == nil
+            && !options.accepted.accepts(.data, service: service.name, node: node.displayName)
+        {
             options.accepted.append(RiskAcceptance(.data, name: service.name))
             contents.needsAcceptance = true
         }
@@ -88,14 +96,40 @@ extension DialogBuilder {
         return contents
     }
 
+    /// Names the services that any drain takes down, because they can run on no other node.
+    private func addBoundServices(of node: Node, to contents: inout DialogContent) {
+        let bound = DrainRisk.replicatedServices(on: node, in: store).filter {
+            $0.isBound(to: node.id, in: store)
+        }
+        guard let first = bound.first else { return }
+        let name = node.displayName
+        for service in bound { contents.awaitedNodes[service.name] = name }
+        if bound.count > 1 {
+            contents.warn(
+                "\(Amount.list(bound.map(\.name), limit: 4)) can run only on \(name), so they will be down until the node returns."
+            )
+        } else if DataUse(of: first, on: node.id, in: store).localVolumes.isEmpty {
+            contents.warn(
+                "\(first.name) can run only on \(name), so it will be down until the node returns."
+            )
+        } else {
+            contents.warn(
+                "\(first.name) keeps its data on \(name), so it will be down until the node returns."
+            )
+        }
+    }
+
     /// Offers the ways to keep the data of the node's services.
     private func addVolumeMoves(from node: Node, to contents: inout DialogContent) {
         let services = servicesWithData(on: node)
         guard !services.isEmpty else { return }
         contents.offers = [DialogOffer(verb: "Stop in place", change: .maintenance([node.id]))]
-        contents.suggestions = [
-            "To keep the data, stop \(Amount.list(services.map(\.name), limit: 3)) in place until the node is back."
-        ]
+        let endangered = services.map(\.name).filter { contents.awaitedNodes[$0] == nil }
+        if !endangered.isEmpty {
+            contents.suggestions = [
+                "To keep the data, stop \(Amount.list(endangered, limit: 3)) in place until the node is back."
+            ]
+        }
         for service in services {
             guard let volume = DataUse(of: service, on: node.id, in: store).localVolumes.first,
                 VolumeMovePlan.isPossible(for: volume, of: service, on: node.id, in: store)
@@ -103,7 +137,10 @@ extension DialogBuilder {
             contents.offers.append(
                 DialogOffer(verb: "Move volume", change: .moveVolume(volume, from: nil))
             )
-            return contents.suggestions.append("Or move volume \(volume) to another node first.")
+            if !endangered.isEmpty {
+                contents.suggestions.append("Or move volume \(volume) to another node first.")
+            }
+            return
         }
     }
 

@@ -38,7 +38,7 @@ enum NodeActions {
         Action(
             "node.role",
             "Promote or demote, with a quorum preview",
-            hint: "role",
+            hint: "promote",
             keys: [.character("M")],
             in: [.nodes],
             risk: .change,

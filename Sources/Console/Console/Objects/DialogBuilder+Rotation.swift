@@ -1,7 +1,7 @@
-package import Operations
 import Basics
 import Cells
 import Localization
+package import Operations
 import Reports
 package import SwarmModel
 package import SwarmStore

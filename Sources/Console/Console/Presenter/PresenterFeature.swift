@@ -1,6 +1,6 @@
-import ClusterSession
 import Basics
 import Cells
+import ClusterSession
 import Localization
 import Reports
 

@@ -1,11 +1,11 @@
-import SwarmStore
-import Cells
 import Basics
+import Cells
 import Localization
 import Operations
 import Reports
 import StackDeployment
 import SwarmModel
+import SwarmStore
 
 /// The keys and commands that list releases and roll back to one.
 enum ReleaseCommands {

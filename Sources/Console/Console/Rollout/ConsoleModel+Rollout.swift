@@ -1,8 +1,8 @@
-import Operations
 import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore

@@ -125,7 +125,10 @@ extension Painter {
         write(old, columns.old, oldSlot, in: rect)
         let (new, newSlot) = glimpse(row.slot.new)
         write(new, columns.new, newSlot, in: rect)
-        let node = (row.slot.new?.node ?? row.slot.old?.node).map { name(of: .node($0)) }
+        let current =
+            row.slot.new?.isDead != false && row.slot.old?.state == .running
+            ? row.slot.old : row.slot.new
+        let node = (current?.node ?? row.slot.old?.node).map { name(of: .node($0)) }
         write(node ?? "", columns.node, .text, in: rect)
         let (status, slot) = summary(for: row, progress)
         write(status.safe, columns.state, slot, in: rect)
@@ -179,6 +182,7 @@ extension Painter {
             case .shutdown, .remove: "-"
             default: "○"
             }
+        if task.hasFailed { return (id + " " + symbol, .bad) }
         return (id + " " + symbol, task.isDead ? .off : .text)
     }
 
@@ -218,7 +222,8 @@ extension Painter {
         case .kept: return ("already up to date", .dim)
         case .stopped: return ("stopped, to be replaced", .progress)
         case .done: return ("done\(tries)", .ok)
-        case .failed(let reason): return ("failed\(tries): \(reason)", .bad)
+        case .failed(let reason):
+            return ("failed\(tries): \(reason.trimmingPrefix("task: non-zero "))", .bad)
         }
     }
 

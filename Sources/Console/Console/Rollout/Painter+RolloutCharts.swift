@@ -1,3 +1,4 @@
+import SwarmStore
 import Basics
 import Cells
 import Localization
@@ -33,7 +34,31 @@ extension Painter {
         let oldEnd = row.slot.old.flatMap {
             $0.state == .running ? progress.now : ($0.hadStarted ? $0.milestones.ended : nil)
         }
-        if let oldEnd { fill(period.lowerBound, oldEnd, "━", .oldVersion) }
+        if let old = row.slot.old, progress.replacesFailedRelease,
+            old.createdAt >= period.lowerBound
+        {
+            fill(period.lowerBound, old.createdAt, "━", .ok)
+            fill(old.createdAt, oldEnd ?? old.milestones.ended ?? progress.now, "━", .bad)
+        } else if let oldEnd {
+            fill(period.lowerBound, oldEnd, "━", .oldVersion)
+        }
+        func markFailure(at moment: Moment) {
+            grid.write(
+                "✗",
+                row: rect.row,
+                column: rect.column + min(column(moment), rect.columns - 1),
+                slot: .bad,
+                in: rect
+            )
+        }
+        // The marks come last, so that the next task does not cover them.
+        defer {
+            let tasks =
+                model.cluster?.store.tasks(of: progress.tracker.service.id, in: row.slot.slot) ?? []
+            for task in tasks where task.hasFailed && period.contains(task.status.timestamp) {
+                markFailure(at: task.status.timestamp)
+            }
+        }
         guard let new = row.slot.new else { return }
         var moment = new.milestones.created
         for stretch in row.stretches {
@@ -48,9 +73,7 @@ extension Painter {
         if new.state == .running {
             fill(row.state == .kept ? period.lowerBound : moment, progress.now, "━", .ok)
         }
-        guard case .failed = row.state else { return }
-        let end = min(column(new.milestones.ended ?? moment), rect.columns - 1)
-        grid.write("✗", row: rect.row, column: rect.column + end, slot: .bad, in: rect)
+        if case .failed = row.state { markFailure(at: new.milestones.ended ?? moment) }
     }
 
     /// Draws the ready replicas as columns, with the new ones below the old ones.
@@ -82,12 +105,14 @@ extension Painter {
             counts = zip(counts, history.lowest(between: moments)).map(+)
             latest = latest + history.latest
         }
+        let hasFailed = view.services.allSatisfy(\.replacesFailedRelease)
+        let oldRole: StyleRole = hasFailed ? .bad : .oldVersion
         let highest = max(1, view.total, counts.map(\.total).max() ?? 0)
         for (offset, count) in counts.enumerated() {
             // Round down, so that a single missing replica shows. Any ready replica gets a row.
             let height = { (value: Int) in max(min(value, 1), value * plot.rows / highest) }
             let (bar, total) = (plot.columns(offset..<offset + 1), height(count.total))
-            grid.fill(bar.splitBottom(total).bottom, slot: .oldVersion, glyph: "▒")
+            grid.fill(bar.splitBottom(total).bottom, slot: oldRole, glyph: "▒")
             let new =
                 count.old > 0 && total > 1 ? min(total - 1, height(count.new)) : height(count.new)
             grid.fill(bar.splitBottom(new).bottom, slot: .ok, glyph: "█")
@@ -103,7 +128,12 @@ extension Painter {
         let lowest = counts.map(\.total).min() ?? 0
         var legend = area.columns(columns.state)
         let lines: [Line] = [
-            [Span("▒ \(latest.old) old ", .oldVersion), Span(" █ \(latest.new) new ready", .ok)],
+            hasFailed
+                ? [Span("▒ \(latest.old) bad ", .bad), Span(" █ \(latest.new) good ready", .ok)]
+                : [
+                    Span("▒ \(latest.old) old ", .oldVersion),
+                    Span(" █ \(latest.new) new ready", .ok),
+                ],
             Line("lowest: \(lowest) of \(view.total) ready", lowest == 0 ? .bad : .dim),
         ]
         draw(lines, in: &legend)

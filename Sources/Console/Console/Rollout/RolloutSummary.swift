@@ -43,6 +43,12 @@ struct RolloutSummary {
         {
             return Line("no updates yet", .dim)
         }
+        // Swarm clears the status at every change of the spec, even if no task has to be replaced.
+        if tracker.state == nil, !reading.isHeld, tracker.beganAt == nil, tracker.kind == .update,
+            reading.remaining == 0, tracker.service.spec.canary == nil
+        {
+            return Line("all tasks are up to date", .dim)
+        }
         let kind: LocalizedText =
             switch tracker.kind {
             case .update: "update"
@@ -58,8 +64,9 @@ struct RolloutSummary {
             case .stalled(let standstill): ("STALLED", standstill == .blocked ? .bad : .warn)
             case .updating: ("in progress", .progress)
             case .rollingBack: ("in progress", .warn)
-            case _ where tracker.isOver: ("complete", aftermath.isEmpty ? .ok : .warn)
-            case .rolledBack, nil: (reading.remaining == 0 ? "nothing to do" : "not started", .dim)
+            case _ where tracker.isOver || reading.remaining == 0:
+                ("complete", aftermath.isEmpty ? .ok : .warn)
+            case .rolledBack, nil: ("not started", .dim)
             }
         var line: Line = [Span("\(kind) ", .text), Span(word, slot, .bold)]
         if let elapsed = reading.elapsed { line += Span(" \(Age.clock(elapsed))", .dim) }
@@ -88,6 +95,9 @@ struct RolloutSummary {
 
     /// A warning about a service that is unhealthy although Swarm reports no failed update.
     private var aftermath: Line {
+        if let finding = diagnosis?.operationFinding, finding.severity == .failure {
+            return finding.line
+        }
         guard let diagnosis, diagnosis.update != .paused, diagnosis.taskHealth >= .degraded else {
             return Line()
         }

@@ -265,6 +265,13 @@ struct RolloutView {
 extension RolloutProgress {
     /// The time up to which the rollout has run.
     var end: Moment {
-        tracker.service.spec.canary == nil ? tracker.service.updateStatus?.completedAt ?? now : now
+        guard tracker.service.spec.canary == nil else { return now }
+        guard let status = tracker.service.updateStatus else {
+            return tracker.service.meta.updatedAt
+        }
+        return status.completedAt ?? now
     }
+
+    /// Whether the tasks that the rollout replaces belong to a release that has failed.
+    var replacesFailedRelease: Bool { tracker.kind == .automaticRollback }
 }

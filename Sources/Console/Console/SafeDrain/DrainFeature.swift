@@ -63,7 +63,7 @@ extension ConsoleModel {
         guard let first = left.first else { return }
         let names = Amount.list(left.map(\.displayName))
         toast(
-            "a safe drain of \(names) was interrupted: run safe-drain \(cluster.store.argument(for: first.id)) to resume",
+            "a safe drain of \(names) was interrupted: run :drain --safe \(cluster.store.argument(for: first.id)) to resume",
             .warning
         )
     }
@@ -154,6 +154,11 @@ extension ConsoleModel {
         case .done where !drain.blocked.isEmpty:
             let names = Amount.list(drain.blocked.map(\.name))
             toast("node \(drain.name) is drained; could not safely move \(names)", .warning)
+        case .done where !drain.bound.isEmpty:
+            toast(
+                "node \(drain.name) is drained; down until it returns: \(Amount.list(drain.bound))",
+                .warning
+            )
         case .done: toast("node \(drain.name) was drained safely", .success)
         case .canceled: toast("safe drain of \(drain.name) canceled", .warning)
         case .failed(let reason):

@@ -33,6 +33,9 @@ struct DrainText {
             let names = Amount.list(drain.stopping)
             text.line(Line("  stopped by the drain and not replaced: \(names)", .dim))
         }
+        if !drain.bound.isEmpty {
+            text.line(Line("  down until the node returns: \(Amount.list(drain.bound))", .warn))
+        }
         if !drain.jobs.isEmpty {
             text.line(Line("  waiting for jobs to finish: \(Amount.list(drain.jobs))", .dim))
         }

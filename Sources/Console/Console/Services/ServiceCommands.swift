@@ -1,7 +1,7 @@
-import Operations
-import Grammar
 import Basics
+import Grammar
 import Localization
+import Operations
 import Reports
 import SwarmModel
 

@@ -29,6 +29,7 @@ extension ConsoleModel {
                 ? HelpText.summary(
                     for: surface,
                     keymap: settings.keymap,
+                    hiding: unavailableActions(onPage: index - 1),
                     size: Size(columns: area.columns, rows: area.rows)
                 )
                 : HelpText.lines(
@@ -40,5 +41,15 @@ extension ConsoleModel {
                 )
             pages.path[index].body = .text(page)
         }
+    }
+
+    private func unavailableActions(onPage index: Int) -> Set<String> {
+        var model = self
+        model.pages.path.removeSubrange((index + 1)...)
+        let situation = model.situation
+        return Set(
+            settings.keymap.actions(on: model.surface).filter { $0.whyNot(in: situation) != nil }
+                .map(\.id)
+        )
     }
 }

@@ -1,6 +1,6 @@
-import Operations
 import Cells
 import Localization
+import Operations
 import Reports
 import SwarmModel
 

@@ -1,8 +1,8 @@
-import Operations
-import SwarmStore
 import Localization
+import Operations
 import Reports
 import SwarmModel
+import SwarmStore
 
 /// The command that changes the labels of a node or a service.
 enum LabelCommands {

@@ -1,5 +1,5 @@
-import Grammar
 package import ClusterSession
+import Grammar
 import Localization
 package import Operations
 package import Reports

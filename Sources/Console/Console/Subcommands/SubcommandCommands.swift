@@ -1,5 +1,5 @@
-import Cells
 import Basics
+import Cells
 import Localization
 import Reports
 import SwarmModel

@@ -1,7 +1,7 @@
-import Operations
 import Basics
 import Cells
 import Localization
+import Operations
 import Reports
 
 extension SubcommandRun {

@@ -109,14 +109,3 @@ extension TableKind {
     static let id = Column(.id, "ID", rank: 9, isWide: true)
     static let labels = Column(.labels, "LABELS", rank: 8, isFlexible: true)
 }
-
-extension SafeText {
-    /// Truncates the start of the text, because the end distinguishes `node11` from `node12` and
-    /// `web:1` from `web:2`.
-    func truncatedFront(toWidth width: Int) -> SafeText {
-        guard self.width > width, width > 0 else { return self }
-        var rest = isASCII ? dropFirst(self.width - width + 1) : self
-        while rest.width > width - 1, !rest.isEmpty { rest = rest.dropFirst(1) }
-        return "…" + rest
-    }
-}

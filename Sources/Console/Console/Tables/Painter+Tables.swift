@@ -220,7 +220,15 @@ extension Painter {
         for (column, location) in layout.locations {
             let cell = cells[location.index]
             let fitting =
-                column.id == .image ? cell.text.truncatedFront(toWidth: location.width) : cell.text
+                switch column.id {
+                case _ where cell.text.width <= location.width: cell.text
+                case .image: cell.text.shortenedImage(toWidth: location.width)
+                case .name where table.kind == .images:
+                    cell.text.shortenedImage(toWidth: location.width)
+                case .name, .service: cell.text.shortenedName(toWidth: location.width)
+                case .error: cell.text.shortenedError(toWidth: location.width)
+                default: cell.text
+                }
             let text = fitting.padded(toWidth: location.width, alignment: column.alignment)
             let isNew = flash?.columns.contains(column.id) == true
             grid.write(
@@ -269,6 +277,9 @@ extension Painter {
             table.count == table.list.total
             ? "\(table.count)" : localized("\(table.count) of \(table.list.total)")
         line += Span(" [\(of)]".safe, .text)
+        if case let nodes = model.unreachedNodes(in: table.kind), !nodes.isEmpty {
+            line += Span(" cannot reach \(Amount.list(nodes, limit: 4))", .warn)
+        }
         if let problem = table.filter.problem {
             line += Span(" /" + table.filter.text, .dim)
             line += Span(" not in effect: \(problem)", .warn)

@@ -1,7 +1,7 @@
-import Localization
 import Basics
 import Cells
 import ClusterSession
+import Localization
 import Operations
 import Reports
 import SwarmModel
@@ -116,7 +116,7 @@ struct RowReader {
         switch subject {
         case .node(let node):
             node.status.state != .ready || node.manager?.reachability == .unreachable
-        case .service(let service): diagnosis(of: service).health >= .degraded
+        case .service(let service): diagnosis(of: service).hasProblem
         case .task(let task): TaskAppearance.isFaulty(task)
         case .stack(let stack):
             stack.members.services.compactMap { cluster.store.service($0) }

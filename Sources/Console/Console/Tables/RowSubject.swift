@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import Localization
@@ -58,14 +59,17 @@ extension ClusterState {
     func differences(from old: RowSubject?, to new: RowSubject) -> [String] {
         switch (old, new) {
         case (.service(let old)?, .service(let new)):
-            return differences(from: old.spec, to: new.spec).map(\.summary)
-                + Self.changed(
-                    "update",
-                    old.updateStatus?.state.rawValue,
-                    new.updateStatus?.state.rawValue
-                )
+            // An update that merely proceeds or ends changes no decision, and neither do its temporary settings.
+            let fields = differences(from: old.spec.withoutMarker, to: new.spec.withoutMarker).map(
+                \.summary
+            )
+            guard let state = new.updateStatus?.state, state.isPaused || state == .rollbackStarted
+            else { return fields }
+            return fields + Self.changed("update", old.updateStatus?.state.rawValue, state.rawValue)
         case (.node(let old)?, .node(let new)):
-            return SpecDifference.between(old.spec, new.spec).map(\.summary)
+            return SpecDifference.between(old.spec, new.spec).filter { !$0.isInternal }.map(
+                \.summary
+            )
                 + Self.changed("status", old.status.state.rawValue, new.status.state.rawValue)
                 + Self.changed("observed role", old.role.rawValue, new.role.rawValue)
         case (.task(let old)?, .task(let new)):

@@ -149,7 +149,12 @@ extension ConsoleModel {
         case .maintenance:
             guard let cluster, let board = shownBoard else { return }
             let size = Size(columns: layout.logArea.columns, rows: layout.textHeight)
-            page.lines = MaintenanceText(board: board, cluster: cluster, size: size).lines()
+            page.lines = MaintenanceText(
+                board: board,
+                cluster: cluster,
+                problems: findings.problems,
+                size: size
+            ).lines()
         case .subcommand(let id):
             let follows = page.top >= page.lines.count - layout.textHeight
             page.lines = subcommands[id]?.page(width: layout.logArea.columns) ?? []
@@ -200,6 +205,7 @@ extension ConsoleModel {
                 postMortem: postMortem.inquiry?.response,
                 placement: forecasts.placements[question]?.result,
                 whyUnanswered: whyUnanswered,
+                findings: findings.all,
                 width: layout.logArea.columns
             ).lines()
         case .safeDrain(let id):
@@ -215,7 +221,7 @@ extension ConsoleModel {
         case .checks:
             guard let cluster else { return }
             page.lines = ChecksText(
-                checks: checks.look(at: cluster, now: now),
+                checks: checks.look(at: cluster.at(clusterNow), now: now),
                 width: layout.logArea.columns
             ).lines()
         case .diagnostics(let topic):

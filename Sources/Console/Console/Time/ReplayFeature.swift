@@ -1,3 +1,4 @@
+package import Cells
 package import ClusterSession
 import Localization
 import Reports
@@ -77,6 +78,18 @@ extension ConsoleTabs {
         guard tabs.indices.contains(shown) else { return nil }
         return Wording.$language.withValue(language) {
             tabs[shown].model.presenter.presentation(at: size)
+        }
+    }
+
+    /// The focused tab's dialog for a recording, without credentials.
+    package var recordedDialog: Grid? {
+        guard tabs.indices.contains(shown), case .dialog(let dialog) = tabs[shown].model.layer
+        else { return nil }
+        return Wording.$language.withValue(language) {
+            let masked = dialog.withoutCredentials
+            var painter = Painter(model: tabs[shown].model, size: size)
+            painter.drawDialog(masked)
+            return painter.grid.part(painter.layout(of: masked).frame)
         }
     }
 

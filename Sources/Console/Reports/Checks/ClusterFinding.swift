@@ -1,3 +1,5 @@
+import Cells
+package import Operations
 package import Basics
 package import Localization
 
@@ -76,6 +78,21 @@ package struct ClusterFinding: Hashable, Sendable {
     package var fix: LocalizedText = ""
     /// The start time of the update that Swarm rolled back, which identifies the rollback.
     package var rolledBackUpdate: WallTime?
+    /// The status in a table row, for a finding that the service's tasks do not show.
+    var rowStatus = ""
+    /// The unfinished operation that explains the finding.
+    package internal(set) var operation: Claim?
+
+    /// The message, followed by the operation and its owner.
+    package var explanation: LocalizedText { operation.map { "\(text) (\($0.signature))" } ?? text }
+
+    /// The finding on one line, without its reason.
+    package var line: Line {
+        Line(
+            "\(severity.symbol) \(name.isEmpty ? "" : name + ": ")".safe + explanation.safe,
+            severity.slot
+        )
+    }
 
     package init(
         _ kind: Kind,

@@ -6,17 +6,48 @@ import SwarmStore
 
 // Findings about skep's own operations: temporary changes to service specs, and `skep maintenance`.
 extension ClusterFinding {
-    static func aboutMarker(of service: Service, in store: Store) -> ClusterFinding? {
+    /// Returns the findings about a service's data and temporary changes, the most severe first.
+    static func aboutOperations(on service: Service, in store: Store, now: Moment)
+        -> [ClusterFinding]
+    {
+        let displaced =
+            service.spec.task.container.mounts.isEmpty
+            ? nil
+            : MaintenanceRecord(in: store).flatMap { DisplacedService(service, in: $0.plan, store) }
+        let data = displaced.map {
+            Self(.volume, .failure, service, row: "without its data", $0.message, $0.fix)
+        }
+        return [
+            data ?? aboutVolumes(of: service, in: store),
+            aboutMarker(of: service, in: store, now: now),
+        ].compactMap(\.self)
+    }
+
+    private init(
+        _ kind: Kind,
+        _ severity: Severity,
+        _ service: Service,
+        row: String,
+        _ text: LocalizedText,
+        _ fix: String
+    ) {
+        self.init(
+            kind,
+            severity,
+            id: service.id.description,
+            name: service.name,
+            message: text,
+            reason: fix
+        )
+        rowStatus = row
+    }
+
+    private static func aboutMarker(of service: Service, in store: Store, now: Moment)
+        -> ClusterFinding?
+    {
         func finding(_ kind: Kind, _ text: LocalizedText, _ fix: String) -> ClusterFinding {
-            let id = service.id.description
-            return ClusterFinding(
-                kind,
-                .warning,
-                id: id,
-                name: service.name,
-                message: text,
-                reason: fix
-            )
+            let row = service.spec.marker?.kind.isPin == true ? "pinned" : "temporary spec"
+            return Self(kind, .warning, service, row: row, text, fix)
         }
         guard let marker = service.spec.marker else {
             guard let label = service.spec.invalidMarkerLabel else { return nil }
@@ -73,32 +104,46 @@ extension ClusterFinding {
                 "is pinned to \(node), where its volumes were at the time of the backup",
                 "run skep cleanup once it is running"
             )
-        case .volume:
-            let volume = service.spec.task.container.mounts.first(where: \.isNamedVolume)
-            return finding(
-                .marker,
-                "is pinned to \(node) by a volume move that is in progress or was interrupted",
-                "repeat the move, or run skep volume move \(QuotedCommand.quoted(volume?.source ?? "VOLUME")) --abort"
-            )
+        case .volume: return aboutMove(of: service, pinnedTo: node, in: store, now: now)
         // The finding for the node or for the rollout already reports these temporary changes.
         case .drain, .rebalance, .maintenance, .pause, .canary: return nil
         }
     }
 
-    /// Reports a service that another client has started away from its moved data, or a partial copy.
-    static func aboutVolumes(of service: Service, in store: Store) -> ClusterFinding? {
-        guard service.spec.marker?.kind != .volume else { return nil }
-        func finding(_ severity: Severity, _ text: LocalizedText, _ fix: String) -> ClusterFinding {
-            let id = service.id.description
-            return ClusterFinding(
-                .volume,
-                severity,
-                id: id,
-                name: service.name,
-                message: text,
-                reason: fix
+    private static func aboutMove(
+        of service: Service,
+        pinnedTo node: String,
+        in store: Store,
+        now: Moment
+    ) -> ClusterFinding {
+        let volume = service.spec.task.container.mounts.first(where: \.isNamedVolume)
+        let fix =
+            "repeat the move, or run skep volume move \(QuotedCommand.quoted(volume?.source ?? "VOLUME")) --abort"
+        if service.spec.mode.replicas == 0,
+            Claim(of: service, in: store, now: now)?.state == .interrupted
+        {
+            return Self(
+                .marker,
+                .failure,
+                service,
+                row: "move interrupted",
+                "is stopped by a volume move that was interrupted, and its data is on \(node)",
+                fix
             )
         }
+        return Self(
+            .marker,
+            .warning,
+            service,
+            row: "volume move",
+            "is pinned to \(node) by a volume move that is in progress or was interrupted",
+            fix
+        )
+    }
+
+    /// Reports a service that another client has started away from its moved data, or a partial copy.
+    private static func aboutVolumes(of service: Service, in store: Store) -> ClusterFinding? {
+        guard service.spec.marker?.kind != .volume else { return nil }
         for record in VolumeRecord.all(of: service.spec, in: store) {
             let (volume, home) = (record.volume, record.homeName)
             let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
@@ -117,11 +162,16 @@ extension ClusterFinding {
                 if let back = returning(service, to: record, in: store) {
                     fix = "to return to the data on \(home), run \(back.text); " + fix
                 }
-                return finding(.failure, message, fix)
+                let row =
+                    record.stale.contains { $0.id == id } ? "stale volume" : "without its data"
+                return Self(.volume, .failure, service, row: row, message, fix)
             }
             if let node = record.partial.first {
-                return finding(
+                return Self(
+                    .volume,
                     .warning,
+                    service,
+                    row: "leftover copy",
                     "an unfinished move may have left a partial copy of volume \(volume) on \(node.displayName)",
                     "run skep cleanup to remove it"
                 )
@@ -170,6 +220,19 @@ extension ClusterFinding {
 }
 
 extension [ClusterFinding] {
+    /// Names the operation that holds the service or node of each finding.
+    mutating func addOperations(in store: Store, now: Moment) {
+        for (index, finding) in enumerated() {
+            if finding.kind == .maintenance {
+                self[index].operation = Claim(ofMaintenanceIn: store, now: now)
+            } else if let service = ServiceID(finding.id).flatMap({ store.service($0) }) {
+                self[index].operation = Claim(of: service, in: store, now: now)
+            } else if let node = NodeID(finding.id).flatMap({ store.node($0) }) {
+                self[index].operation = Claim(of: node, in: store, now: now)
+            }
+        }
+    }
+
     /// Adds a finding for a `skep maintenance` run.
     ///
     /// While the run is active, the findings that it causes are marked as planned.

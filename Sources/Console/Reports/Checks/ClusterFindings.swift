@@ -14,6 +14,7 @@ package struct ClusterFindings: Sendable {
     package let summary: [String]
 
     private let cluster: ClusterState
+    private let needsReasons: Bool
 
     /// - Parameters:
     ///   - snapshot: The cluster state.
@@ -22,7 +23,9 @@ package struct ClusterFindings: Sendable {
         self.init(ClusterState(snapshot, receivedAt: now))
     }
 
-    package init(_ cluster: ClusterState) {
+    /// With the `trackers` of a console, it omits the reasons that would examine every task.
+    package init(_ cluster: ClusterState, trackers: RolloutTrackers? = nil) {
+        needsReasons = trackers == nil
         let snapshot = cluster.snapshot
         self.cluster = cluster
         let desired = cluster.store.taskTally.desired
@@ -33,22 +36,18 @@ package struct ClusterFindings: Sendable {
         ]
         readCluster()
         for id in cluster.nodeOrder { cluster.store.node(id).map { read($0) } }
-        var rollouts = RolloutTrackers()
-        rollouts.begin(in: cluster)
+        var rollouts = trackers ?? RolloutTrackers()
+        if trackers == nil { rollouts.begin(in: cluster) }
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id) else { continue }
             let diagnosis = cluster.diagnosis(of: service, rollouts: rollouts)
             readUpdate(diagnosis)
-            if let finding = ClusterFinding.aboutMarker(of: service, in: cluster.store) {
-                all.append(finding)
-            }
-            if let finding = ClusterFinding.aboutVolumes(of: service, in: cluster.store) {
-                all.append(finding)
-            }
+            all += ClusterFinding.aboutOperations(on: service, in: cluster.store, now: snapshot.now)
             readTasks(diagnosis)
         }
         all += ClusterFinding.aboutDeployments(in: cluster.store, now: snapshot.now)
         all.addMaintenance(in: cluster.store, now: snapshot.now)
+        all.addOperations(in: cluster.store, now: snapshot.now)
         all = all.enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
             .map(\.element)
@@ -228,7 +227,8 @@ extension ClusterFindings {
         let service = diagnosis.service
         let isAutomatic = service.isRolledBackBySwarm
         let isRollback = service.updateStatus?.state.isRollback == true
-        let fix = diagnosis.text(of: diagnosis.updateFix)
+        let fix = diagnosis.text(of: needsReasons ? diagnosis.updateFix : nil)
+        var cause: String { needsReasons ? diagnosis.updateCause : "" }
         var message: LocalizedText
         let reason: String
         switch diagnosis.update {
@@ -242,13 +242,13 @@ extension ClusterFindings {
             reason = diagnosis.stallText ?? ""
         case .paused:
             message = isRollback ? "rollback is paused" : "update is paused"
-            reason = diagnosis.updateCause
+            reason = cause
         case .rollingBack:
             guard isAutomatic else { return }
-            (message, reason) = ("update is being rolled back", diagnosis.updateCause)
+            (message, reason) = ("update is being rolled back", cause)
         case .rolledBack:
             message = "last update was rolled back"
-            reason = isAutomatic ? diagnosis.updateCause : ""
+            reason = isAutomatic ? cause : ""
         }
         if let (updated, expected) = diagnosis.spread {
             message =
@@ -274,7 +274,7 @@ extension ClusterFindings {
             diagnosis.taskHealth >= .degraded || counts.isMissing && !diagnosis.workload.exits
         guard isProblem || diagnosis.mayHaveFailedHealthCheck else { return }
         let word = diagnosis.tasks == .missing ? diagnosis.statusWord : diagnosis.taskWord
-        let fix = diagnosis.text(of: diagnosis.taskFix)
+        let fix = diagnosis.text(of: needsReasons ? diagnosis.taskFix : nil)
         all.append(
             ClusterFinding(
                 .replicas,
@@ -282,7 +282,7 @@ extension ClusterFindings {
                 diagnosis.service,
                 "\(counts.presentText) running, \(word)",
                 // A note is shown without its fix.
-                diagnosis.reasonText + (isProblem ? "" : "; \(fix.localized)"),
+                needsReasons ? diagnosis.reasonText + (isProblem ? "" : "; \(fix.localized)") : "",
                 fix
             )
         )

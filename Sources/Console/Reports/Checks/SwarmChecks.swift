@@ -65,7 +65,7 @@ extension CheckFinding {
         if finding.kind == .deployment { reference = .stack(finding.name) }
         check = finding.kind.rawValue
         severity = finding.severity
-        message = finding.text
+        message = finding.explanation
         reason = LocalizedText(named: finding.reason)
         fix =
             finding.severity == .note
@@ -79,7 +79,7 @@ extension ClusterFinding.Kind {
     fileprivate var isAboutNode: Bool {
         [.node, .availability, .drain, .maintenance].contains(self)
     }
-    fileprivate var isAboutService: Bool {
+    package var isAboutService: Bool {
         [.replicas, .rollout, .rebalance, .marker, .volume].contains(self)
     }
 }

@@ -80,6 +80,13 @@ package struct ClusterState: Sendable {
         snapshot.replay = nil
     }
 
+    /// Returns the same objects at a later time, because a lease expires without a new snapshot.
+    package func at(_ now: Moment) -> ClusterState {
+        var later = self
+        later.snapshot.now = known(upTo: now)
+        return later
+    }
+
     /// Converts real time to cluster time.
     ///
     /// The cluster clock may be faster or paused.

@@ -29,6 +29,7 @@ package struct ClusterEventBuilder {
         for change in differences.nodes { reader.read(change) }
         for change in differences.services { reader.read(change) }
         reader.read(differences.tasks)
+        reader.events += differences.configs.compactMap(cluster.maintenanceEvent)
         return reader.events.enumerated()
             .sorted { ($0.element.moment, $0.offset) < ($1.element.moment, $1.offset) }
             .map(\.element)
@@ -187,12 +188,20 @@ extension ClusterEventBuilder {
         let name = after.name
         let subject = ObjectReference.service(after.id)
         if before.spec != after.spec {
+            let step = cluster.operationStep(from: before, to: after)
+            if let step {
+                add("\(name): \(step)", about: subject, .accent, Self.attributes(before, after))
+            }
             // Ignore the bookkeeping labels that `docker stack deploy` sets.
-            let fields = cluster.differences(from: before.spec, to: after.spec)
-                .filter { !$0.field.hasPrefix("deploy.labels com.docker.") }
+            let fields = cluster.differences(
+                from: before.spec.withoutDeferredChanges,
+                to: after.spec.withoutDeferredChanges
+            )
+            .filter { !$0.field.hasPrefix("deploy.labels com.docker.") }
             let first = fields.prefix(3).map(\.summary).joined(separator: ", ")
             let rest: LocalizedText = fields.count > 3 ? " and \(fields.count - 3) more" : ""
-            if !fields.isEmpty {
+            // A volume move changes the constraint of a service permanently, which its step describes.
+            if !fields.isEmpty, step == nil || after.spec.marker?.kind != .volume {
                 let attributes = Self.attributes(before, after)
                 let author =
                     before.taskSpec == after.taskSpec ? nil : after.latestAuthor(in: cluster.store)

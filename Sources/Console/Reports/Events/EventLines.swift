@@ -152,7 +152,10 @@ package struct EventLines: Sendable {
         for id in cluster.serviceOrder {
             guard let service = cluster.store.service(id) else { continue }
             let diagnosis = ServiceDiagnosis(of: service, in: cluster.snapshot)
-            let (replicas, message) = (diagnosis.counts.presentText, diagnosis.statusWord)
+            let replicas = diagnosis.counts.presentText
+            let message =
+                diagnosis.statusWord
+                + (diagnosis.operationFinding.map { ", but \($0.message)" } ?? "")
             lines.append(time + " service \(service.name): \(replicas), \(message)".safe)
         }
         return lines

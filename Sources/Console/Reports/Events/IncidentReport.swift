@@ -50,7 +50,7 @@ package struct IncidentReport: Sendable {
         let involved = Set(events.compactMap(service))
         services = scope.filter {
             request.subject != nil || involved.contains($0.id)
-                || cluster.diagnosis(of: $0).health >= .degraded
+                || cluster.diagnosis(of: $0).hasProblem
         }
         histories = services.map { ServiceReleases(of: $0, in: cluster.snapshot) }
         let failed = services.flatMap { service in
@@ -74,20 +74,27 @@ package struct IncidentReport: Sendable {
             "Scope:   \(title)",
             "Written: \(date(snapshot.now)) UTC",
         ]
-        let timeline = events.map { "\(date($0.moment))  \(($0.masked ?? $0.phrase).english)" }
+        let operations = Claim.all(in: cluster.store, now: snapshot.now).map {
+            "\($0.description): \($0.progress)"
+        }
+        let timeline = events.sorted { $0.moment < $1.moment }.map {
+            "\(date($0.moment))  \(($0.masked ?? $0.phrase).english)"
+        }
         let sections = [
-            ("Causes", causes), ("Timeline", timeline), ("Spec changes", changes),
+            ("Causes", causes), ("Unfinished operations", operations), ("Timeline", timeline),
+            ("Spec changes", changes),
             ("Failed tasks and their logs", logs),
         ]
-        let values = environmentValues
+        let values = maskedValues
+        var credentials = CredentialMask()
         let body = sections.map { title, lines in
             let masked = lines.map { line in
-                values.reduce(line) { $0.replacing($1, with: Self.mask) }
+                values.reduce(credentials.text(line)) { $0.replacing($1, with: Self.mask) }
             }
             return "## \(title)\n\n" + (lines.isEmpty ? "None.\n" : Self.block(masked))
         }
         let note =
-            "Times are in UTC. Environment values are masked, but logs can contain other sensitive data.\n"
+            "Times are in UTC. Environment values and credentials are masked, but logs can contain other sensitive data.\n"
         return (["# Incident report\n", Self.block(facts), note] + body).joined(separator: "\n")
     }
 
@@ -116,7 +123,9 @@ package struct IncidentReport: Sendable {
         }
         return releases
             + findings.map {
-                [$0.name, $0.message, $0.reason].filter { !$0.isEmpty }.joined(separator: ": ")
+                [$0.name, $0.explanation.english, $0.reason].filter { !$0.isEmpty }.joined(
+                    separator: ": "
+                )
             }
     }
 
@@ -155,17 +164,24 @@ package struct IncidentReport: Sendable {
     }
 
     /// The values that an application can also print or get as an argument, longest first.
-    private var environmentValues: [String] {
+    private var maskedValues: [String] {
         let specs =
             histories.flatMap(\.entries).map(\.release.spec.task)
             + failedTasks.compactMap { cluster.store.task($0)?.spec.value }
         let values = specs.flatMap(\.container.environment).flatMap {
             $0.drop { $0 != "=" }.dropFirst().split(whereSeparator: \.isNewline)
         }
-        let names = Set(services.map(\.name) + services.compactMap(\.stack))
-        return Set(values.map(String.init)).filter {
-            $0.count >= Self.shortestMaskedValue && !names.contains($0)
+        let names = Set(
+            services.map(\.name) + services.compactMap(\.stack)
+                + cluster.store.nodes.map(\.displayName)
+        )
+        // A variable such as RELEASE repeats the image's tag, which the report must show.
+        let hidden = values.map(String.init).filter { value in
+            !names.contains(value) && !specs.contains { $0.container.image.contains(value) }
         }
-        .sorted { ($0.count, $0) > ($1.count, $1) }
+        let credentials = specs.flatMap(CredentialMask.values)
+        return Set(hidden + credentials).filter { $0.count >= Self.shortestMaskedValue }.sorted {
+            ($0.count, $0) > ($1.count, $1)
+        }
     }
 }

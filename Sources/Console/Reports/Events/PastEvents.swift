@@ -28,6 +28,7 @@ package struct PastEvents {
         for service in cluster.store.services {
             addReleases(of: service)
             addUpdateStatus(of: service)
+            addMoves(of: service)
         }
         for node in cluster.store.nodes { addStatus(of: node) }
         // The derived events come first, because only they have authors and causes.
@@ -104,11 +105,14 @@ package struct PastEvents {
             action: "create",
             ["name": name]
         )
+        var moment = service.meta.createdAt
         for (before, entry) in zip(releases, releases.dropFirst()) {
             // Swarm does not record when a release began whose tasks it has removed.
             let isCurrent = entry.release.number == releases.last?.release.number
-            guard let moment = entry.start ?? (isCurrent ? service.updateStatus?.startedAt : nil)
+            guard let began = entry.start ?? (isCurrent ? service.updateStatus?.startedAt : nil)
             else { continue }
+            // An automatic rollback keeps the start time of the update that it undoes.
+            moment = max(moment, began)
             let fields = cluster.differences(from: before.release.spec, to: entry.release.spec)
                 .filter { $0.effect != .none }.prefix(3)
             func text(_ summary: (SpecDifference) -> String) -> LocalizedText {
@@ -127,6 +131,18 @@ package struct PastEvents {
                     attributes: attributes,
                     masked: text(\.maskedSummary)
                 )
+            )
+        }
+    }
+
+    private mutating func addMoves(of service: Service) {
+        for record in VolumeRecord.all(of: service.spec, in: cluster.store) where record.isMoved {
+            add(
+                "\(service.name): volume \(record.volume) was moved to \(record.homeName)",
+                about: .service(service.id),
+                at: record.config.meta.updatedAt,
+                .accent,
+                ["name": service.name]
             )
         }
     }

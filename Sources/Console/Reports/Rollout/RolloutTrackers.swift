@@ -55,8 +55,7 @@ package struct RolloutTrackers: Sendable {
 
     /// Applies the differences between two snapshots.
     ///
-    /// Task changes are applied before update status changes, because a completed
-    /// ``RolloutTracker`` ignores later task changes.
+    /// Task changes come first, because a tracker that completes keeps the old tasks that still run.
     package mutating func record(_ differences: StoreDifferences, in cluster: ClusterState) {
         let haveNodesChanged = differences.nodes.contains {
             $0.before?.status.state != $0.after?.status.state

@@ -20,9 +20,16 @@ package struct ServiceReleases {
     /// A caller that reads many services passes the history of their `stack`, which is slow to decode.
     package init(of service: Service, in snapshot: ClusterSnapshot, stack: StackHistory? = nil) {
         history = ReleaseHistory(of: service, in: snapshot.store, now: snapshot.now)
+        var latest = service.meta.createdAt
         entries = history.releases.map { release in
             guard release.number == 1 else {
-                return Entry(release: release, start: release.startedAt, author: release.author)
+                // The times come from different sources, and must not put a rollback before its release.
+                latest = max(latest, release.startedAt ?? latest)
+                return Entry(
+                    release: release,
+                    start: release.startedAt == nil ? nil : latest,
+                    author: release.author
+                )
             }
             let creator = (stack ?? service.stack.map { StackHistory(of: $0, in: snapshot.store) })?
                 .creator(of: service.name)

@@ -3,7 +3,7 @@ import Localization
 /// A regular expression that always matches in time linear in the length of the text.
 ///
 /// It supports literals, `.`, `[a-z]`, `[^a-z]`, `\d \w \s \b`, `^ $`, groups, `|` and `* + ?
-/// {2,4}`. ASCII letters match in either case. Captures and backreferences are not supported, so no
+/// {2,4}`. Letters match in either case. Captures and backreferences are not supported, so no
 /// pattern can block the console. The shell's `TextPattern` needs both for `sed` and `grep`, so it
 /// backtracks and can fail at its step limit, which a search through a million log lines must not.
 struct Pattern: Hashable, Sendable {

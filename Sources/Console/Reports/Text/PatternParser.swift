@@ -1,3 +1,4 @@
+import Basics
 import Localization
 
 /// The syntax tree of a pattern.
@@ -176,9 +177,15 @@ struct PatternParser {
     }
 
     private static func literal(_ scalar: Unicode.Scalar) -> PatternNode {
-        let bytes = Array(String(Character(scalar)).utf8)
-        let nodes = bytes.map { PatternNode.byte(ByteSet($0...$0).withoutCase) }
-        return nodes.count == 1 ? nodes[0] : .sequence(nodes)
+        if scalar.isASCII {
+            return .byte(ByteSet(UInt8(ascii: scalar)...UInt8(ascii: scalar)).withoutCase)
+        }
+        let upper = String(scalar).uppercased()
+        // Greek has a second small sigma for the end of a word.
+        let forms =
+            [String(scalar), String(scalar).lowercased(), upper, upper.lowercased()]
+            + (upper == "Σ" ? ["ς"] : [])
+        return .either(forms.uniqued().map { .sequence($0.utf8.map { .byte(ByteSet($0...$0)) }) })
     }
 }
 

@@ -14,16 +14,25 @@ package struct TextSearch: Hashable, Sendable {
     /// The search is then empty.
     package let problem: LocalizedText?
 
-    /// Creates a substring search that ignores the case of ASCII letters.
+    /// Creates a substring search that ignores case.
     package init(text: String) {
-        means = .substring(ByteSearch(text))
+        means = Self.pattern(for: text, gap: "") ?? .substring(ByteSearch(text))
         problem = nil
     }
 
     /// Creates a fuzzy search for characters in order, possibly with gaps.
     package init(scattered letters: String) {
-        means = .scattered(ByteSearch(letters))
+        means = Self.pattern(for: letters, gap: ".*") ?? .scattered(ByteSearch(letters))
         problem = nil
+    }
+
+    /// Returns a pattern if the text has letters whose case the faster ``ByteSearch`` cannot ignore.
+    private static func pattern(for text: String, gap: String) -> Means? {
+        guard text.contains(where: { !$0.isASCII && $0.isCased }) else { return nil }
+        let literals = text.unicodeScalars.map {
+            $0.properties.isAlphabetic ? String($0) : "\\" + String($0)
+        }
+        return (try? Pattern(literals.joined(separator: gap))).map(Means.pattern)
     }
 
     /// Creates a regular expression search.

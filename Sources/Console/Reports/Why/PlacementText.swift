@@ -40,7 +40,7 @@ struct PlacementText {
     func lines() -> [Line] {
         var text = Description()
         if whyUnanswered == nil, case .success(let report) = result {
-            let ranked = Ranked(report)
+            let ranked = RankedNodes(report)
             announce(report, ranked, into: &text)
             subject(into: &text)
             describe(report, ranked, into: &text)
@@ -54,6 +54,17 @@ struct PlacementText {
         } else {
             text.line(Line("  loading the placement …", .dim))
         }
+        return text.lines(width: width)
+    }
+
+    /// Why Swarm starts no further task, or no lines if it does.
+    var aftermath: [Line] {
+        guard case .success(let report) = result,
+            !cluster.snapshot.managers.hasQuorum || standstill(report) != nil
+                || rollout(report)?.obstacle != nil
+        else { return [] }
+        var text = Description()
+        announce(report, RankedNodes(report), into: &text)
         return text.lines(width: width)
     }
 
@@ -88,7 +99,7 @@ struct PlacementText {
     /// Writes the conclusion, which appears above the details.
     private func announce(
         _ report: PlacementReport,
-        _ ranked: Ranked,
+        _ ranked: RankedNodes,
         into text: inout Description
     ) {
         if !cluster.snapshot.managers.hasQuorum {
@@ -129,7 +140,7 @@ struct PlacementText {
 
     private func describe(
         _ report: PlacementReport,
-        _ ranked: Ranked,
+        _ ranked: RankedNodes,
         into text: inout Description
     ) {
         let rules = cluster.store.service(report.service)?.spec.task.placement
@@ -219,10 +230,16 @@ struct PlacementText {
 
     private func verdict(
         _ report: PlacementReport,
-        _ ranked: Ranked,
+        _ ranked: RankedNodes,
         into text: inout Description
     ) {
-        guard let best = ranked.open.first else { return rejection(report, into: &text) }
+        guard let best = ranked.open.first else {
+            guard needsNoNode(report) else { return rejection(report, into: &text) }
+            return text.respond(
+                "One more replica would not fit: \(PlacementObstacles(report).text)",
+                .dim
+            )
+        }
         if isGlobal {
             let (count, total) = (ranked.open.count, report.rows.count)
             if count == total { return text.respond("Every node is eligible", .ok) }
@@ -251,6 +268,12 @@ struct PlacementText {
                 : "The task is on \(name); the scheduler would now choose \(bestName): \(bestReason)",
             .ok
         )
+    }
+
+    private func needsNoNode(_ report: PlacementReport) -> Bool {
+        guard let service = cluster.store.service(report.service) else { return false }
+        return cluster.store.tally(of: service.id).waiting == 0
+            && cluster.diagnosis(of: service).tasks == .running
     }
 
     /// Writes the conclusion for a task that no node currently accepts.
@@ -287,7 +310,7 @@ struct PlacementText {
     }
 
     /// Returns the node that would get the task, or `nil` if scheduling is not attempted or fails.
-    private func choice(_ report: PlacementReport, _ ranked: Ranked) -> NodeID? {
+    private func choice(_ report: PlacementReport, _ ranked: RankedNodes) -> NodeID? {
         guard !isGlobal, report.node == nil, standstill(report) == nil else { return nil }
         return ranked.open.first?.node
     }
@@ -297,7 +320,7 @@ struct PlacementText {
     /// Writes the nodes with one column per filter.
     private func table(
         _ report: PlacementReport,
-        _ ranked: Ranked,
+        _ ranked: RankedNodes,
         chosen: NodeID?,
         into text: inout Description
     ) {
@@ -322,7 +345,7 @@ struct PlacementText {
     /// Writes the nodes with the seven filters as adjacent symbols, for narrow screens.
     private func list(
         _ report: PlacementReport,
-        _ ranked: Ranked,
+        _ ranked: RankedNodes,
         chosen: NodeID?,
         into text: inout Description
     ) {
@@ -421,67 +444,5 @@ struct PlacementText {
             message.append("estimate: skep calculated this from the state that the managers report")
         }
         return message
-    }
-}
-
-/// The nodes in the scheduler's order: eligible nodes come first, starting with the best.
-private struct Ranked {
-    let open: [PlacementReport.Row]
-    let inOrder: [PlacementReport.Row]
-    private let branches: [[String]: Int]
-    private let usesBranches: Bool
-
-    init(_ report: PlacementReport) {
-        var branches: [[String]: Int] = [:]
-        for row in report.rows { branches[row.branch, default: 0] += row.serviceTasks }
-        self.branches = branches
-        usesBranches = !report.preferences.isEmpty
-        open = report.rows.enumerated().filter { $0.element.rejection == nil }
-            .sorted { left, right in
-                let one = Self.key(left.element, branches)
-                let other = Self.key(right.element, branches)
-                return one == other ? left.offset < right.offset : one < other
-            }.map(\.element)
-        inOrder = open + report.rows.filter { $0.rejection != nil }
-    }
-
-    private static func key(
-        _ row: PlacementReport.Row,
-        _ branches: [[String]: Int]
-    ) -> (Int, Int, Int, Int) {
-        let counted = row.recentFailures >= PlacementReport.countedFailures ? row.recentFailures : 0
-        let branch = row.branch.isEmpty ? 0 : branches[row.branch] ?? 0
-        return (branch, counted, row.serviceTasks, row.activeTasks)
-    }
-
-    /// Returns whether the scheduler ranks the two nodes equally.
-    func isEqual(_ one: PlacementReport.Row, _ other: PlacementReport.Row) -> Bool {
-        Self.key(one, branches) == Self.key(other, branches)
-    }
-
-    /// Returns the reason that a node ranks above the other eligible nodes.
-    func reason(for row: PlacementReport.Row, _ cluster: ClusterState) -> LocalizedText {
-        let others = open.filter { $0.node != row.node }
-        guard !others.isEmpty else { return "the only eligible node" }
-        if usesBranches, let own = branches[row.branch],
-            others.contains(where: { branches[$0.branch] ?? 0 > own })
-        {
-            let name = row.branch.map { $0.isEmpty ? "none" : $0 }.joined(separator: "/")
-            return "spread group \(name) has the fewest tasks of the service (\(own))"
-        }
-        if others.contains(where: { $0.recentFailures >= PlacementReport.countedFailures }),
-            row.recentFailures < PlacementReport.countedFailures
-        {
-            return "fewer recent failures of the service"
-        }
-        if others.contains(where: { $0.serviceTasks > row.serviceTasks }),
-            others.allSatisfy({ $0.serviceTasks >= row.serviceTasks })
-        {
-            return "fewest tasks of the service (\(row.serviceTasks))"
-        }
-        if others.contains(where: { $0.activeTasks > row.activeTasks }) {
-            return "tied on tasks of the service, but fewest tasks overall (\(row.activeTasks))"
-        }
-        return "tied with other nodes, which are used in rotation"
     }
 }

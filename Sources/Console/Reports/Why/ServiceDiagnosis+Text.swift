@@ -28,9 +28,24 @@ extension ClusterState {
 extension ServiceDiagnosis {
     /// The status as a table row shows it, such as `updating 2/6` or `1 missing`.
     package var status: (word: String, slot: StyleRole) {
+        if let finding = operationFinding,
+            finding.severity == .failure || [.ok, .off].contains(role)
+        {
+            return (finding.rowStatus, finding.severity.slot)
+        }
+        if counts.isMissing, service.spec.marker?.kind == .maintenance {
+            return (statusWord + " (maintenance)", role)
+        }
         let progress = rollout.map { " \($0.count(.up))/\($0.count)" } ?? ""
         return (statusWord + progress, role)
     }
+
+    /// The worst problem with the service's data or with an operation on it.
+    package var operationFinding: ClusterFinding? {
+        ClusterFinding.aboutOperations(on: service, in: store, now: now).first
+    }
+
+    package var hasProblem: Bool { health >= .degraded || operationFinding != nil }
 
     /// The status without the progress of the update.
     var statusWord: String {

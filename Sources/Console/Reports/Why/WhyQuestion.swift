@@ -64,7 +64,7 @@ package struct WhyQuestion: Sendable {
             let slot: StyleRole = finding.severity == .failure ? .bad : .warn
             // The placement section has the fix for a task that cannot be scheduled.
             let isBelow = finding.fix.english.contains("skep why") || finding.fix == advice?.fix
-            let message = LocalizedText(named: "\(finding.name): \(finding.message)\(reason)")
+            let message = LocalizedText(named: "\(finding.name): \(finding.explanation)\(reason)")
             text.respond(message, slot, help: isBelow ? "" : finding.fix)
         }
         let why = WhyText(

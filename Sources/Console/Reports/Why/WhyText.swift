@@ -16,6 +16,7 @@ package struct WhyText {
     package var postMortem: PostMortem?
     package var placement: Result<PlacementReport, EngineError>?
     var whyUnanswered: LocalizedText?
+    private let findings: [ClusterFinding]
     package let width: Int
     /// Whether the lines above this text already have the service's status.
     var isStatusKnown = false
@@ -27,6 +28,7 @@ package struct WhyText {
         postMortem: PostMortem? = nil,
         placement: Result<PlacementReport, EngineError>? = nil,
         whyUnanswered: LocalizedText? = nil,
+        findings: [ClusterFinding] = [],
         width: Int,
         isStatusKnown: Bool = false
     ) {
@@ -36,6 +38,7 @@ package struct WhyText {
         self.postMortem = postMortem
         self.placement = placement
         self.whyUnanswered = whyUnanswered
+        self.findings = findings
         self.width = width
         self.isStatusKnown = isStatusKnown
     }
@@ -52,14 +55,32 @@ package struct WhyText {
         return cluster.store.service(id).flatMap { FailedRelease(of: $0, in: cluster) }
     }
 
-    /// The problems of a service, so that the page agrees with the tables.
+    /// The service that the question is about, directly or through a task.
+    private var service: Service? {
+        switch question {
+        case .next(let id): cluster.store.service(id)
+        case .task(let id): cluster.store.task(id).flatMap { cluster.store.service($0.serviceID) }
+        }
+    }
+
+    /// The status of the service, so that the page agrees with the tables.
     private var status: [Line] {
-        guard !isStatusKnown, case .next(let id) = question, let service = cluster.store.service(id)
-        else { return [] }
+        guard !isStatusKnown, let service else { return [] }
         var text = Description()
+        let failedRelease = failedRelease
         if let failedRelease { text.respond(failedRelease.headline, .bad) }
+        for finding in findings where finding.id == service.id.description {
+            let isBelow =
+                finding.kind == .replicas
+                || finding.kind == .rollout && (failedRelease != nil || isWaiting)
+            guard finding.operation != nil || finding.severity > .note && !isBelow else { continue }
+            text.line(finding.line)
+            if !finding.reason.isEmpty { text.line(Line(finding.reason, .accent)) }
+        }
         let diagnosis = cluster.diagnosis(of: service)
-        if diagnosis.taskHealth >= .degraded {
+        if question == .next(service.id),
+            diagnosis.taskHealth >= .degraded || diagnosis.tasks == .running && text.lines.isEmpty
+        {
             let status = "\(service.name): \(diagnosis.counts.presentText), \(diagnosis.statusWord)"
             text.respond(LocalizedText(named: status), diagnosis.role)
         }
@@ -82,7 +103,12 @@ package struct WhyText {
             evidenceFirst: failedRelease?.task?.id == report.task.id
         )
         if isWaiting { return text.lines() + [Line(), Line("Previous task", .heading)] + death }
-        return death + [Line(), Line("Placement", .heading)] + text.lines()
+        if service.map({ cluster.diagnosis(of: $0).tasks }) == .noEligibleNode {
+            return death + [Line(), Line("Placement", .heading)] + text.lines()
+        }
+        // The task had a node, so its placement does not explain how it ended.
+        let aftermath = text.aftermath
+        return aftermath.isEmpty ? death : death + [Line()] + aftermath
     }
 
     /// Whether a task cannot be scheduled, which is more urgent than an earlier task's failure.

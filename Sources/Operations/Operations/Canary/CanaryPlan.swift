@@ -110,6 +110,9 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
         return counts.first { $0 > 1 && ($0 > total || $0 == total && $0 == counts.first) }
     }
 
+    /// The steps for a sentence, in which `1,100%` would read as one number.
+    package var stepsText: String { steps.replacing(",", with: " → ") }
+
     /// The steps as the user would write them.
     package var steps: String {
         (partial + [.all]).map { "\($0.count)\($0.isPercent ? "%" : "")" }.joined(separator: ",")

@@ -62,6 +62,11 @@ package struct Claim: Hashable, Sendable {
         return "operation \(name) (\(state.rawValue), started by \(owner.author) at \(time))"
     }
 
+    /// The name and the owner, to follow a status that the operation explains.
+    package var signature: LocalizedText {
+        owner.map { "operation \(name) by \($0.author)" } ?? "operation \(name)"
+    }
+
     /// How to get the operation out of the way.
     package var remedy: LocalizedText {
         let cancel: LocalizedText = "cancel it with skep operations cancel \(name)"

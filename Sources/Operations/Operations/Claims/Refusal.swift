@@ -1,5 +1,5 @@
-package import SwarmModel
 package import Localization
+package import SwarmModel
 
 /// Why ``Admission`` does not allow a change, and what the user can do about it.
 package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {

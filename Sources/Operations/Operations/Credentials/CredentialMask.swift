@@ -14,6 +14,13 @@ package struct CredentialMask: Sendable {
 
     package init(numbersValues: Bool = false) { numbers = numbersValues ? [:] : nil }
 
+    /// Returns the values in a task template that look like credentials.
+    package static func values(in task: TaskSpec) -> [String] {
+        var mask = Self(numbersValues: true)
+        _ = mask.json((try? JSONValue(encoding: task)) ?? .null)
+        return mask.numbers.map { Array($0.keys) } ?? []
+    }
+
     private static func isCredential(_ name: some StringProtocol) -> Bool {
         let words = name.lowercased().split { !$0.isLetter }
         return words.last != "file"

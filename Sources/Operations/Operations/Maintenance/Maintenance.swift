@@ -15,6 +15,7 @@ package struct Maintenance: ClusterOperation {
         case cannotPin(service: String, PinnedService.Rejection)
         /// The drain was canceled because of these services, or by another client.
         case drainCanceled(blocked: [String: MoveObstacle])
+        case displaced(DisplacedService)
         case commandFailed
         /// The command lost its connection, but the node did not restart.
         case notRestarted
@@ -173,7 +174,7 @@ package struct Maintenance: ClusterOperation {
         switch stop.step {
         case .waiting, .draining: return empty(node, snapshot)
         case .running, .broken:
-            guard !isCommandRunning else { break }
+            guard !isCommandRunning, checkData(in: snapshot.store) else { break }
             // The drain may have taken long enough for another manager to fail.
             if node.spec.availability != .drain
                 || !keepsQuorum(without: node, snapshot)
@@ -219,6 +220,13 @@ package struct Maintenance: ClusterOperation {
         (isApproved, isCommandRunning, isBack, isNodeRestored) = (false, false, false, false)
     }
 
+    /// Returns `false` and stops the run if a service has left its data.
+    private mutating func checkData(in store: Store) -> Bool {
+        guard let service = DisplacedService.all(in: plan, store).first else { return true }
+        stop(because: .displaced(service))
+        return false
+    }
+
     private func keepsQuorum(without node: Node, _ snapshot: ClusterSnapshot) -> Bool {
         let managers = snapshot.managers
         let lost = node.manager?.reachability == .reachable ? 1 : 0
@@ -248,6 +256,9 @@ package struct Maintenance: ClusterOperation {
         }
         if drain == nil {
             guard let pins = pinServices(to: node, in: store) else { return [] }
+            if !pins.isEmpty {
+                plan.recordData(of: plan.servicesToStop(on: node.id, in: store), in: store)
+            }
             guard pins.isEmpty else { return pins }
             if plan.manner.parallelism == 0, node.spec.availability != .drain {
                 return [node.unmarking(as: .drain)]
@@ -263,6 +274,7 @@ package struct Maintenance: ClusterOperation {
             advance(to: .running)
             return []
         }
+        plan.recordData(of: [], in: store)
         let unpins = unpinServices(from: node, in: store)
         if unpins.isEmpty, Set(drain.blocked.map(\.obstacle)) == [.runInProgress] {
             advance(to: .waiting)
@@ -334,6 +346,10 @@ package struct Maintenance: ClusterOperation {
             return [node.unmarking(as: target)]
         }
         if target == availability { isNodeRestored = true }
+        // The node returns first, so that a displaced service can go back to its data.
+        guard hasPinned || plan.current?.isSkipped == true || checkData(in: store) else {
+            return []
+        }
         unhealthy = Self.unhealthyServices(in: snapshot)
             .filter { !plan.lame.contains($0.id.description) }.map(\.name)
         if node.status.state != .ready { unhealthy.append(node.displayName) }

@@ -35,6 +35,8 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         package fileprivate(set) var step = Step.waiting
         /// Set if the user has skipped the node.
         package fileprivate(set) var isSkipped: Bool?
+        /// The IDs of the nodes with the data of each service that stops in place, by service name.
+        fileprivate(set) var dataNodes: [String: [String]]?
     }
 
     /// The options for draining each node.
@@ -131,6 +133,18 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     package mutating func record(_ step: Step) {
         guard let index = stops.firstIndex(where: { $0.step != .done }) else { return }
         stops[index].step = step
+    }
+
+    /// Records where the services that stop on the current node have their data.
+    mutating func recordData(of services: [Service], in store: Store) {
+        guard let index = stops.firstIndex(where: { $0.step != .done }) else { return }
+        var dataNodes: [String: [String]] = [:]
+        for service in services
+        where service.spec.task.container.mounts.contains(where: { !$0.readOnly }) {
+            let nodes = store.tasks(of: service.id).filter(\.isDesired).compactMap(\.nodeID)
+            dataNodes[service.name] = nodes.map(\.description).sorted()
+        }
+        stops[index].dataNodes = dataNodes.isEmpty ? nil : dataNodes
     }
 
     /// Prepares an interrupted plan to continue.

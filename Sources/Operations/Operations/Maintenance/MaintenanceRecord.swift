@@ -17,7 +17,11 @@ package struct MaintenanceRecord: Sendable {
     let config: Config
 
     package init?(in store: Store) {
-        guard let config = store.config(named: Self.configName),
+        self.init(store.config(named: Self.configName))
+    }
+
+    package init?(_ config: Config?) {
+        guard let config, config.name == Self.configName,
             let plan = Self.labels.record(MaintenancePlan.self, in: config.spec),
             plan.version == MaintenancePlan.currentVersion
         else { return nil }

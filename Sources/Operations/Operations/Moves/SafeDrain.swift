@@ -18,6 +18,8 @@ package struct SafeDrain: ClusterOperation {
         ///
         /// Otherwise it drains the node if every obstacle is accepted, and cancels itself if not.
         package var asksUser = false
+        /// Whether services that can run on no other node stop, instead of blocking the drain.
+        package var stopsBoundServices = false
 
         package init(parallelism: UInt64 = 1) { self.parallelism = max(1, parallelism) }
 
@@ -61,6 +63,8 @@ package struct SafeDrain: ClusterOperation {
     /// Services whose tasks stop without a replacement: global services and those pinned to the
     /// node.
     package private(set) var stopping: [String] = []
+    /// The services that are down until the node returns, with ``Options/stopsBoundServices``.
+    package private(set) var bound: [String] = []
     /// The jobs with tasks on the node.
     ///
     /// Swarm does not move job tasks, so the drain waits until they end.
@@ -273,7 +277,9 @@ package struct SafeDrain: ClusterOperation {
         let present = store.tasks(on: node).filter { $0.isLive && $0.isDesired }.map(\.serviceID)
         let ids = Set(present + store.servicesMoving(from: node).map(\.id))
             .subtracting(moves.map(\.service))
-        (stopping, jobs) = ([], [])
+        stopping = []
+        jobs = []
+        bound = []
         for service in store.services where ids.contains(service.id) {
             if service.spec.mode.isJob {
                 jobs.append(service.name)
@@ -281,6 +287,8 @@ package struct SafeDrain: ClusterOperation {
                 || PinnedService.isPinned(service, to: node)
             {
                 stopping.append(service.name)
+            } else if options.stopsBoundServices, service.isBound(to: node, in: store) {
+                bound.append(service.name)
             } else {
                 moves.append(
                     TaskMove(
@@ -298,14 +306,30 @@ package struct SafeDrain: ClusterOperation {
 
 extension SafeDrain {
     /// Returns the dry run of a drain, which ends at the first risk that is not accepted.
-    package static func dryRun(of node: NodeID, parallelism: UInt64, accepting risks: [RiskKind])
-        -> OperationDryRun<SafeDrain>
-    {
+    package static func dryRun(
+        of node: NodeID,
+        parallelism: UInt64,
+        accepting risks: [RiskKind],
+        stopsBoundServices: Bool = false
+    ) -> OperationDryRun<SafeDrain> {
         var options = Options(parallelism: parallelism)
         options.accepted = risks.map { RiskAcceptance($0) }
         options.asksUser = risks != RiskKind.allCases
+        options.stopsBoundServices = stopsBoundServices
         return OperationDryRun(accepted: options.accepted) { [options] store in
             store.node(node).map { SafeDrain($0, options, in: store) }
         }
+    }
+}
+
+extension Service {
+    /// Whether the constraints allow only this node, so that drained tasks wait for its return.
+    package func isBound(to node: NodeID, in store: Store) -> Bool {
+        guard isReplicated, spec.marker == nil,
+            spec.task.restart?.condition != RestartPolicy.Condition.none,
+            !spec.task.placement.constraints.isEmpty,
+            !Workload(of: self, in: store, now: store.now).exits
+        else { return false }
+        return store.nodes.filter(parsedConstraints.allMatch).map(\.id) == [node]
     }
 }

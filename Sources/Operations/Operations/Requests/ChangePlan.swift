@@ -11,7 +11,7 @@ package struct AdmittedCommand: Hashable, Sendable {
     fileprivate init(_ command: ClusterCommand) { self.command = command }
 }
 
-/// Who asks for a change, and the risks that they have accepted.
+/// The origin of a change, and the risks that the user has accepted.
 package struct Requester: Sendable {
     /// The kind of operation that asks, or `nil` for a single change by the user.
     let operation: Claim.Kind?

@@ -1,8 +1,8 @@
-import SwarmStore
 package import Basics
 package import ClusterSession
 package import Localization
 package import SwarmModel
+import SwarmStore
 
 /// What the user asks for, in the shell, at the prompt or with a key.
 package protocol ChangeRequest: Sendable {

@@ -168,6 +168,13 @@ package struct RolloutTracker: Sendable {
 
     private static func kind(of service: Service) -> Kind {
         if service.spec.marker?.kind == .rollback { return .manualRollback }
+        // Removing the marker of a complete rollback clears Swarm's status.
+        if service.updateStatus == nil, let previous = service.previousSpec,
+            previous.marker?.kind == .rollback,
+            previous.withoutMarker == service.spec
+        {
+            return .manualRollback
+        }
         guard let status = service.updateStatus, status.state.isRollback else { return .update }
         // While in progress, a manual rollback (UPD-60) is identified by the engine's message.
         // Afterward, it is identified by still having a previous spec.
@@ -226,8 +233,7 @@ package struct RolloutTracker: Sendable {
             if newest?.id == task.id { leave(task.slotKey) }
             return
         }
-        // After the rollout ends, keep tracking only the slots whose task is not running yet.
-        if isOver, slots[task.slotKey].map({ $0.stage == .up }) ?? true { return }
+
         // A task of a removed slot may still be stopping.
         guard slots[task.slotKey] != nil || task.desiredState <= .complete else { return }
         let count = slots.count
@@ -324,6 +330,11 @@ package struct RolloutTracker: Sendable {
     private mutating func takeNew(_ task: SwarmTask, into slot: inout SlotProgress) {
         let known = slot.new
         if let known, known.id != task.id, !Self.supersedes(task, known) { return }
+        // A task that replaces another after the rollout is not one of its attempts.
+        if let end = service.updateStatus?.completedAt, isOver, task.meta.createdAt > end {
+            slot.new = TaskSummary(task)
+            return
+        }
         if known?.id != task.id { slot.attempts += 1 }
         let wasRunning = known?.id == task.id && known?.milestones.running != nil
         let glimpse = TaskSummary(task)

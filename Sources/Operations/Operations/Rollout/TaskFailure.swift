@@ -36,7 +36,7 @@ package struct TaskFailure: Hashable, Sendable {
 extension SwarmTask {
     /// Whether the task's node has been unable to start it for 30 seconds, and reports an error.
     ///
-    /// After a pull timeout, Docker 29 leaves a task in `preparing` for good, and Swarm keeps waiting.
+    /// After a pull timeout, Docker 29 leaves a task in `preparing` permanently, and Swarm keeps waiting.
     package func isStalled(at now: Moment) -> Bool {
         isDesired && (.assigned ..< .running).contains(state) && !status.error.isEmpty
             && now - meta.createdAt >= .seconds(30)

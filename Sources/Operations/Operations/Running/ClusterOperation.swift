@@ -1,7 +1,7 @@
-package import SwarmStore
 package import Basics
 package import ClusterSession
 package import SwarmModel
+package import SwarmStore
 
 /// A change that takes several commands, which an ``OperationRunner`` runs.
 ///

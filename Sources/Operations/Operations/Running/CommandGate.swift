@@ -18,7 +18,10 @@ struct CommandGate: Sendable {
         inFlight = max(0, inFlight - 1)
         if inFlight == 0, !hasFailed { lastError = nil }
         guard case .failure(let error) = result else { return }
-        lastError = error.message
+        // The next step reads the object again, which resolves a conflict or a removal by another client.
+        let isResolved = error == .outOfSequence || error.status == 404
+        lastError =
+            isResolved ? nil : error.message.replacing(#/rpc error: code = \w+ desc = /#, with: "")
         hasFailed = true
         blockedUntil = now + Self.retryDelay
     }

@@ -372,8 +372,6 @@ extension KoreanTexts {
             ✗ 이 변경은 끝까지 진행되지 않습니다.
         ▲ This change breaks the quorum.
             ▲ 이 변경으로 쿼럼을 잃습니다.
-        ▲ This change %@.
-            ▲ 이 변경으로 %@.
         ▲ This change cannot be undone.
             ▲ 이 변경은 되돌릴 수 없습니다.
         ✓ No tasks are affected.

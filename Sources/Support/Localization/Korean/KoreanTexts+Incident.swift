@@ -70,5 +70,71 @@ extension KoreanTexts {
             %@: %@ 실패로 롤백하는 중입니다
         %@: %@ failed and was rolled back
             %@: %@ 실패로 롤백되었습니다
+        %@ problem
+            문제 %@개
+        %@ (%@)
+            =
+        operation %@
+            작업 %@
+        operation %@ by %@
+            작업 %@, 실행한 사람: %@
+        the object changed before the request arrived
+            요청이 도착하기 전에 객체가 바뀌었습니다
+        runs on %@ without its data, which is on %@
+            %@에서 데이터 없이 실행 중입니다. 데이터는 %@에 있습니다
+        is stopped by a volume move that was interrupted, and its data is on %@
+            중단된 볼륨 이동 때문에 멈춰 있습니다. 데이터는 %@에 있습니다
+        all tasks are up to date
+            모든 태스크가 최신입니다
+        ▒ %@ bad
+            ▒ 불량 %@
+        █ %@ good ready
+            █ 정상 %@ 준비됨
+        One more replica would not fit: %@
+            레플리카를 더 배치할 수는 없습니다: %@
+        a safe drain is moving its tasks off %@
+            안전한 드레인이 %@에서 태스크를 옮기는 중
+        a rebalance is moving a task off %@
+            재분배가 %@에서 태스크를 옮기는 중
+        a maintenance keeps it on %@
+            유지보수가 %@에 고정함
+        a restore keeps it on %@
+            복원이 %@에 고정함
+        a volume move is starting it on %@
+            볼륨 이동이 %@에서 시작하는 중
+        a volume move has stopped it, to copy its data from %@ to %@
+            볼륨 이동이 데이터를 %@에서 %@ 노드로 복사하려고 멈춤
+        the volume move has ended, and its data is on %@
+            볼륨 이동이 끝났고 데이터는 %@에 있음
+        it is no longer kept on %@
+            %@ 고정이 풀림
+        the drain has started
+            드레인을 시작함
+        the node is back
+            노드가 돌아옴
+        ended
+            끝남
+        maintenance of %@: %@%@
+            %@ 유지보수: %@%@
+        %@: volume %@ was moved to %@
+            %@: %@ 볼륨을 %@ 노드로 옮김
+        cannot reach %@
+            연결할 수 없음: %@
+        if your key has a passphrase, run ssh-add; otherwise install the key with %@
+            키에 암호가 있으면 ssh-add를 실행하세요. 아니면 다음 명령으로 키를 설치하세요: %@
+        to connect through the manager, add "*": {jump: "%@"} under nodes: in config.yml
+            매니저를 거쳐 연결하려면 config.yml의 nodes: 아래에 다음을 추가하세요: "*": {jump: "%@"}
+        %@ can run only on %@, so they will be down until the node returns.
+            %@ 서비스는 %@에서만 실행할 수 있으므로 노드가 돌아올 때까지 모두 중단됩니다.
+        %@ can run only on %@, so it will be down until the node returns.
+            %@ 서비스는 %@에서만 실행할 수 있으므로 노드가 돌아올 때까지 중단됩니다.
+        %@ keeps its data on %@, so it will be down until the node returns.
+            %@ 서비스는 데이터가 %@에 있으므로 노드가 돌아올 때까지 중단됩니다.
+        down until the node returns: %@
+            노드가 돌아올 때까지 중단됨: %@
+        node %@ is drained; down until it returns: %@
+            %@ 노드를 드레인했습니다. 노드가 돌아올 때까지 중단됨: %@
+        waits for %@
+            %@ 대기
         """#
 }

@@ -164,8 +164,8 @@ extension KoreanTexts {
             %@ 드레인이 끝났습니다. 작업을 마친 뒤 Enter를 누르세요.
         ▲ Paused before %@. Press p to continue.
             ▲ %@ 전에 일시 정지했습니다. 계속하려면 p를 누르세요.
-        %@: running the command
-            %@: 명령 실행 중
+        %@ is drained, and the command is running
+            %@ 노드를 드레인했고 명령을 실행하는 중입니다
         checking the nodes …
             노드를 검사하는 중 …
         · pauses before the next node

@@ -48,8 +48,6 @@ extension KoreanTexts {
             %@  호스트 키를 보여 주고, 동의하면 기억합니다
         %@  and add the user to the docker group, or set another user under nodes: in config.yml
             %@  그곳에서 docker 그룹에 들어가거나 다른 사용자를 지정합니다: config.yml의 nodes:
-        %@  installs your key; if the key has a passphrase, run ssh-add
-            %@  키를 등록합니다. 암호가 있는 키는 ssh-add로 풉니다
         docker was not found for this user on the node: install it, or set another connection under nodes: in config.yml
             그곳에 이 사용자가 쓸 docker 명령이 없습니다. 설치하거나 다른 길을 지정합니다: config.yml의 nodes:
         if the node is reachable at another address, set it under nodes: in config.yml

@@ -10,8 +10,6 @@ extension KoreanTexts {
             진행 중
         PAUSED
             멈춤
-        nothing to do
-            할 일 없음
         not started
             시작 전
         %@/%@ updated

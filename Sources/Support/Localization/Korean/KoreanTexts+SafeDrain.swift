@@ -44,8 +44,8 @@ extension KoreanTexts {
             중단됨: 스펙과 노드는 원래대로이고, 이동한 태스크는 그대로입니다
         the cluster moved to another point in time: start the operation again
             클러스터가 다른 시점으로 이동했습니다. 다시 시작하세요
-        a safe drain of %@ was interrupted: run safe-drain %@ to resume
-            %@의 안전 드레인이 끝나지 않았습니다. 이어서 하려면 safe-drain %@
+        a safe drain of %@ was interrupted: run :drain --safe %@ to resume
+            %@의 안전 드레인이 끝나지 않았습니다. 이어서 하려면 :drain --safe %@
         cannot move:
             이동 불가:
         the node no longer exists

@@ -15,7 +15,7 @@ package struct RecordingEncoder: RecordEncoder {
         case snapshot(ClusterSnapshot)
         case typed(String)
         case view(String)
-        case presentation(Presentation)
+        case presentation(RecordedPresentation)
         case lines([LogLine])
     }
 

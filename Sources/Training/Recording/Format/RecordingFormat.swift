@@ -56,7 +56,7 @@ enum RecordKind: UInt8 {
     case end = 7
     /// The address of the screen that the user opened.
     case view = 8
-    /// The size of the screen, the caption and the keys in the presenter bar.
+    /// The size of the screen, the presenter bar and the open dialog.
     case presentation = 9
 }
 

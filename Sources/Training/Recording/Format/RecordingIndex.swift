@@ -76,6 +76,7 @@ package struct RecordingIndex: Sendable {
 
     /// Each change of the screen's size or of the presenter bar, in order.
     package private(set) var presentations: [(time: Duration, value: Presentation)] = []
+    private var dialogs: [(time: Duration, value: RecordedDialog?)] = []
 
     /// Builds the index by reading the entire recording.
     ///
@@ -167,7 +168,9 @@ package struct RecordingIndex: Sendable {
                 Typed(time: time, text: try BinaryCoder.decode(String.self, from: payload))
             )
         case .presentation:
-            presentations.append((time, try BinaryCoder.decode(Presentation.self, from: payload)))
+            let recorded = try BinaryCoder.decode(RecordedPresentation.self, from: payload)
+            presentations.append((time, recorded.presentation))
+            dialogs.append((time, recorded.dialog))
         case .key, .change, .lines, .end: break
         }
     }
@@ -192,6 +195,10 @@ package struct RecordingIndex: Sendable {
 
     package func presentation(at time: Duration) -> Presentation? {
         presentations.prefix(max(1, Self.count(in: presentations, upTo: time, \.time))).last?.value
+    }
+
+    package func dialog(at time: Duration) -> RecordedDialog? {
+        dialogs.prefix(Self.count(in: dialogs, upTo: time, \.time)).last?.value
     }
 
     /// Returns the time of the next or previous event.

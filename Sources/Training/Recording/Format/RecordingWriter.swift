@@ -81,7 +81,7 @@ package struct RecordingWriter: Sendable {
         RecordingFormat.record(.view, at: time, try BinaryCoder.encode(address))
     }
 
-    package func write(_ presentation: Presentation, at time: Duration) throws -> [UInt8] {
+    package func write(_ presentation: RecordedPresentation, at time: Duration) throws -> [UInt8] {
         RecordingFormat.record(.presentation, at: time, try BinaryCoder.encode(presentation))
     }
 

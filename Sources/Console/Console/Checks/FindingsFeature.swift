@@ -1,0 +1,71 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+import Operations
+import Reports
+import SwarmModel
+import SwarmStore
+
+/// The findings of `skep status` for the state on the screen.
+struct FindingsFeature: ConsoleFeature {
+    /// A cluster with more tasks and nodes is not examined for every snapshot.
+    private static let smallCluster = 500
+    private static let interval = Duration.seconds(2)
+
+    /// The findings, most severe first.
+    private(set) var all: [ClusterFinding] = []
+    private var context: CheckMemory.Context?
+    private var readAt = WallTime(nanoseconds: .min / 2)
+    private var due: WallTime?
+
+    /// The errors and warnings.
+    var problems: ArraySlice<ClusterFinding> { all.prefix { $0.severity > .note } }
+
+    /// The worst problem of a service, or else any other problem, or else an operation in progress.
+    var headline: ClusterFinding? {
+        problems.first(where: \.kind.isAboutService) ?? problems.first
+            ?? all.first { $0.operation != nil }
+    }
+
+    static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
+        guard case .sync = event, let cluster = model.shownCluster else { return [] }
+        let before = model.findings
+        let context = CheckMemory.Context(cluster)
+        if context != before.context {
+            let isSmall = cluster.store.taskTally.desired + cluster.nodeOrder.count <= smallCluster
+            model.findings.due = isSmall ? model.now : before.readAt + interval
+        }
+        guard let due = model.findings.due, due <= model.now else { return [] }
+        let rollouts = model.shownRollouts
+        let all = ClusterFindings(cluster.at(model.clusterNow), trackers: rollouts).all
+        // A lease, a restart loop and the wait for a task all end without a change to any object.
+        let canExpire =
+            all.contains { $0.canExpire(in: cluster, at: model.clusterNow) }
+            || rollouts.trackers.values.contains { $0.state?.isActive == true }
+        let isTimePassing = !cluster.snapshot.clock.isPaused && model.history.frozen == nil
+        model.findings = Self(
+            all: all,
+            context: context,
+            readAt: model.now,
+            due: canExpire && isTimePassing ? model.now + interval * 2 : nil
+        )
+        guard all != before.all else { return [] }
+        if context == before.context { model.checks = CheckMemory() }
+        if [.checks, .why, .maintenance].contains(model.surface) { model.refreshText() }
+        return []
+    }
+
+    static func nextWake(in model: ConsoleModel) -> WallTime? { model.findings.due }
+}
+
+extension ClusterFinding {
+    fileprivate func canExpire(in cluster: ClusterState, at now: Moment) -> Bool {
+        if kind == .deployment || operation != nil { return true }
+        guard kind == .replicas, let service = ServiceID(id).flatMap({ cluster.store.service($0) })
+        else { return false }
+        let willStall =
+            cluster.diagnosis(of: service, now: now + .seconds(3_600)).stalledTask != nil
+        return willStall || cluster.restarts.count(of: service.id, at: now) > 0
+    }
+}
