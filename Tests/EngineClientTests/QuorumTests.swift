@@ -220,9 +220,10 @@ import Testing
             call.location == "/swarm" && delays.withLock { $0.isEmpty }
                 ? Self.error(.deadlineExceeded) : nil
         }
-        let session = try await EngineSession.attach(to: engine.target) {
-            reason in delays.withLock { $0.append(reason) }
-        }
+        let session = try await EngineSession.attach(
+            to: engine.target,
+            onDelay: { reason in delays.withLock { $0.append(reason) } }
+        )
         let messages = delays.withLock { $0 }
         #expect(messages.count == 1 && messages[0].hasPrefix("waiting for the manager"))
         let snapshot = await session.snapshot()

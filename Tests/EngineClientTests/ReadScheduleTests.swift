@@ -151,8 +151,8 @@ import Testing
         let now = start + .seconds(1)
         #expect(schedule.due(at: now).contains(.list(.tasks)))
         schedule.wasRead(.list(.tasks), at: now, took: .seconds(2), differs: true)
-        #expect(!schedule.due(at: now + .seconds(19)).contains(.list(.tasks)))
-        #expect(schedule.due(at: now + .seconds(20)).contains(.list(.tasks)))
+        #expect(!schedule.due(at: now + .seconds(6)).contains(.list(.tasks)))
+        #expect(schedule.due(at: now + .seconds(7)).contains(.list(.tasks)))
     }
 
     @Test func `polls a slow engine less often, but pauses for at most five seconds`() {

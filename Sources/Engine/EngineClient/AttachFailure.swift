@@ -40,7 +40,8 @@ package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
             "context \"\(name)\": context not found: run docker context ls to list contexts"
         case .brokenContext(let name, let why): "cannot read docker context \(name): \(why)"
         case .noShell(let address, let why):
-            "cannot connect to \(address) over ssh: \(why). \(SSHProblem(message: why).fix). "
+            "cannot connect to \(address) over ssh: \(why.hasSuffix(".") ? why : why + ".") "
+                + "\(SSHProblem(message: why).fix). "
                 + "Test it with: ssh -o BatchMode=yes HOST docker version"
         case .noSocket(let address):
             "no engine found at \(address): is the Docker daemon running? Run docker "

@@ -79,10 +79,11 @@ extension EngineSession {
 
     private func lookElsewhere() async {
         var pause = Duration.milliseconds(500)
+        var isQuick = true
         while !Task.isCancelled, failure != nil {
             for target in otherTargets {
                 guard !Task.isCancelled, failure != nil else { return }
-                guard let found = await answering(target) else { continue }
+                guard let found = await answering(target, isQuick: isQuick) else { continue }
                 guard failure != nil, !isClosed, !Task.isCancelled else {
                     await found.connection.close()
                     return
@@ -91,16 +92,18 @@ extension EngineSession {
             }
             guard (try? await Task.sleep(for: pause)) != nil else { return }
             pause = min(pause * 2, ReadSchedule.longestPause)
+            // An SSH login to a busy manager can take longer than a quick attempt allows.
+            if case .ssh = attached.address { isQuick.toggle() }
         }
     }
 
     /// Connects to `target` if it is a manager of this swarm and has a leader.
     private func answering(
-        _ target: EngineTarget
+        _ target: EngineTarget,
+        isQuick: Bool
     ) async -> (connection: EngineConnection, status: EngineStatus)? {
-        guard let connection = try? await EngineConnection.open(target, isQuick: true) else {
-            return nil
-        }
+        guard let connection = try? await EngineConnection.open(target, isQuick: isQuick).quick
+        else { return nil }
         guard let status = try? await EngineStatus(of: connection), !status.isLocked,
             await isOwnSwarm(connection),
             (try? await connection.send(EngineRead.list(.services).request)) != nil

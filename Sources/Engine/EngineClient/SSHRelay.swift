@@ -161,10 +161,13 @@ final class SSHRelay: Sendable {
     }
 
     private func connect(_ connection: Int32, by controlPath: String?) -> SpawnedProcess? {
-        let flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC
+        let flags = O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC
         let errors = open(directory + "/errors", flags, 0o600)
         guard errors >= 0 else { return nil }
         defer { Glibc.close(errors) }
+        // A recent message stays, because the client of that attempt may not have read it yet.
+        var file = stat()
+        if fstat(errors, &file) == 0, time(nil) - file.st_mtim.tv_sec > 2 { ftruncate(errors, 0) }
         let arguments = destination.arguments(sharedBy: controlPath, toward: goal)
         return start(arguments, streams: [connection, connection, errors])
     }
@@ -184,7 +187,7 @@ final class SSHRelay: Sendable {
         guard let data = FileManager.default.contents(atPath: directory + "/errors") else {
             return nil
         }
-        let lines = String(decoding: data.prefix(4_000), as: UTF8.self)
+        let lines = String(decoding: data.suffix(4_000), as: UTF8.self)
             .split(whereSeparator: \.isNewline)
         return lines.last.map { String($0).trimmingPrefix("ssh: ").description }
     }
