@@ -179,6 +179,8 @@ package struct Forecaster {
             script.receive(result, now: world.now)
             switch result {
             case .success(let outcome): record.record(outcome)
+            // A script that polls reads the object again and retries, as the real operation does.
+            case .failure(let error) where error == .outOfSequence && script.pause != nil: break
             case .failure(let error): rejections.append(error.message)
             }
         }
