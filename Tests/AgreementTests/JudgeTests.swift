@@ -47,4 +47,13 @@ import Testing
             ]
         )
     }
+
+    @Test func `a console that shows nothing fails`() async throws {
+        let script = #"[ "$1" = attach ] && exec sleep 600; exec $skep "$@""#
+        #expect(
+            try await signatures(of: script, in: "history docker-deploy") == [
+                "G10 wrong-screen by attach"
+            ]
+        )
+    }
 }

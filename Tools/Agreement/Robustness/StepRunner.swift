@@ -44,7 +44,7 @@ final class StepRunner {
 
     /// Compares the attached console with the cluster, which must be idle.
     func checkScreens() throws {
-        try judge.check(screen.check)
+        if violations.isEmpty { try judge.check(screen.check) }
     }
 
     func record(_ line: String) {

@@ -26,7 +26,6 @@ final class ScreenJudge {
             directory: shell.directory
         )
         console = try TerminalSession(program, columns: 130, rows: 44)
-        try console.see("┌─ services")
     }
 
     /// Reads the pending frames, because a console blocks if its terminal is full.
