@@ -283,16 +283,33 @@ struct CostTests {
 }
 
 struct WakeTests {
+    /// Unlike the demo cluster, it has no restart loop, whose finding expires over time.
+    private var healthy: ClusterBuilder {
+        var builder = ClusterBuilder()
+        let node = builder.node("node4", role: .manager, leader: true)
+        let web = builder.service("web", replicas: 1, image: "nginx:1.27")
+        builder.task(web, slot: 1, on: node)
+        return builder
+    }
+
+    @Test func `wakes to remove the finding about a restart loop that has ended`() {
+        var driver = ConsoleDriver(DemoCluster().builder)
+        driver.pass(.seconds(10))
+        #expect(driver.text.contains("3/4 running, 1 restarting"))
+        #expect(driver.model.nextWake != nil)
+        driver.pass(.seconds(3_600))
+        #expect(!driver.text.contains("3/4 running, 1 restarting"))
+        #expect(driver.model.nextWake == nil)
+    }
+
     @Test func `an idle console with no visible ages schedules no wakeup`() {
-        let builder = DemoCluster().builder
-        var driver = ConsoleDriver(builder)
+        var driver = ConsoleDriver(healthy)
         driver.pass(.seconds(10))
         #expect(driver.model.nextWake == nil)
     }
 
     @Test func `wakes only when a displayed age changes`() throws {
-        let builder = DemoCluster().builder
-        var driver = ConsoleDriver(builder)
+        var driver = ConsoleDriver(healthy)
         driver.command("services")
         // The services are exactly 50 minutes old.
         let wake = try #require(driver.model.nextWake)
@@ -322,7 +339,7 @@ struct WakeTests {
     }
 
     @Test func `a toast expires automatically`() throws {
-        var driver = ConsoleDriver(DemoCluster().builder)
+        var driver = ConsoleDriver(healthy)
         driver.send(.notice("hello there", .information))
         #expect(driver.text.contains("hello there"))
         let wake = try #require(driver.model.nextWake)
@@ -332,7 +349,7 @@ struct WakeTests {
     }
 
     @Test func `a toast hidden by a dialog does not expire until it is visible`() throws {
-        var driver = ConsoleDriver(DemoCluster().builder)
+        var driver = ConsoleDriver(healthy)
         driver.send(.notice("hello there", .information))
         let first = try #require(driver.model.nextWake)
         driver.command("drain node4")

@@ -16,7 +16,9 @@ struct DialogSummary {
     }
 
     /// The warnings that state an outcome, the worst first.
-    private static let outcomes: [ForecastWarning.Kind] = [.update, .failing, .data, .downtime]
+    private static let outcomes: [ForecastWarning.Kind] = [
+        .update, .failing, .data, .downtime, .pending, .ineligible,
+    ]
 
     /// The warnings that the dialog's own text does not already explain.
     private var warnings: [ForecastWarning] {
@@ -62,6 +64,7 @@ struct DialogSummary {
             // A removed service and a stopped job get no warning.
             (message, slot) = ("▲ This change stops all replicas of a service.", .bad)
         } else if risks > 0 {
+            if forecast.replicas.isEmpty { return nil }
             (message, slot) = ("▲ No downtime, but \(Amount.count(risks, "warning")):", .warn)
         } else if text.ending(forecast).spans.first?.slot != .ok {
             return unindented(text.ending(forecast))

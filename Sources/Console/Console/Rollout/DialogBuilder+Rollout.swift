@@ -101,6 +101,9 @@ extension DialogBuilder {
     }
 
     private func changes(from old: ServiceSpec, to new: ServiceSpec) -> [Line] {
-        cluster.differences(from: old, to: new).map { $0.withoutCredentials.line() }
+        var changes = cluster.differences(from: old, to: new)
+        // The label of `docker stack deploy` only repeats the image.
+        changes.removeAll { $0.field.hasSuffix(StackLabel.image) }
+        return changes.map { $0.withoutCredentials.line() }
     }
 }

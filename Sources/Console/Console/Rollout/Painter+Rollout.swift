@@ -197,6 +197,7 @@ extension Painter {
         case .done
         where model.cluster?.restarts.contains(row.slot.slot, of: service, at: reading.now) == true:
             return ("restarting repeatedly", .bad)
+        case .untouched where !row.slot.runsOld: return ("queued, not running", .warn)
         case .untouched:
             return (
                 reading.tracker.service.spec.canary?.isAtLastStep == false

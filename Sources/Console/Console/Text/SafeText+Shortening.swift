@@ -19,6 +19,10 @@ extension SafeText {
         while rest.width > width, let slash = rest.string.firstIndex(of: "/") {
             rest = String(rest.string[slash...].dropFirst()).safe
         }
+        // A name without a tag means `latest`, so that tag must not crowd out the name.
+        if rest.width > width, width < 16, rest.string.hasSuffix(":latest") {
+            return String(rest.string.dropLast(":latest".count)).safe.truncated(toWidth: width)
+        }
         return rest.truncated(toWidth: width, before: rest.string.lastIndex(of: ":"))
             ?? rest.truncatedFront(toWidth: width)
     }

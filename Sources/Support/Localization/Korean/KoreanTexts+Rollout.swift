@@ -42,6 +42,8 @@ extension KoreanTexts {
             (%@번 시도)
         queued
             차례를 기다림
+        queued, not running
+            대기 중, 실행 안 됨
         no node: %@
             노드 없음: %@
         in restart delay
