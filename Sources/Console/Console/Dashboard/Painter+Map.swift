@@ -118,8 +118,9 @@ extension Painter {
         let services = cluster.serviceOrder.compactMap { cluster.store.service($0) }
         if services.allSatisfy({ $0.name.utf8.count <= width }) { return services.map(\.name.safe) }
         let short = services.map { String($0.name.trimmingPrefix(($0.stack ?? "") + "_")) }
+        let counts = Dictionary(short.map { ($0, 1) }, uniquingKeysWith: +)
         return zip(services, short).map { service, name in
-            let unique = short.count { $0 == name } == 1 ? name : service.name
+            let unique = counts[name] == 1 ? name : service.name
             return unique.safe.shortenedName(toWidth: width).truncated(toWidth: width)
         }
     }
