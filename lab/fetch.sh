@@ -7,7 +7,8 @@ set -euo pipefail
 
 die() { echo "lab: $*" >&2; exit 1; }
 [ $# = 2 ] || die "usage: fetch.sh engine|apps DIRECTORY"
-target=$2
+# apt resolves a relative directory against the root directory.
+target=$(realpath -m "$2")
 [ ! -d "$target" ] || exit 0
 mkdir -p "$(dirname "$target")"
 work=$(mktemp -d "$target.XXXXXX")

@@ -15,14 +15,25 @@ extension LabTests {
         )
     }
 
-    private func withService(on network: String, _ test: () throws -> Void) throws {
+    private func withService(
+        on network: String,
+        endpoint: String = "dnsrr",
+        _ test: () throws -> Void
+    ) throws {
         defer { cleanUp([network]) }
-        try lab.createService(network, onNetwork: network, "--mode", "global")
+        try lab.createService(
+            network,
+            onNetwork: network,
+            "--mode",
+            "global",
+            "--endpoint-mode",
+            endpoint
+        )
         try test()
     }
 
     @Test func `network check finds no path problem during a rolling update`() throws {
-        try withService(on: "healthy") {
+        try withService(on: "healthy", endpoint: "vip") {
             try lab.docker(
                 "m1",
                 "service",

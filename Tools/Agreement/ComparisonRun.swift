@@ -179,12 +179,21 @@ struct ComparisonRun {
         try console.see("[ Cancel ]")
         try console.type("^o")
         var lines: [String] = []
-        // Read the dialog twice, because a frame can arrive in parts.
-        try console.wait(for: "the dialog with its forecast") { picture in
-            defer { lines = picture.dialogLines }
-            return !lines.isEmpty && lines == picture.dialogLines
-                && lines.contains { $0.contains(#/Expected result(?!: calc)|No forecast|✗/#) }
-                && !lines.contains { $0.contains("calculating") }
+        func read() throws {
+            // Read the dialog twice, because a frame can arrive in parts.
+            try console.wait(for: "the dialog with its forecast") { picture in
+                defer { lines = picture.dialogLines }
+                return !lines.isEmpty && lines == picture.dialogLines
+                    && lines.contains { $0.contains(#/Expected result(?!: calc)|No forecast|✗/#) }
+                    && !lines.contains { $0.contains("calculating") }
+            }
+        }
+        try read()
+        // The dialog shows the forecast of the highlighted button.
+        if case .drain = action, console.picture.isLit("[ Safe drain ]") {
+            try console.type("<left>")
+            try console.see("docker node update --availability drain")
+            try read()
         }
         let prediction = Prediction(dialog: lines)
         let button = lines.last?.firstMatch(of: #/\[ Cancel \]  \[ (.+?) \]/#)?.1
