@@ -199,12 +199,18 @@ struct RecoverCommand: ScriptCommand {
         let recovered: any ClusterSession =
             isEmbedded ? session : try await EngineSession.attach(to: engine)
         // A new leader marks every node as unknown until the node registers again.
-        let deadline = ContinuousClock.now + .seconds(45)
+        let deadline = ContinuousClock.now + .seconds(60)
         let nodes = NodeWork(session: recovered, progress: progress)
         progress.show("waiting for the nodes to reconnect")
         try await nodes.pause()
-        try await nodes.wait {
-            .now > deadline || !$0.store.nodes.contains { $0.status.state == .unknown }
+        try await nodes.wait { snapshot in
+            // A real worker tries the lost managers too, and can be marked as down before it returns.
+            let isWaiting = snapshot.store.nodes.contains {
+                $0.status.state == .unknown
+                    || $0.status.state == .down && $0.spec.role == .worker
+                        && !snapshot.source.isSimulated
+            }
+            return !isWaiting || .now > deadline
         }
         let steps =
             RecoveryText.rebuilding(await recovered.snapshot().store).map(\.english) + [
