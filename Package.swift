@@ -278,7 +278,7 @@ let tools: [Target] = [
         path: "Tools/FuzzCommand"
     ),
     executable("CastCommand", ["JourneyKit", argumentParser], path: "Tools/CastCommand"),
-    executable("ScreenReview", ["Theming", "ProgramKit"], path: "Tools/ScreenReview"),
+    executable("ScreenReview", ["Theming", "ProgramKit", "ScreenKit"], path: "Tools/ScreenReview"),
     executable(
         "Bench",
         [
@@ -293,6 +293,7 @@ let testSupport: [Target] = [
     .target(name: "CPseudoTerminal", path: "Tests/CPseudoTerminal"),
     library("ProgramKit", path: "Tests/ProgramKit"),
     library("MirrorKit", store, path: "Tests/MirrorKit"),
+    library("ScreenKit", ["Cells"], path: "Tests/ScreenKit"),
     library("TerminalKit", ["CPseudoTerminal"], path: "Tests/TerminalKit"),
     library("JourneyKit", ["Recording", "TerminalKit", "ProgramKit"], path: "Tests/JourneyKit"),
     executable("FlawedServer", [], path: "Tests/FlawedServer"),
@@ -309,7 +310,7 @@ let suites: [Target] = [
     tests("TLS", nio + ["TLS", "Basics", "ProgramKit"]),
     tests("YAMLText", ["YAMLText"]),
 
-    tests("Agents", ["Agents"]),
+    tests("Agents", ["Agents", "ClusterFuzzer"]),
     tests("Allocation", ["Allocation"]),
     tests("ClusterSession", ["ClusterSession"]),
     tests("ContainerShell", ["ContainerShell", "SwarmStore"], exclude: ["Cases"]),
@@ -321,7 +322,7 @@ let suites: [Target] = [
     tests("Scheduling", ["Scheduling"]),
     tests("SwarmModel", ["SwarmModel"], exclude: ["Fixtures"]),
     tests("SwarmStore", ["SwarmStore"]),
-    tests("SwarmWorld", ["SwarmWorld"]),
+    tests("SwarmWorld", ["SwarmWorld", "ClusterFuzzer"]),
 
     tests(
         "Compose",
@@ -345,10 +346,14 @@ let suites: [Target] = [
     tests("Operations", ["Operations", "StackDeployment", "SwarmWorld", "MirrorKit"]),
     tests("StackDeployment", ["StackDeployment", "Hosting", "Localization"]),
 
-    tests("Cells", ["Cells"]),
+    tests("Cells", ["Cells", "ScreenKit"]),
     tests("ConfigFile", ["ConfigFile"]),
-    tests("Console", ["Console", "Forecasting", "MirrorKit", "ProgramKit"], exclude: ["Screens"]),
-    tests("ConsoleLoop", ["ConsoleLoop"]),
+    tests(
+        "Console",
+        ["Console", "Forecasting", "MirrorKit", "ProgramKit", "ScreenKit"],
+        exclude: ["Screens"]
+    ),
+    tests("ConsoleLoop", ["ConsoleLoop", "ScreenKit"]),
     tests("Curses", ["Curses", "TerminalKit"]),
     tests("Theming", ["Theming"], exclude: ["Cards"]),
 

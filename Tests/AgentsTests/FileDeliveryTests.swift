@@ -1,3 +1,4 @@
+@testable import ClusterFuzzer
 import Agents
 import Basics
 import SwarmModel

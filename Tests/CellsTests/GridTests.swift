@@ -1,3 +1,4 @@
+import ScreenKit
 import Basics
 import Cells
 import Testing

@@ -50,24 +50,6 @@ import Testing
         return task
     }
 
-    @Test mutating func `LIF-60 sorts rows naturally by name, with each slot's newest task first`()
-    {
-        let web = service("web")
-        let agent = service("agent", mode: .global)
-        let node = NodeID(using: &random)
-        let later = Moment.zero + .seconds(9)
-        task(of: web, slot: 10)
-        task(of: web, slot: 2, state: .failed, desired: .shutdown)
-        task(of: web, slot: 2, at: later)
-        task(of: agent, slot: 0, node: node)
-        let rows = TaskRow.rows(of: store.allTasks)
-        #expect(
-            rows.map(\.indentedName) == ["agent.\(node)", "web.2", " \\_ web.2", "web.10"]
-        )
-        #expect(rows[1].task.state == .running)
-        #expect(rows.map(\.isHistory) == [false, false, true, false])
-    }
-
     @Test func `LIF-60 formats states, errors and ports`() {
         #expect(
             CommandLineText.currentState(.running, since: .seconds(300))
@@ -107,7 +89,7 @@ import Testing
             (.orphaned, .shutdown), (.shutdown, .shutdown),
         ]
         for (state, desired) in states { task(of: web, slot: 1, state: state, desired: desired) }
-        #expect(TaskRow.rows(of: store.tasks(of: web.id)).count == states.count)
+        #expect(store.tasks(of: web.id).count == states.count)
         var filters = TaskFilters()
         filters.desiredStates = [.shutdown]
         #expect(store.tasks(keptBy: filters).count == 4)

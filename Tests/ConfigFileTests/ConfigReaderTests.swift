@@ -1,6 +1,6 @@
 import Basics
 import Cells
-import ConfigFile
+@testable import ConfigFile
 import Console
 import NodeCalls
 import Reports

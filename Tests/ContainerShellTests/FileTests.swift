@@ -145,14 +145,6 @@ import Testing
         #expect(kit.run(["id", "-u"]).out == "1000\n")
     }
 
-    @Test func `API-9 mounts a volume as a subtree`() throws {
-        var kit = ShellKit()
-        let volume = Self.tree(["/old": "o"])
-        try kit.files.mount(volume, at: "/vol/data")
-        #expect(kit.sh("cat /vol/data/old; echo new > /vol/data/new").out == "o")
-        #expect(kit.files.part(at: "/vol/data")?.names(in: "/") == ["new", "old"])
-    }
-
     @Test func `API-9 runs a script file`() throws {
         var kit = ShellKit()
         _ = kit.sh("printf '#!/bin/sh\necho \"$0 $1\"\n' > /run.sh; chmod +x /run.sh")

@@ -173,7 +173,7 @@ import Testing
         for path in ["/nodes", "/services", "/tasks", "/swarm", "/secrets"] {
             let result = try await kit.send("GET", path, to: "node2")
             #expect(result.status == 503)
-            #expect(result.message == EngineError.workerOnly.message)
+            #expect(result.message == EngineError.notAManager.message)
         }
         let info = try await kit.send("GET", "/info", to: "node2")
         #expect(info.json["Swarm"]?["LocalNodeState"] == "active")

@@ -371,6 +371,24 @@ struct StagedDeploymentTests {
         #expect(run(first).failure?.hasSuffix("the rollback failed: gone") == true)
         #expect(cluster.images("db") == ["plain:2.0", "plain:2.0"] && record != nil)
     }
+
+    @Test
+    mutating func `an undo does not succeed if an interrupted rollback has restored everything`()
+        throws
+    {
+        let start = cluster
+        var checked = 0
+        for commands in 1...40 {
+            cluster = start
+            run(deployment(web: "plain:crash"), crashAfter: commands)
+            guard record?.progress.isUndoing == true else { continue }
+            try cluster.superviseAll(90)
+            guard images == ["plain:1.0"], cluster.images("web").count == 2 else { continue }
+            #expect(cluster.undoRejection.contains("has left nothing to restore"))
+            checked += 1
+        }
+        #expect(checked > 0)
+    }
 }
 
 extension StagedDeployment {

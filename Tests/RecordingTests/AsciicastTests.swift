@@ -1,3 +1,4 @@
+import JourneyKit
 import Basics
 import Cells
 import Foundation

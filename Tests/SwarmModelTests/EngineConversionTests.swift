@@ -62,7 +62,7 @@ import Testing
         (#"{"UpdateConfig":{"Order":"sideways"}}"#, "unrecognized update order sideways"),
         (
             #"{"RollbackConfig":{"FailureAction":"cry"}}"#,
-            "unrecongized update failure action cry"
+            "unrecognized update failure action cry"
         ),
         (#"{"EndpointSpec":{"Mode":"x"}}"#, #"invalid resolution mode: "x""#),
         (#"{"Mode":{"Global":{},"GlobalJob":{}}}"#, "must specify only one service mode"),

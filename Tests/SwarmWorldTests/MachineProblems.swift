@@ -1,3 +1,4 @@
+@testable import ClusterFuzzer
 import Basics
 import ClusterSession
 import SwarmModel

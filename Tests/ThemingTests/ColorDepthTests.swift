@@ -80,11 +80,6 @@ import Theming
         }
     }
 
-    @Test func `color depths round-trip through their user-facing names`() {
-        for depth in ColorDepth.allCases { #expect(ColorDepth(name: depth.label) == depth) }
-        #expect(ColorDepth(name: "lots") == nil)
-    }
-
     @Test func `computes the WCAG contrast ratio`() {
         #expect(Int(RGB(0, 0, 0).contrast(with: RGB(255, 255, 255)) * 100) == 2_100)
         #expect(Int(RGB(0x77, 0x77, 0x77).contrast(with: RGB(255, 255, 255)) * 100) == 447)

@@ -37,7 +37,7 @@ extension ClusterOptions {
         configuration.clock = ClockState(speed: speed)
         configuration.replicas = replicas
         let isReal = replicas == .runtime
-        let system: any HostClock = isReal ? ContinuousHostClock() : SystemHostClock()
+        let system: any HostClock = isReal ? SystemHostClock(ContinuousClock()) : SystemHostClock()
         do throws(HostingError) {
             return try await ClusterHost.open(
                 configuration,

@@ -101,13 +101,8 @@ struct ConsoleRun {
         // Open the screen first, so that no state is written if the terminal is unusable.
         let screen = try openScreen(theme: theme)
         do {
-            let host = try await options.cluster.openHost(
-                in: directory,
-                name: "demo",
-                age: DemoScript.age
-            )
-            let script = DemoScript(host: host, in: directory)
-            if host.isNew { try await script.prepare() }
+            let script = try await DemoScript(options.cluster, in: directory)
+            let host = script.host
             try await run(
                 host,
                 on: screen,
@@ -413,13 +408,8 @@ extension ConsoleRun {
 
     private func reportDemo() async throws {
         let directory = try options.cluster.stateDirectory(below: "demo")
-        let host = try await options.cluster.openHost(
-            in: directory,
-            name: "demo",
-            age: DemoScript.age
-        )
-        let script = DemoScript(host: host, in: directory)
-        if host.isNew { try await script.prepare() }
+        let script = try await DemoScript(options.cluster, in: directory)
+        let host = script.host
         let scenario = Task { await script.play() }
         defer {
             scenario.cancel()

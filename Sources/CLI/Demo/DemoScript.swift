@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import Compose
@@ -29,6 +30,13 @@ struct DemoScript: Sendable {
         self.host = host
         actions = ExternalOperationFile(directory)
         (operations, asked) = AsyncStream.makeStream()
+    }
+
+    /// Opens the demo's cluster, and builds it if it is new.
+    init(_ options: ClusterOptions, in directory: StateDirectory) async throws {
+        let host = try await options.openHost(in: directory, name: "demo", age: Self.age)
+        self.init(host: host, in: directory)
+        if host.isNew { try await prepare() }
     }
 
     /// Builds the cluster and lets it converge.
@@ -105,10 +113,6 @@ struct ClusterSetup: Sendable {
     func label(_ hostname: String, _ key: String, _ value: String) async throws {
         let nodes = await session.snapshot().store.nodes
         guard let node = nodes.first(where: { $0.description.hostname == hostname }) else { return }
-        var spec = node.spec
-        spec.labels[key] = value
-        _ = try await session.perform(
-            .updateNode(node.id, version: node.meta.version, spec: spec)
-        )
+        _ = try await session.perform(node.updating { $0.labels[key] = value })
     }
 }

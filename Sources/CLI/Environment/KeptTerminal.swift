@@ -1,3 +1,4 @@
+import POSIX
 import EngineClient
 import Glibc
 import Synchronization
@@ -100,14 +101,6 @@ final class KeptTerminal: Sendable {
     }
 
     static func write(_ bytes: [UInt8]) {
-        var start = 0
-        while start < bytes.count {
-            let count = bytes[start...].withUnsafeBytes {
-                Glibc.write(STDOUT_FILENO, $0.baseAddress, $0.count)
-            }
-            if count < 0, errno == EINTR { continue }
-            guard count > 0 else { return }
-            start += count
-        }
+        _ = OutputFile.write(bytes, to: STDOUT_FILENO)
     }
 }

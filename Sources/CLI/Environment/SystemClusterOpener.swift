@@ -73,9 +73,8 @@ struct SystemClusterOpener: ClusterOpener {
         let options = try ClusterOptions.parse([])
         let directory = try options.stateDirectory(below: "demo")
         let actions = ExternalOperationFile(directory).read()
-        let host = try await options.openHost(in: directory, name: "demo", age: DemoScript.age)
-        let script = DemoScript(host: host, in: directory)
-        if host.isNew { try await script.prepare() }
+        let script = try await DemoScript(options, in: directory)
+        let host = script.host
         let scenario = Task { await script.play() }
         let start = await run.start(
             HostSession(host),

@@ -1,3 +1,4 @@
+import POSIX
 import Basics
 import Cells
 import Console
@@ -114,19 +115,7 @@ extension SystemEnvironment {
     static func create(_ path: String, _ text: String, mode: mode_t = 0o666) -> Int32 {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
         guard file >= 0 else { return errno }
-        var error: Int32 = 0
-        Array(text.utf8).withUnsafeBytes { bytes in
-            var rest = bytes[...]
-            while !rest.isEmpty, error == 0 {
-                let piece = UnsafeRawBufferPointer(rebasing: rest)
-                let count = Glibc.write(file, piece.baseAddress, piece.count)
-                if count >= 0 {
-                    rest = rest.dropFirst(count)
-                } else if errno != EINTR {
-                    error = errno
-                }
-            }
-        }
+        var error = OutputFile.write(Array(text.utf8), to: file) ?? 0
         if close(file) != 0, error == 0 { error = errno }
         if error != 0 { _ = unlink(path) }
         return error

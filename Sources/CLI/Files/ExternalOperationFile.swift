@@ -1,6 +1,5 @@
 import Console
 import FoundationEssentials
-import Glibc
 import Hosting
 
 /// Stores operations from outside the console in the state directory, so that a resumed demo still
@@ -21,12 +20,6 @@ struct ExternalOperationFile: Sendable {
     /// Appends an operation by replacing the file atomically.
     func add(_ action: ExternalOperation) {
         guard let data = try? JSONEncoder().encode(read() + [action]) else { return }
-        let draft = path + ".new"
-        let isWritten = FileManager.default.createFile(
-            atPath: draft,
-            contents: data,
-            attributes: [.posixPermissions: 0o600]
-        )
-        if isWritten { _ = rename(draft, path) }
+        try? PrivateFile.write(Array(data), to: path)
     }
 }

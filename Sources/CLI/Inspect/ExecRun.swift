@@ -1,3 +1,4 @@
+import POSIX
 import ClusterSession
 import Dispatch
 import EngineAPI
@@ -64,18 +65,7 @@ struct ExecRun: Sendable {
 
     /// Writes the bytes, and returns false if the output is closed.
     private static func write(_ bytes: [UInt8], to output: Int32) async -> Bool {
-        await blocking {
-            var start = 0
-            while start < bytes.count {
-                let count = bytes[start...].withUnsafeBytes {
-                    Glibc.write(output, $0.baseAddress, $0.count)
-                }
-                if count < 0, errno == EINTR { continue }
-                guard count > 0 else { return false }
-                start += count
-            }
-            return true
-        }
+        await blocking { OutputFile.write(bytes, to: output) == nil }
     }
 
     /// Runs a blocking call on a dispatch queue, so that it does not stall other tasks.

@@ -1,6 +1,4 @@
 import Console
-import FoundationEssentials
-import Hosting
 import Lessons
 
 /// Stores the user's lesson progress in the state directory, one line per lesson.
@@ -10,9 +8,7 @@ enum LessonProgress {
     /// The prefix of the best completion time, in seconds.
     private static let best = "best="
 
-    private static var path: String? {
-        (try? StateDirectory.standard()).map { $0.path + "/lessons-reached" }
-    }
+    private static var file: StateFile? { StateFile("lessons-reached") }
 
     /// Returns the key of a lesson's line.
     ///
@@ -32,9 +28,8 @@ enum LessonProgress {
 
     /// Returns the completed steps of each lesson.
     private static func read() -> [String: [String]] {
-        guard let path, let data = FileManager.default.contents(atPath: path) else { return [:] }
         var reached: [String: [String]] = [:]
-        for line in String(decoding: data, as: UTF8.self).split(separator: "\n") {
+        for line in (file?.text ?? "").split(separator: "\n") {
             let fields = line.split(separator: " ").map(String.init)
             if let name = fields.first { reached[name] = Array(fields.dropFirst()) }
         }
@@ -45,7 +40,6 @@ enum LessonProgress {
     ///
     /// Write errors are ignored.
     static func note(_ step: String?, of lesson: Lesson, took: Duration? = nil) {
-        guard let path, let directory = (try? StateDirectory.standard())?.path else { return }
         var all = read()
         let (key, word) = (key(of: lesson), step ?? end)
         var fields = all[key] ?? []
@@ -58,12 +52,7 @@ enum LessonProgress {
         all[key] = fields
         let text = all.sorted { $0.key < $1.key }
             .map { ([$0.key] + $0.value).joined(separator: " ") + "\n" }.joined()
-        try? FileManager.default.createDirectory(
-            atPath: directory,
-            withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700]
-        )
-        try? text.write(toFile: path, atomically: true, encoding: .utf8)
+        try? file?.write(text)
     }
 
     private static func seconds(in fields: [String]) -> Int64? {

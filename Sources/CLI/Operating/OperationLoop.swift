@@ -25,11 +25,6 @@ struct OperationLoop<Work: ClusterOperation> {
     /// Runs after each step, instead of showing the operation's status.
     var report: ((inout OperationRunner<Work>, ClusterSnapshot) async -> Void)?
 
-    init(session: any ClusterSession, progress: ProgressLine) {
-        self.session = session
-        self.progress = progress
-    }
-
     /// Runs an operation that needs no effects, and returns its final state.
     @discardableResult
     func run(_ operation: Work, accepting accepted: [RiskAcceptance] = []) async throws -> Work {

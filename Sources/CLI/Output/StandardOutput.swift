@@ -1,3 +1,4 @@
+import POSIX
 import ArgumentParser
 import FoundationEssentials
 import Glibc
@@ -51,16 +52,7 @@ enum StandardOutput {
     }
 
     private static func send(_ bytes: [UInt8], to stream: Int32) -> Int32 {
-        var sent = 0
-        while sent < bytes.count {
-            let count = bytes[sent...].withUnsafeBytes {
-                Glibc.write(stream, $0.baseAddress, $0.count)
-            }
-            if count < 0, errno == EINTR { continue }
-            guard count > 0 else { return errno }
-            sent += count
-        }
-        return 0
+        OutputFile.write(bytes, to: stream) ?? 0
     }
 
     /// Waits until the reader closes stdout.

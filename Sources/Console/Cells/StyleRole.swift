@@ -32,13 +32,6 @@ package enum StyleRole: UInt8, CaseIterable, Hashable, Sendable {
         self = slot
     }
 
-    /// The unique letter for this role in snapshot tests.
-    package var letter: Character {
-        Self.letters[Int(rawValue)]
-    }
-
-    private static let letters: [Character] = Array(".dHbFTkKACMmipoPwBOuarGLsSxXyYzZ12")
-
     /// The eight colors that distinguish tasks in a log.
     package static let logHues: [StyleRole] = [
         .logA, .logB, .logC, .logD, .logE, .logF, .logG, .logH,

@@ -13,11 +13,6 @@ package struct UserConfiguration: Hashable, Sendable {
         package var isReadOnly: Bool?
         /// Connection settings by node name.
         package var nodes: [String: NodeSettings] = [:]
-
-        package init(theme: String? = nil, isReadOnly: Bool? = nil) {
-            self.theme = theme
-            self.isReadOnly = isReadOnly
-        }
     }
 
     package var defaults = ContextSettings()
@@ -45,12 +40,11 @@ package struct UserConfiguration: Hashable, Sendable {
     /// Returns the settings for a context, falling back to the defaults.
     package func settings(for context: String) -> ContextSettings {
         let own = contexts[context]
-        var settings = ContextSettings(
+        return ContextSettings(
             theme: own?.theme ?? defaults.theme,
-            isReadOnly: own?.isReadOnly ?? defaults.isReadOnly
+            isReadOnly: own?.isReadOnly ?? defaults.isReadOnly,
+            nodes: own?.nodes ?? [:]
         )
-        settings.nodes = own?.nodes ?? [:]
-        return settings
     }
 
     package var keymap: Keymap {

@@ -79,7 +79,7 @@ struct DataRotating {
     private func move(_ id: ServiceID, to object: String) async throws(EngineError) {
         guard let service = await session.snapshot().store.service(id) else { return }
         _ = try await session.submitUnlessCanceled(
-            service.updating(to: rotation.moved(service.spec, to: object)),
+            rotation.update(of: service, to: object),
             by: Requester(accepting: rotation.accepted)
         )
     }

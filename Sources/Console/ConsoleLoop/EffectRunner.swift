@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -112,34 +113,22 @@ struct EffectRunner {
         case .stopDocker(let id): dockerLines.removeValue(forKey: id)?.task.cancel()
 
         case .deployStack(let id):
-            start(id) { [environment] lessonRequest, report in
-                await environment.deployStack(
-                    id,
-                    isStopped: { lessonRequest.isRaised },
-                    report: report
-                )
+            start(id) { [environment] isStopped, report in
+                await environment.deployStack(id, isStopped: isStopped, report: report)
             }
         case .takeBackStack(let id, let deployment):
-            start(id) { [environment] lessonRequest, report in
-                await environment.takeBackStack(
-                    deployment,
-                    isStopped: { lessonRequest.isRaised },
-                    report: report
-                )
+            start(id) { [environment] isStopped, report in
+                await environment.takeBackStack(deployment, isStopped: isStopped, report: report)
             }
         case .removeStack(let name, let id):
-            start(id) { [environment] lessonRequest, report in
-                await environment.removeStack(
-                    name,
-                    isStopped: { lessonRequest.isRaised },
-                    report: report
-                )
+            start(id) { [environment] isStopped, report in
+                await environment.removeStack(name, isStopped: isStopped, report: report)
             }
         case .rotateData(let rotation, let id):
-            start(id) { [environment, session] lessonRequest, report in
+            start(id) { [environment, session] isStopped, report in
                 await DataRotating(session: session, rotation: rotation).carryOut(
                     environment.read(rotation.path),
-                    isStopped: { lessonRequest.isRaised },
+                    isStopped: isStopped,
                     report: report
                 )
             }
@@ -169,11 +158,7 @@ struct EffectRunner {
         case .createFromFile(let kind, let name, let path, let id):
             respond(id, in: &group) { [environment] session throws(EngineError) in
                 let bytes = try environment.read(path).get()
-                return try await session.submit(
-                    kind == .config
-                        ? .createConfig(ConfigSpec(name: name, data: bytes))
-                        : .createSecret(SecretSpec(name: name, data: .plain(bytes)))
-                )
+                return try await session.submit(kind.creation(of: name, data: bytes))
             }
         case .changeSpec(let reference, let version, let edit, let id):
             respond(id, in: &group) { session throws(EngineError) in
@@ -198,14 +183,14 @@ struct EffectRunner {
             beside(&group) { $0.inbox.post(.swarmJSON(await $0.session.swarmJSON())) }
         case .resolve(let query):
             beside(&group) { runner in
-                let response = await runner.result { () async throws(EngineError) in
+                let response = await Self.result { () async throws(EngineError) in
                     try await runner.session.resolve(query)
                 }
                 runner.inbox.post(.nameAnswer(query, response))
             }
         case .askPlacement(let question):
             beside(&group) { runner in
-                let result = await runner.result { () async throws(EngineError) in
+                let result = await Self.result { () async throws(EngineError) in
                     try await runner.session.placement(of: question)
                 }
                 runner.inbox.post(.placement(question, result))
@@ -266,7 +251,7 @@ struct EffectRunner {
             @escaping @Sendable (any ClusterSession) async throws(EngineError) -> CommandOutcome
     ) {
         beside(&group) { runner in
-            let outcome = await runner.result { () async throws(EngineError) in
+            let outcome = await Self.result { () async throws(EngineError) in
                 try await body(runner.session)
             }
             runner.inbox.post(.outcome(id, outcome))
@@ -333,12 +318,7 @@ struct EffectRunner {
         // grow.
         if forecasts.count > 32, let oldest = forecasts.keys.min() { forecasts[oldest] = nil }
         forecasts[id] = Task { [inbox] in
-            let result: Result<Forecast, EngineError>
-            do throws(EngineError) {
-                result = .success(try await body())
-            } catch {
-                result = .failure(error)
-            }
+            let result = await Self.result(body)
             if !Task.isCancelled { inbox.post(.forecast(id, result)) }
         }
     }
@@ -354,7 +334,7 @@ struct EffectRunner {
         return objects.isEmpty ? nil : "[\n" + objects.joined(separator: ",\n") + "\n]"
     }
 
-    private func result<Value>(
+    private static func result<Value>(
         _ body: () async throws(EngineError) -> Value
     ) async -> Result<Value, EngineError> {
         do throws(EngineError) {

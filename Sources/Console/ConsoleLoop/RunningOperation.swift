@@ -34,12 +34,16 @@ extension EffectRunner {
     mutating func start(
         _ id: OperationID,
         _ body:
-            @escaping @Sendable (StopRequest, @Sendable (SafeText) -> Void) async -> OperationEnd
+            @escaping @Sendable (@Sendable () -> Bool, @Sendable (SafeText) -> Void) async ->
+            OperationEnd
     ) {
         works = works.filter { !$0.value.request.hasEnded }
         let request = StopRequest()
         let task = Task { [inbox] in
-            let end = await body(request) { inbox.post(.workProgress(id, [$0], ended: nil)) }
+            let end = await body(
+                { request.isRaised },
+                { inbox.post(.workProgress(id, [$0], ended: nil)) }
+            )
             inbox.post(.workProgress(id, [], ended: end))
             request.end()
         }

@@ -33,18 +33,6 @@ package enum ColorDepth: Int, CaseIterable, Comparable, Hashable, Sendable {
         default: return .eight
         }
     }
-
-    /// Parses a depth name from the command line or the configuration.
-    package init?(name: String) {
-        switch name {
-        case "mono", "none", "1": self = .mono
-        case "8": self = .eight
-        case "16": self = .sixteen
-        case "256": self = .palette256
-        case "truecolor", "24bit": self = .trueColor
-        default: return nil
-        }
-    }
 }
 
 extension ColorDepth {

@@ -88,21 +88,6 @@ package enum ThemeCheck {
             }.map { .confusable(first, second, $0) }
         }
     }
-
-    /// Returns the perceived distance between the colors of two style roles for a type of vision,
-    /// in CIE 1976 units.
-    package static func distance(
-        _ first: StyleRole,
-        _ second: StyleRole,
-        in theme: Theme,
-        for vision: ColorVision
-    ) -> Double {
-        let colors = [first, second].map {
-            theme.style(for: $0, depth: .trueColor).foreground
-                .usualValue(or: theme.kind.usualForeground)
-        }
-        return vision.distance(colors[0], colors[1])
-    }
 }
 
 extension ThemeProblem.Reason {
@@ -118,7 +103,7 @@ extension ThemeProblem.Reason {
 }
 
 extension ColorValue {
-    fileprivate func usualValue(or standard: RGB) -> RGB {
+    func usualValue(or standard: RGB) -> RGB {
         switch self {
         case .standard: standard
         case .palette(let index): RGB(palette: index)
@@ -128,7 +113,7 @@ extension ColorValue {
 }
 
 extension Theme.Kind {
-    fileprivate var usualForeground: RGB {
+    var usualForeground: RGB {
         self == .dark ? RGB(229, 229, 229) : RGB(0, 0, 0)
     }
 

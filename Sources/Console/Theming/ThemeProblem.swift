@@ -32,13 +32,6 @@ package struct ThemeProblem: Error, Hashable, Sendable {
     package var reason: Reason
     /// The valid word that is most similar to the invalid word.
     package var suggestion: String?
-
-    init(file: String, line: Int? = nil, reason: Reason, suggestion: String? = nil) {
-        self.file = file
-        self.line = line
-        self.reason = reason
-        self.suggestion = suggestion
-    }
 }
 
 /// An error in loading a theme, with one or more problems sorted by line.

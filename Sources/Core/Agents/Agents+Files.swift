@@ -1,30 +1,10 @@
-package import Basics
+import Basics
 import GoTemplate
 import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 // Delivery of secrets and configs to the nodes that need them.
 extension Agents {
-    /// The IDs of the secrets that a node holds, which are the secrets that its live tasks use.
-    ///
-    /// A removed secret stays on the node until the last task that uses it there terminates.
-    ///
-    /// - Complexity: O(containers of the node).
-    /// - Source: DIS-33, DIS-34, SEC-7.
-    package func secrets(on node: NodeID, in store: Store) -> [SecretID] {
-        let users = users(on: sessionSlot(of: node), store)
-        if store.flaw == .sendsAllSecrets, !users.isEmpty { return store.secrets.map(\.id) }
-        return Set(users.flatMap(\.secrets).map(\.id)).sorted()
-    }
-
-    /// The IDs of the configs that a node holds.
-    ///
-    /// A removed config stays on the node until the last task that uses it there terminates.
-    package func configs(on node: NodeID, in store: Store) -> [ConfigID] {
-        let used = users(on: sessionSlot(of: node), store).flatMap(\.configs).map(\.id)
-        return Set(used).sorted()
-    }
-
     /// Returns the start error for a missing secret or config, or an empty string.
     ///
     /// A secret or config is missing if it was removed before the task reached the node, and no
@@ -76,7 +56,7 @@ extension Agents {
     }
 
     /// The container specs of a node's live tasks, excluding tasks that have a start error.
-    private func users(on session: Int32?, _ store: Store) -> [ContainerSpec] {
+    func users(on session: Int32?, _ store: Store) -> [ContainerSpec] {
         guard let session = session.flatMap({ sessions[$0] }) else { return [] }
         return session.containers.compactMap { slot in
             guard let container = containers[slot], container.startFailure.isEmpty,

@@ -12,16 +12,6 @@ extension Agents {
 
     // MARK: Commands
 
-    /// Joins a machine to the swarm with this node ID.
-    ///
-    /// Its agent registers immediately.
-    ///
-    /// A node that is created in the store joins automatically, without this call.
-    package mutating func join(_ node: NodeID, now: Moment) {
-        guard sessionSlot(of: node) == nil else { return }
-        addSession(for: node, status: .unknown, now: now)
-    }
-
     /// Powers off a machine.
     ///
     /// Its containers are removed immediately, and its heartbeat times out later.

@@ -53,7 +53,7 @@ package protocol ClusterSession: ClusterWriter {
     func swarmJSON() async -> String?
 
     /// Returns the events that the engine still keeps, oldest first.
-    func pastEvents(since start: WallTime) async -> [PastEngineEvent]
+    func pastEvents(since start: WallTime) async -> [EngineEvent]
 
     /// Returns the embedded DNS server's response to a query from a task's container.
     ///
@@ -141,7 +141,7 @@ extension ClusterSession {
 
     package func swarmJSON() async -> String? { nil }
 
-    package func pastEvents(since start: WallTime) async -> [PastEngineEvent] { [] }
+    package func pastEvents(since start: WallTime) async -> [EngineEvent] { [] }
 
     /// The default implementation fails, because in a simulated cluster the user must name the
     /// manager to unlock.

@@ -28,3 +28,8 @@ package protocol ForecastScript: Sendable {
     /// The steps that the script could not complete and would prompt the user about.
     var obstacles: [String] { get }
 }
+
+extension ForecastScript {
+    package var pause: Duration? { nil }
+    package var obstacles: [String] { [] }
+}

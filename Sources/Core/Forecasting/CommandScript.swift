@@ -17,6 +17,4 @@ struct CommandScript: ForecastScript {
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {}
 
     var isThrough: Bool { commands.isEmpty }
-    var pause: Duration? { nil }
-    var obstacles: [String] { [] }
 }

@@ -107,7 +107,7 @@ package protocol EngineSource: Sendable {
     func engine(of machine: String) async -> any EngineAtWork
 
     /// Streams future events from all machines.
-    func machineEvents() async -> AsyncStream<(machine: String, event: MachineEvent)>
+    func machineEvents() async -> AsyncStream<EngineEvent>
 }
 
 /// An exec that is pending, running or finished.

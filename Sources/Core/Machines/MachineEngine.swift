@@ -19,7 +19,7 @@ package struct MachineEngine: Codable, Sendable {
     var disk = FileTree.empty
     var random: SeededGenerator
     /// The events that have not been published yet.
-    private var events: [MachineEvent] = []
+    private var events: [EngineEvent] = []
 
     /// Containers are saved separately, and events are not saved.
     private enum CodingKeys: CodingKey {
@@ -50,12 +50,12 @@ package struct MachineEngine: Codable, Sendable {
     }
 
     /// Returns and clears the pending events.
-    package mutating func takeEvents() -> [MachineEvent] {
+    package mutating func takeEvents() -> [EngineEvent] {
         defer { events = [] }
         return events
     }
 
-    mutating func report(_ event: MachineEvent) { events.append(event) }
+    mutating func report(_ event: EngineEvent) { events.append(event) }
 
     mutating func report(
         _ action: String,
@@ -64,7 +64,7 @@ package struct MachineEngine: Codable, Sendable {
         at now: WallTime
     ) {
         report(
-            MachineEvent(
+            EngineEvent(
                 type: "container",
                 action: action,
                 id: container.id.description,
@@ -102,17 +102,7 @@ package struct MachineEngine: Codable, Sendable {
     ///
     /// - Throws: 400 for an ambiguous prefix.
     package func find(_ reference: String) throws(EngineError) -> SingleContainer? {
-        let name = reference.hasPrefix("/") ? String(reference.dropFirst()) : reference
-        if let id = ContainerID(name), let container = containers[id] { return container }
-        if let named = containers.values.first(where: { $0.name == name }) { return named }
-        let found = containers.values.filter { !name.isEmpty && $0.id.description.hasPrefix(name) }
-        if found.count > 1 {
-            throw EngineError(
-                status: 400,
-                message: "multiple IDs found with provided prefix: \(reference)"
-            )
-        }
-        return found.first
+        try ContainerID.find(reference, in: containers.values) { ($0.id, $0.name) }
     }
 
     /// - Throws: 404 with Docker's message if the container does not exist.

@@ -22,10 +22,6 @@ extension RaftPeer {
         package var snapshot: Snapshot? { rawSnapshot.map(Snapshot.init(raw:)) }
         /// The position of the last log entry.
         package var lastPosition: RaftPosition { log.last }
-        /// The term of the entry at an index, or `nil` if the entry is missing or compacted.
-        package func term(at index: UInt64) -> UInt64? { log.term(at: index) }
-        /// Whether the disk has never been written to.
-        package var isEmpty: Bool { hardState == RaftHardState() && log.isEmpty }
 
         /// Creates a disk from a peer's current state, assuming that every ``RaftPeer/Ready`` was
         /// written immediately.

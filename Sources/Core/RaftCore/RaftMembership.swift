@@ -56,11 +56,4 @@ package struct RaftMembership: Hashable, Codable, Sendable {
 package enum RaftMembershipChange: Hashable, Codable, Sendable {
     case add(RaftID)
     case remove(RaftID)
-
-    /// The voter that is added or removed.
-    package var id: RaftID {
-        switch self {
-        case .add(let id), .remove(let id): id
-        }
-    }
 }

@@ -1,7 +1,6 @@
 /// Read-only access to a peer's state.
 extension RaftPeer {
     package var id: RaftID { core.id }
-    package var configuration: RaftConfiguration { core.configuration }
     package var role: RaftRole { core.role }
     package var isLeader: Bool { core.role == .leader }
     /// The current leader, as far as this peer knows.
@@ -15,8 +14,6 @@ extension RaftPeer {
     package var appliedIndex: UInt64 { core.applied }
     /// The position of the last log entry.
     package var lastPosition: RaftPosition { core.log.last }
-    /// The position before the first entry that is still in the log.
-    package var basePosition: RaftPosition { core.log.base }
     /// The peer that is taking over leadership, or `nil` if no transfer is in progress.
     package var transferee: RaftID? { core.transferee }
 
@@ -43,38 +40,9 @@ extension RaftPeer {
     /// call.
     package var ticksUntilWork: Int? { core.ticksUntilWork }
 
-    /// Whether ticks affect this peer.
-    ///
-    /// They do not affect a leader that is the only voter.
-    package var needsTicks: Bool { ticksUntilWork != nil }
-
     /// Returns the entry at an index, or `nil` if it is not in the log.
     package func entry(at index: UInt64) -> Entry? {
         guard index > core.log.base.index, index <= core.log.last.index else { return nil }
         return Entry(raw: core.log[index])
     }
-
-    /// Returns the replication status of a voter, or `nil` if this peer is not the leader or `peer`
-    /// is not a voter.
-    package func follower(_ peer: RaftID) -> RaftFollower? {
-        guard core.role == .leader, let position = core.progressIndex(of: peer) else { return nil }
-        let progress = core.progress[position]
-        return RaftFollower(
-            match: progress.match,
-            isActive: peer == id || progress.isActive,
-            isReplicating: peer == id || progress.state == .replicate
-        )
-    }
-}
-
-/// A voter's replication status, as seen by the leader.
-package struct RaftFollower: Hashable, Sendable {
-    /// The highest index known to match in both logs.
-    package var match: UInt64
-    /// Whether the voter has responded since the last quorum check.
-    package var isActive: Bool
-    /// Whether entries are pipelined.
-    ///
-    /// This is false while the leader probes for the match index.
-    package var isReplicating: Bool
 }

@@ -20,10 +20,10 @@ extension RaftPeer {
         /// The entries to write.
         ///
         /// They replace all entries on disk at or after the first entry's index.
-        package var entries: Entries { Entries(raw: raw.entries) }
-        package var messages: Messages { Messages(raw: raw.messages) }
+        package var entries: [Entry] { raw.entries.map(Entry.init) }
+        package var messages: [Message] { raw.messages.map(Message.init) }
         /// The newly committed entries, which the caller must apply to its state machine.
-        package var committed: Entries { Entries(raw: raw.committed) }
+        package var committed: [Entry] { raw.committed.map(Entry.init) }
         package var reads: [RaftRead] { raw.reads }
 
         /// Whether any data must be written to disk before the messages are sent.
@@ -32,77 +32,10 @@ extension RaftPeer {
         }
     }
 
-    /// Entries in index order.
-    package struct Entries: RandomAccessCollection, Sendable {
-        let raw: [RawEntry]
-
-        package var startIndex: Int { 0 }
-        package var endIndex: Int { raw.count }
-        package subscript(position: Int) -> Entry { Entry(raw: raw[position]) }
-        package func makeIterator() -> Iterator { Iterator(raw: raw) }
-
-        /// A custom iterator, because the default iterator is not specialized for these generic
-        /// types.
-        package struct Iterator: IteratorProtocol {
-            private let raw: [RawEntry]
-            private var position = 0
-
-            init(raw: [RawEntry]) { self.raw = raw }
-
-            package mutating func next() -> Entry? {
-                guard position < raw.count else { return nil }
-                position += 1
-                return Entry(raw: raw[position - 1])
-            }
-        }
-    }
-
-    /// Messages in sending order.
-    package struct Messages: RandomAccessCollection, Sendable {
-        let raw: [RawMessage]
-
-        package var startIndex: Int { 0 }
-        package var endIndex: Int { raw.count }
-        package subscript(position: Int) -> Message { Message(raw: raw[position]) }
-        package func makeIterator() -> Iterator { Iterator(raw: raw) }
-
-        /// A custom iterator, because the default iterator is not specialized for these generic
-        /// types.
-        package struct Iterator: IteratorProtocol {
-            private let raw: [RawMessage]
-            private var position = 0
-
-            init(raw: [RawMessage]) { self.raw = raw }
-
-            package mutating func next() -> Message? {
-                guard position < raw.count else { return nil }
-                position += 1
-                return Message(raw: raw[position - 1])
-            }
-        }
-    }
-
     package struct Entry: Sendable {
         let raw: RawEntry
 
-        package enum Content: Sendable {
-            /// The no-op entry that a new leader appends.
-            case empty
-            case payload(Payload)
-            /// A membership change.
-            ///
-            /// It is already in effect on the peer that delivers it as committed.
-            case membership(RaftMembershipChange)
-        }
-
         package var index: UInt64 { raw.index }
-        package var term: UInt64 { raw.term }
-        package var position: RaftPosition { RaftPosition(index: raw.index, term: raw.term) }
-
-        package var content: Content {
-            if let payload { return .payload(payload) }
-            return raw.membershipChange.map(Content.membership) ?? .empty
-        }
 
         package var payload: Payload? {
             guard raw.kind == .payload, let body = raw.body else { return nil }
@@ -129,17 +62,8 @@ extension RaftPeer {
 
         package var from: RaftID { raw.from }
         package var to: RaftID { raw.to }
-        package var term: UInt64 { raw.term }
         package var kind: RaftMessageKind { raw.kind }
-        /// In a response, whether the request was rejected.
-        package var isRejected: Bool { raw.isRejected }
-        /// The index before the entries, or the acknowledged index.
-        package var index: UInt64 { raw.index }
-        /// The leader's commit index.
-        ///
-        /// In a heartbeat, it is capped at the last entry that the receiver is known to have.
-        package var commit: UInt64 { raw.commit }
-        package var entries: Entries { Entries(raw: raw.entries) }
+        package var entries: [Entry] { raw.entries.map(Entry.init) }
         package var snapshot: Snapshot? { raw.snapshot.map(Snapshot.init(raw:)) }
     }
 }

@@ -4,12 +4,9 @@ package import SwarmModel
 ///
 /// - Source: moby: daemon/health.go, `handleProbeResult` and `monitor`.
 package struct HealthCount: Sendable {
-    package let arguments: [String]
-    package let timeout: Duration
-    private let interval: Duration
-    private let startPeriod: Duration
-    private let startInterval: Duration
-    private let retries: Int
+    private let rule: HealthCheckRule
+    package var arguments: [String] { rule.arguments }
+    package var timeout: Duration { rule.timeout }
 
     /// Whether the replica is healthy, or `nil` while the status is still undecided.
     package private(set) var isWell: Bool?
@@ -19,26 +16,14 @@ package struct HealthCount: Sendable {
     ///
     /// Returns `nil` if the check has no command.
     package init?(_ check: HealthConfig?, isWell: Bool?) {
-        guard let check, check.test.count > 1 else { return nil }
-        switch check.test[0] {
-        case "CMD": arguments = Array(check.test.dropFirst())
-        case "CMD-SHELL": arguments = ["/bin/sh", "-c"] + check.test.dropFirst()
-        default: return nil
-        }
-        func given(_ value: Duration, or usual: Duration) -> Duration {
-            value > .zero ? value : usual
-        }
-        interval = given(check.interval, or: .seconds(30))
-        timeout = given(check.timeout, or: .seconds(30))
-        startPeriod = check.startPeriod
-        startInterval = given(check.startInterval, or: .seconds(5))
-        retries = check.retries > 0 ? check.retries : 3
+        guard let rule = HealthCheckRule(try? JSONValue(encoding: check)) else { return nil }
+        self.rule = rule
         self.isWell = isWell
     }
 
     /// Returns the delay before the next probe, given the replica's age.
     package func pause(after age: Duration) -> Duration {
-        isWell == nil && age < startPeriod ? min(startInterval, interval) : interval
+        isWell == nil ? rule.pause("starting", after: age) : rule.interval
     }
 
     /// Records the result of a probe that started at the given age.
@@ -49,9 +34,9 @@ package struct HealthCount: Sendable {
         if succeeded {
             failures = 0
             isWell = true
-        } else if isWell != nil || age >= startPeriod {
+        } else if isWell != nil || age >= rule.startPeriod {
             failures += 1
-            if failures >= retries { isWell = false }
+            if failures >= rule.retries { isWell = false }
         }
         return isWell != before
     }

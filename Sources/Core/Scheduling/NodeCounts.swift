@@ -25,9 +25,6 @@ struct NodeCounts: Sendable {
         return 0
     }
 
-    /// The nodes that have a task, in unspecified order.
-    var nodes: [Int32] { cells.lazy.filter { $0 != 0 }.map(Self.node) }
-
     mutating func add(_ difference: Int32, to node: Int32) {
         if (nodeCount + 1) * 4 > cells.count * 3 { grow() }
         let mask = cells.count - 1

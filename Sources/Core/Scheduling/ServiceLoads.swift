@@ -37,8 +37,6 @@ struct ServiceLoads: Sendable {
 
     func nodeCount(_ position: Int32) -> Int { tables[Int(position)].nodeCount }
 
-    func nodes(_ position: Int32) -> [Int32] { tables[Int(position)].nodes }
-
     mutating func add(_ difference: Int32, to node: Int32, of position: Int32) {
         tables[Int(position)].add(difference, to: node)
     }

@@ -1,6 +1,6 @@
 import Basics
 import HashTreeCollections
-import SwarmModel
+package import SwarmModel
 
 /// The table positions of tasks, indexed by service and by node.
 struct TaskIndexes: Sendable {
@@ -194,6 +194,8 @@ package struct TaskTally: Hashable, Sendable {
     package internal(set) var desired = 0
     /// Tasks that are meant to run but are still new or pending.
     package internal(set) var waiting = 0
+    /// Tasks that have a node, and report an error although they have not started.
+    package internal(set) var withStartError = 0
 
     package init() {}
 
@@ -206,6 +208,7 @@ package struct TaskTally: Hashable, Sendable {
         live = state <= .running ? 1 : 0
         desired = isDesired ? 1 : 0
         waiting = isDesired && state <= .pending ? 1 : 0
+        withStartError = task.hasStartError ? 1 : 0
     }
 
     static func += (tally: inout Self, more: Self) {
@@ -214,6 +217,7 @@ package struct TaskTally: Hashable, Sendable {
         tally.live += more.live
         tally.desired += more.desired
         tally.waiting += more.waiting
+        tally.withStartError += more.withStartError
     }
 
     static func -= (tally: inout Self, less: Self) {
@@ -222,5 +226,12 @@ package struct TaskTally: Hashable, Sendable {
         tally.live -= less.live
         tally.desired -= less.desired
         tally.waiting -= less.waiting
+        tally.withStartError -= less.withStartError
+    }
+}
+
+extension SwarmTask {
+    package var hasStartError: Bool {
+        state >= .assigned && state < .running && isDesired && !status.error.isEmpty
     }
 }

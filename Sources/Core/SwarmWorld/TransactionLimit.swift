@@ -35,7 +35,7 @@ enum TransactionLimit {
         var size = 0
         for change in changes { size += bytes(of: change) }
         if size > bytesMaximum {
-            throw .rpc(.unknown, StoreError.transactionTooLarge.description)
+            throw .rpc(.unknown, "raft: raft message is too large and can't be sent")
         }
     }
 

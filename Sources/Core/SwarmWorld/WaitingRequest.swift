@@ -1,7 +1,7 @@
 import Agents
 package import Basics
 package import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 /// A request that is blocked until a leader can process it.
 ///
@@ -79,20 +79,6 @@ extension World {
         if let node, let rejection = rejection(by: node) { return rejection }
         guard let since = leaderlessSince(at: node) else { return nil }
         return now - since >= WaitingRequest.timeout ? .noLeader : .deadlineExceeded
-    }
-
-    /// Returns the cluster state that a node's engine would return now, or its error.
-    ///
-    /// Every manager forwards reads to the leader (RFT-6).
-    ///
-    /// - Parameter node: The node to read from, or `nil` for any available manager.
-    /// - Returns: The leader's state.
-    package func servedStore(by node: NodeID?) -> Result<Store, EngineError> {
-        if let rejection = readingRejection(by: node) { return .failure(rejection) }
-        if store.flaw == .readsOwnState, let node, let own = self.store(seenBy: node) {
-            return .success(own)
-        }
-        return .success(store)
     }
 
     private func leaderlessSince(at node: NodeID?) -> Moment? {

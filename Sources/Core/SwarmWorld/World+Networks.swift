@@ -19,7 +19,7 @@ extension World {
         if spec.ingress, let ingress = store.ingressNetwork {
             throw .rpc(.alreadyExists, "ingress network (\(ingress.id)) is already present")
         }
-        if namesake != nil { throw .rpc(.unknown, StoreError.nameConflict.description) }
+        if namesake != nil { throw .rpc(.unknown, "name conflicts with an existing object") }
         return CommandOutcome(createdID: insertNetwork(spec).description)
     }
 

@@ -8,7 +8,7 @@ package import SwarmStore
 ///
 /// Every API read uses this type. It is a value type, so a response is consistent even if the
 /// cluster changes during the request.
-package struct EngineView: Sendable {
+package struct EngineView: ObjectLookup, Sendable {
     package let snapshot: ClusterSnapshot
     /// The machine's hostname.
     package let machine: String
@@ -64,26 +64,13 @@ package struct EngineView: Sendable {
     /// - Throws: 503 if the machine is not a manager, or 500 if it knows no leader.
     package func requireManager() throws(EngineError) {
         guard node != nil else { throw .notInSwarm }
-        if isLocked { throw .swarmLocked }
-        guard isManager else { throw .workerOnly }
+        if isLocked { throw .locked }
+        guard isManager else { throw .notAManager }
         if let readingRejection { throw readingRejection }
     }
 }
 
 extension EngineError {
-    /// The error from an engine that is not in a swarm.
-    package static let notInSwarm = EngineError(
-        status: 503,
-        message: "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm "
-            + "join\" to connect this node to swarm and try again."
-    )
-    /// The error from a worker's engine.
-    package static let workerOnly = EngineError(
-        status: 503,
-        message: "This node is not a swarm manager. Worker nodes can't be used to view or modify "
-            + "cluster state. Please run this command on a manager node or promote the current "
-            + "node to a manager."
-    )
     /// The error from an engine that is already in a swarm.
     package static let alreadyInSwarm = EngineError(
         status: 503,
@@ -94,11 +81,5 @@ extension EngineError {
     package static let notPartOfSwarm = EngineError(
         status: 503,
         message: "This node is not part of a swarm"
-    )
-    /// The error from a manager that is waiting for its unlock key.
-    package static let swarmLocked = EngineError(
-        status: 503,
-        message: "Swarm is encrypted and needs to be unlocked before it can be used. Please use "
-            + "\"docker swarm unlock\" to unlock it."
     )
 }

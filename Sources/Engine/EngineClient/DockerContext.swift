@@ -57,18 +57,6 @@ package struct TLSMaterial: Hashable, Sendable {
     package var key: String?
     /// Whether the engine's certificate is verified.
     package var verifies: Bool
-
-    package init(
-        authority: String? = nil,
-        certificate: String? = nil,
-        key: String? = nil,
-        verifies: Bool
-    ) {
-        self.authority = authority
-        self.certificate = certificate
-        self.key = key
-        self.verifies = verifies
-    }
 }
 
 /// Finds the engine that the Docker CLI would use.

@@ -1,3 +1,4 @@
+import Basics
 package import SwarmModel
 
 /// An Engine API request, independent of the engine to which it is sent.
@@ -51,25 +52,8 @@ package struct EngineRequest: Hashable, Sendable {
     /// The path and query as they appear in the request line.
     package var target: String {
         guard !query.isEmpty else { return path }
-        let pairs = query.map { "\($0.name)=\(Self.escaped($0.value))" }
+        let pairs = query.map { "\($0.name)=\(percentEncoded($0.value))" }
         return path + "?" + pairs.joined(separator: "&")
-    }
-
-    /// Percent-encodes a path segment or query value, except for unreserved characters.
-    package static func escaped(_ text: String) -> String {
-        let digits = Array("0123456789ABCDEF".utf8)
-        var bytes: [UInt8] = []
-        for byte in text.utf8 {
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "."),
-                UInt8(ascii: "_"), UInt8(ascii: "~"):
-                bytes.append(byte)
-            default:
-                bytes += [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
-            }
-        }
-        return String(decoding: bytes, as: UTF8.self)
     }
 
     /// Formats a time for the `since` parameter: seconds since 1970, with nanoseconds.

@@ -28,7 +28,7 @@ extension EngineSession {
                 throw .elsewhere("volume \(name)", mirror.store.node(node))
             }
             let query = force ? [(name: "force", value: "1")] : []
-            let path = "/volumes/\(EngineRequest.escaped(name))"
+            let path = "/volumes/\(percentEncoded(name))"
             _ = try await change(EngineRequest(.delete, path, query: query))
             return CommandOutcome()
         default: return try await carryOut(command, options)

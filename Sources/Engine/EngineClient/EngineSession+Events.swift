@@ -1,6 +1,6 @@
-import SwarmModel
+package import SwarmModel
 package import Basics
-package import ClusterSession
+import ClusterSession
 
 // The events that trigger reads.
 extension EngineSession {
@@ -36,7 +36,7 @@ extension EngineSession {
     }
 
     /// - Source: an engine keeps its last 256 events (moby: daemon/events/events.go).
-    package func pastEvents(since start: WallTime) async -> [PastEngineEvent] {
+    package func pastEvents(since start: WallTime) async -> [EngineEvent] {
         let query = [
             EngineRequest.filters(["type": ["node", "service"]]),
             (name: "since", value: EngineRequest.seconds(max(1, start.nanoseconds))),
@@ -51,7 +51,7 @@ extension EngineSession {
             let attributes = (event["Actor"]?["Attributes"]?.members ?? []).map {
                 ($0.key, $0.value.text ?? "")
             }
-            return PastEngineEvent(
+            return EngineEvent(
                 type: event["Type"]?.text ?? "",
                 action: event["Action"]?.text ?? "",
                 id: event["Actor"]?["ID"]?.text ?? "",

@@ -13,7 +13,7 @@ extension EngineSession {
         if let known = mirror.store.network(named: name), known.name == name {
             return FoundNetwork(id: known.id)
         }
-        let path = "/networks/\(EngineRequest.escaped(name))"
+        let path = "/networks/\(percentEncoded(name))"
         let isPredefined = ["host", "bridge"].contains(name)
         let query = isPredefined ? [(name: "scope", value: "swarm")] : []
         do throws(EngineError) {

@@ -51,7 +51,7 @@ struct KnownManagers: Hashable, Codable, Sendable {
         let directories = [
             target.environment["XDG_CACHE_HOME"], target.environment["HOME"].map { $0 + "/.cache" },
         ]
-        let name = EngineRequest.escaped("\(target.address)")
+        let name = percentEncoded("\(target.address)")
         return directories.compactMap(\.self).first { $0.hasPrefix("/") }
             .map { URL(filePath: "\($0)/skep/managers/\(name).json") }
     }

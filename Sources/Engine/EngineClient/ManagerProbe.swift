@@ -73,7 +73,7 @@ struct ManagerProbe {
     ) async -> Set<String>? {
         var connection = connection
         connection.give(timeout)
-        let request = EngineRequest(.get, "/networks/\(EngineRequest.escaped(network))")
+        let request = EngineRequest(.get, "/networks/\(percentEncoded(network))")
         guard let bytes = try? await connection.send(request),
             let peers = (try? JSONValue(bytes: bytes))?["Peers"]?.elements
         else { return nil }

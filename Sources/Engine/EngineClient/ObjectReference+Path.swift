@@ -1,3 +1,4 @@
+import Basics
 import SwarmModel
 
 extension ObjectReference {
@@ -10,7 +11,7 @@ extension ObjectReference {
         case .network(let id): "/networks/\(id)"
         case .secret(let id): "/secrets/\(id)"
         case .config(let id): "/configs/\(id)"
-        case .volume(let name, _): "/volumes/\(EngineRequest.escaped(name))"
+        case .volume(let name, _): "/volumes/\(percentEncoded(name))"
         case .container(let id, _): "/containers/\(id)/json"
         case .stack, .image: nil
         }

@@ -29,9 +29,6 @@ package struct RegistryCredentials: Sendable {
         fields = all.filter { !$0.1.isEmpty }.map { .init(key: $0.0, value: .string($0.1)) }
     }
 
-    /// Whether there are no credentials, as for a registry without a login.
-    var isEmpty: Bool { !fields.contains { $0.key != "serveraddress" } }
-
     /// The value of the `X-Registry-Auth` header: JSON in base64url with padding.
     ///
     /// The engine stores this text in the service, so any byte that differs from Docker's encoding

@@ -58,7 +58,7 @@ extension EngineConnection {
 
     /// Removes a container and its anonymous volumes, even if the calling task is canceled.
     func removeContainer(_ id: String) async {
-        let path = "/containers/\(EngineRequest.escaped(id))"
+        let path = "/containers/\(percentEncoded(id))"
         let request = EngineRequest(.delete, path, query: [("force", "1"), ("v", "1")])
         await Task { _ = try? await send(request) }.value
     }

@@ -1,13 +1,7 @@
 import EngineClient
 import FoundationEssentials
 
-#if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// The hosts in the user's SSH configuration.
 struct SSHNames {

@@ -62,13 +62,6 @@ package enum PullStep: Hashable, Sendable {
     /// The service cannot run on the node for the given reason.
     case passedOver(String)
     case failed(String)
-
-    package var isOver: Bool {
-        switch self {
-        case .pulling, .byTask: false
-        case .there, .passedOver, .failed: true
-        }
-    }
 }
 
 /// The result of a prune on one node.

@@ -38,32 +38,13 @@ package struct StackDeployer: Sendable {
         } catch {
             throw .compose(error)
         }
-        return try await deploy(
-            try await request.lookedUp(in: session),
-            isStopped: isStopped,
-            report: report
-        )
+        let resolved = try await request.lookedUp(in: session)
+        return try await send(resolved, isStopped: isStopped, report: report).map(\.id)
     }
 
-    /// Deploys a request that was resolved for a plan, with exactly the images that the plan
-    /// showed.
+    /// Deploys exactly the images that the plan showed, and returns the specs that it sent.
     ///
-    /// - Parameters:
-    ///   - request: the stack.
-    ///   - isStopped: checked between steps, and returns true to stop.
-    ///   - report: receives each step before it runs.
-    /// - Returns: the stack's new and existing services, sorted by name.
     /// - Throws: the first error, or `stopped`. Completed steps are not undone.
-    @discardableResult
-    package func deploy(
-        _ request: StackRequest,
-        isStopped: @Sendable () -> Bool = { false },
-        report: @Sendable (StackEvent) -> Void
-    ) async throws(StackError) -> [ServiceID] {
-        try await send(request, isStopped: isStopped, report: report).map(\.id)
-    }
-
-    /// Deploys a request, and returns the specs that it sent.
     package func send(
         _ request: StackRequest,
         isStopped: @Sendable () -> Bool,

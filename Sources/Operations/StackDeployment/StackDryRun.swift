@@ -1,6 +1,6 @@
 package import Basics
 import ClusterSession
-package import Compose
+import Compose
 package import SwarmModel
 package import SwarmStore
 
@@ -18,14 +18,6 @@ package struct StackDryRun: ForecastScript {
     package private(set) var obstacles: [String] = []
 
     package init(_ request: StackRequest) { self.request = request }
-
-    /// - Parameters:
-    ///   - stack: the parsed Compose files.
-    ///   - name: the stack's name.
-    /// - Throws: `invalidStackName`.
-    package init(_ stack: ComposeStack, as name: String) throws(ComposeError) {
-        self.init(try StackRequest(stack, as: name))
-    }
 
     /// Throws if an image is missing, because a forecast assumes that every image can be pulled.
     package init(checkingImagesOf request: StackRequest) throws(EngineError) {
@@ -62,7 +54,6 @@ package struct StackDryRun: ForecastScript {
     }
 
     package var isThrough: Bool { hasBegun && plan == nil && queue.isEmpty && current == nil }
-    package var pause: Duration? { nil }
 
     // MARK: Steps
 

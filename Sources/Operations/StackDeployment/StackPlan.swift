@@ -1,5 +1,5 @@
 import ClusterSession
-package import Compose
+import Compose
 import Operations
 package import SwarmModel
 package import SwarmStore
@@ -97,18 +97,5 @@ package struct StackPlan: Hashable, Sendable {
         notes =
             waves.enumerated().map { .wave($0 + 1, services: $1) } + steps.notes
             + steps.rolloutNotes(for: services)
-    }
-
-    /// Creates a plan from the store alone, without any lookups.
-    ///
-    /// - Throws: `invalidStackName`.
-    package init(
-        _ stack: ComposeStack,
-        as name: String,
-        in store: Store,
-        prune: Bool = false
-    ) throws(ComposeError) {
-        let options = StackOptions(prune: prune)
-        self.init(try StackRequest(stack, as: name, options: options), in: store)
     }
 }

@@ -12,38 +12,24 @@ package protocol HostClock: Sendable {
     func sleep(until time: Duration) async
 }
 
-/// The clock for clusters with real replicas.
+/// One of the system's clocks.
 ///
-/// It keeps running while the computer sleeps.
-package struct ContinuousHostClock: HostClock {
-    private let clock = ContinuousClock()
-    private let start: ContinuousClock.Instant
+/// The default stops while the computer sleeps, so that a simulated cluster need not catch up after
+/// a night. Real replicas need a clock that keeps running.
+package struct SystemHostClock<Base: Clock<Duration>>: HostClock {
+    private let clock: Base
+    private let start: Base.Instant
 
-    package init() { start = clock.now }
-
-    package var now: Duration { start.duration(to: clock.now) }
-    package var wallTime: WallTime { .now }
-
-    package func sleep(until time: Duration) async {
-        // The sleep throws only on cancellation, which should end it anyway.
-        try? await clock.sleep(until: start + time)
+    package init(_ clock: Base = SuspendingClock()) {
+        self.clock = clock
+        start = clock.now
     }
-}
-
-/// The system clock, which stops while the computer sleeps.
-///
-/// A cluster therefore does not need to catch up after a laptop was suspended overnight.
-package struct SystemHostClock: HostClock {
-    private let clock = SuspendingClock()
-    private let start: SuspendingClock.Instant
-
-    package init() { start = clock.now }
 
     package var now: Duration { start.duration(to: clock.now) }
     package var wallTime: WallTime { .now }
 
     package func sleep(until time: Duration) async {
         // The sleep throws only on cancellation, which should end it anyway.
-        try? await clock.sleep(until: start + time)
+        try? await clock.sleep(until: start.advanced(by: time), tolerance: nil)
     }
 }

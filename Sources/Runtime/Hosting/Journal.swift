@@ -12,8 +12,6 @@ import Synchronization
 ///
 /// All inputs and the first snapshot are kept, so every later state can be rebuilt.
 final class Journal: Sendable {
-    /// The schema version.
-    static let format = migrations.count
     /// The ASCII bytes of `skep`, which identify the file to `file` and to skep.
     private static let applicationID = 0x736B_6570
     /// The preallocated size of the write-ahead log, slightly more than the 1,000 pages after which

@@ -16,7 +16,7 @@ package struct ObjectJSON {
     /// Returns the object indented as `docker inspect` prints it, or `nil` if it no longer exists.
     package func text(of reference: ObjectReference) -> String? {
         guard let object = object(reference) else { return nil }
-        return try? OrderedJSON.indented(AnyEncodable(object))
+        return try? OrderedJSON.indented(object)
     }
 
     private func object(_ reference: ObjectReference) -> (any Encodable)? {
@@ -50,13 +50,6 @@ package struct ObjectJSON {
         )
         return stack.isEmpty ? nil : stack
     }
-}
-
-/// Type-erases an encodable value so that it can be passed to a generic function.
-private struct AnyEncodable: Encodable {
-    let value: any Encodable
-    init(_ value: any Encodable) { self.value = value }
-    func encode(to encoder: any Encoder) throws { try value.encode(to: encoder) }
 }
 
 private struct EngineStack: Encodable {

@@ -1,17 +1,10 @@
-#if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// An error from the operating system.
 struct SystemError: Error {
     let code: Int32
 
     static var last: SystemError { SystemError(code: errno) }
-    static let missing = ENOENT
     static let wouldBlock = EWOULDBLOCK
 
     /// The system's message, such as `Permission denied`.
@@ -88,13 +81,7 @@ enum SystemFiles {
         guard file >= 0 else { throw .last }
         defer { close(file) }
         var bytes = [UInt8](repeating: 0, count: limit)
-        #if canImport(Darwin)
-        let count = Darwin.read(file, &bytes, limit)
-        #elseif canImport(Musl)
-        let count = Musl.read(file, &bytes, limit)
-        #else
         let count = Glibc.read(file, &bytes, limit)
-        #endif
         guard count >= 0 else { throw .last }
         return Array(bytes.prefix(count))
     }

@@ -1,12 +1,6 @@
 import FoundationEssentials
 
-#if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 extension OpenPorts {
     /// The lowest port that this user can open.

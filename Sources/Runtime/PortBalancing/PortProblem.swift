@@ -1,13 +1,7 @@
 import NIOCore
 import SwarmModel
 
-#if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// The reason why a port on this host cannot be opened.
 package enum PortProblem: Hashable, Sendable {

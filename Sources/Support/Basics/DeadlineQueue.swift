@@ -33,7 +33,6 @@ package struct DeadlineQueue<Key: Sendable>: Sendable {
     @inlinable package init() {}
 
     @inlinable package var isEmpty: Bool { heap.isEmpty }
-    @inlinable package var count: Int { heap.count }
 
     /// The earliest deadline, or `nil` if the queue is empty.
     @inlinable package var next: Moment? { heap.min?.moment }

@@ -11,7 +11,6 @@ package struct RingBuffer<Element: Sendable>: Sendable {
     package init(capacity: Int) { self.capacity = max(1, capacity) }
 
     @inlinable package var count: Int { storage.count }
-    @inlinable package var isEmpty: Bool { storage.isEmpty }
 
     /// The element at a position, oldest first; the position must be in `0..<count`.
     @inlinable package subscript(position: Int) -> Element {
@@ -30,10 +29,5 @@ package struct RingBuffer<Element: Sendable>: Sendable {
         storage[head] = element
         head = head + 1 == capacity ? 0 : head + 1
         dropped += 1
-    }
-
-    package mutating func removeAll() {
-        storage.removeAll()
-        head = 0
     }
 }

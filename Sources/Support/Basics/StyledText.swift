@@ -38,11 +38,6 @@ package struct StyledText: Hashable, Sendable {
     /// The styled ranges of `text`, or empty if the line has no colors.
     package let runs: [Run]
 
-    package init(_ text: SafeText) {
-        self.text = text
-        runs = []
-    }
-
     /// Parses one line, starting in the default style.
     package init(sanitizing raw: String, replacement: Character = "·") {
         guard Self.hasEscape(raw) else {
@@ -55,8 +50,6 @@ package struct StyledText: Hashable, Sendable {
         text = reader.text
         runs = reader.runs
     }
-
-    package var isEmpty: Bool { text.isEmpty }
 
     private static func hasEscape(_ raw: String) -> Bool {
         raw.utf8.withContiguousStorageIfAvailable { $0.contains(0x1B) } ?? raw.utf8.contains(0x1B)

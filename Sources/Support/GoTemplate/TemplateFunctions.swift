@@ -1,3 +1,5 @@
+import Basics
+
 /// Go's built-in template functions, plus `join`.
 ///
 /// Errors use Go's wording, without the location, which the caller adds.
@@ -213,18 +215,7 @@ package enum TemplateFunctions {
     }
 
     private static func urlQuery(_ text: String) -> String {
-        text.utf8.map { byte in
-            switch byte {
-            case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"),
-                UInt8(ascii: "."), UInt8(ascii: "~"):
-                return String(UnicodeScalar(byte))
-            case UInt8(ascii: " "): return "+"
-            default:
-                let digits = String(byte, radix: 16, uppercase: true)
-                return "%" + (byte < 16 ? "0" : "") + digits
-            }
-        }.joined()
+        percentEncoded(text).replacing("%20", with: "+")
     }
 }
 

@@ -75,25 +75,8 @@ package enum Age {
 
     /// The date and time in UTC: `2026-01-31 12:03:07`.
     package static func date(nanoseconds: Int64) -> String {
-        let second: Int64 = 1_000_000_000
-        var days = nanoseconds / second / day
-        if nanoseconds < 0, nanoseconds % (second * day) != 0 { days -= 1 }
-        let (year, month, date) = civil(days: days)
-        return "\(year)-\(pair(month))-\(pair(date)) " + timeOfDay(nanoseconds: nanoseconds)
-    }
-
-    /// Converts a number of days since 1970-01-01 to a date in the Gregorian calendar.
-    private static func civil(days: Int64) -> (year: Int64, month: Int64, day: Int64) {
-        let shifted = days + 719_468
-        let era = (shifted >= 0 ? shifted : shifted - 146_096) / 146_097
-        let dayOfEra = shifted - era * 146_097
-        let yearOfEra =
-            (dayOfEra - dayOfEra / 1_460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-        let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let shiftedMonth = (5 * dayOfYear + 2) / 153
-        let month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9
-        let year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
-        return (year, month, dayOfYear - (153 * shiftedMonth + 2) / 5 + 1)
+        WallTime(nanoseconds: nanoseconds).rfc3339.prefix(10) + " "
+            + timeOfDay(nanoseconds: nanoseconds)
     }
 
     private static func pair(_ number: Int64) -> String { number < 10 ? "0\(number)" : "\(number)" }

@@ -2,13 +2,7 @@ import Ciphers
 import FoundationEssentials
 import SwarmModel
 
-#if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// The code that admits a learner to a class and identifies its trainer, like a swarm join token.
 package struct ClassCode: Hashable, Sendable, LosslessStringConvertible {

@@ -1,3 +1,4 @@
+import SwarmStore
 import Basics
 import ClusterSession
 import SwarmModel
@@ -171,5 +172,17 @@ extension LiveRolloutTests {
         live.run(.seconds(60))
         #expect(live.driver.model.windowTitle == "skep test")
         #expect(live.notices == ["web: update completed"])
+    }
+
+    @Test func `shows a second running task of a slot`() {
+        var demo = DemoCluster()
+        demo.beginUpdate()
+        demo.builder.task(demo.web, slot: 1, on: demo.nodes[2], .running, ago: .seconds(5))
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("rollout shop_web")
+        let running = demo.builder.store.tasks(of: demo.web, in: .slot(1))
+            .filter { $0.state == .running }
+        #expect(running.count == 2)
+        for task in running { #expect(driver.text.contains("\(task.id.short.prefix(5)) ●")) }
     }
 }

@@ -42,7 +42,7 @@ import Testing
                 return "\"\(inner)\""
             }
             .joined(separator: " ")
-            #expect(try QuotedWords.read(line) == arguments)
+            #expect(try CommandLineSplitter.split(line) == arguments)
         }
     }
 
@@ -70,10 +70,10 @@ import Testing
             { try AddressFlag.host($0) }, { try AddressFlag.domain($0) },
             { try AddressFlag.address($0) }, { try KeyValueFlag.label($0) },
             { try PreferenceFlag.read($0) }, { try CredentialFlag.read($0) },
-            { try QuantityFlag.bytes($0) }, { try QuantityFlag.nanoCPUs($0) },
+            { try ByteSize.parse($0) }, { try CPUShare.nanoCPUs($0) },
             { try DurationFlag.read($0) }, { try NumberFlag.unsigned($0) },
             { try NumberFlag.signed($0) }, { try NumberFlag.signedDecimal($0) },
-            { try QuotedWords.read($0) }, { try GenericResourceFlag.counts([$0]) },
+            { try CommandLineSplitter.split($0) }, { try GenericResourceFlag.counts([$0]) },
         ]
         var refused = 0
         for _ in 0..<2_000 {
@@ -84,7 +84,7 @@ import Testing
                 } catch {
                     refused += 1
                     let reason =
-                        (error as? FlagError)?.reason ?? (error as? CommandFailure)?.message
+                        (error as? InvalidValue)?.reason ?? (error as? CommandFailure)?.message
                     #expect(reason?.isEmpty == false)
                 }
             }
@@ -96,10 +96,10 @@ import Testing
         for (text, bytes) in [
             ("0", 0), ("1k", 1_024), ("1.5G", 1_610_612_736), ("3 mb", 3_145_728), ("7b", 7),
         ] {
-            #expect(try QuantityFlag.bytes(text) == Int64(bytes))
+            #expect(try ByteSize.parse(text) == Int64(bytes))
         }
         for (text, cores) in [("2", 2_000_000_000), (".5", 500_000_000), ("3/4", 750_000_000)] {
-            #expect(try QuantityFlag.nanoCPUs(text) == Int64(cores))
+            #expect(try CPUShare.nanoCPUs(text) == Int64(cores))
         }
     }
 }

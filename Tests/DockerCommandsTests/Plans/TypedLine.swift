@@ -1,9 +1,11 @@
+import SwarmModel
+
 @testable import DockerCommands
 
 /// Parses example commands with the Docker grammar.
 enum TypedLine {
     static func read(_ line: String) throws(CommandFailure) -> Invocation {
-        let arguments = (try? QuotedWords.read(line)) ?? []
+        let arguments = (try? CommandLineSplitter.split(line)) ?? []
         guard case .call(let call) = try DockerGrammar.read(arguments) else {
             throw CommandFailure("a group has no plan: \(line)")
         }

@@ -1,3 +1,5 @@
+import SwarmModel
+import Operations
 import Basics
 import ClusterSession
 import Localization
@@ -79,6 +81,9 @@ extension ConsoleModel {
     ) {
         // If only tasks changed, a task's row changes only when that task's version does.
         let onlyTasksDiffer = differences.nodes.isEmpty && differences.services.isEmpty
+        let changedServices = Set(
+            differences.tasks.compactMap { ($0.after ?? $0.before)?.serviceID }
+        )
         let old = RowReader(cluster: before, rollouts: rollouts, now: clusterNow)
         let new = RowReader(cluster: after, rollouts: rollouts, now: clusterNow)
         let until = now + Self.flashTime
@@ -91,6 +96,10 @@ extension ConsoleModel {
             for entry in table.visibleEntries(height: height) {
                 if onlyTasksDiffer, entry.reference.task != nil,
                     before.version(of: entry.reference) == after.version(of: entry.reference)
+                {
+                    continue
+                }
+                if onlyTasksDiffer, let id = entry.reference.service, !changedServices.contains(id)
                 {
                     continue
                 }

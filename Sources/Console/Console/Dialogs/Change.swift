@@ -139,13 +139,7 @@ indirect enum Change: Hashable, Sendable {
         switch self {
         case .addNode, .leave, .forceNewCluster, .unlock, .fault, .branch: true
         case .docker(let change): change.commands.contains(where: \.isSimulationOnly)
-        case .availability, .safeDrain, .rebalance, .role, .nodeLabels, .removeNode, .rotateToken,
-            .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels, .forceUpdate,
-            .resumeUpdate, .rollback, .removeService, .flagged, .killContainer, .removeObject,
-            .removeStack, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec,
-            .holdUpdate, .rotateData, .storage, .swarmRollback, .cleanup, .canary, .promote, .abort,
-            .chooseRollback, .maintenance, .moveVolume, .subcommand, .answer, .quit:
-            false
+        default: false
         }
     }
 
@@ -166,14 +160,7 @@ indirect enum Change: Hashable, Sendable {
             .quit:
             false
         case .docker(let change): change.needsQuorum
-        case .availability, .safeDrain, .rebalance, .role, .nodeLabels, .removeNode, .addNode,
-            .rotateToken, .rotateUnlockKey, .lock, .scale, .image, .environment, .serviceLabels,
-            .forceUpdate,
-            .resumeUpdate, .rollback, .removeService, .flagged, .removeObject, .removeStack,
-            .deployStack, .takeBackStack, .createFromFile, .createNetwork, .editSpec, .holdUpdate,
-            .rotateData, .swarmRollback, .cleanup, .canary, .promote, .abort, .maintenance,
-            .moveVolume, .subcommand, .chooseRollback:
-            true
+        default: true
         }
     }
 }
@@ -287,12 +274,6 @@ struct DialogContent: Sendable {
     var offersCanary = false
     /// The ways to keep the data that the change would leave behind.
     var offers: [DialogOffer] = []
-
-    init(title: LocalizedText, docker: QuotedCommand, verb: LocalizedText) {
-        self.title = title
-        self.docker = docker
-        self.verb = verb
-    }
 
     mutating func addLine(_ message: LocalizedText, _ slot: StyleRole = .text) {
         lines.append(Line(message, slot))

@@ -49,9 +49,10 @@ extension DialogBuilder {
         case .command(let command): commands = [command]
         case .commands(let all): commands = all
         case .changeSpec(let reference, let version, let edit):
-            commands = [edit.command(for: reference, version: version, in: cluster)].compactMap(
-                \.self
-            )
+            commands = [edit.command(for: reference, version: version, in: cluster.store)]
+                .compactMap(
+                    \.self
+                )
             return ChangePlan(commands, by: .verbatim(followsDocker: false), in: cluster.snapshot)
         case .docker(let change):
             return ChangePlan(
@@ -64,9 +65,7 @@ extension DialogBuilder {
         case .rotateData(let rotation):
             // Any valid ID shows that the rotation changes the task template.
             let id = String(repeating: "0", count: 25)
-            commands = rotation.users(in: store).map {
-                $0.updating(to: rotation.moved($0.spec, to: id))
-            }
+            commands = rotation.users(in: store).map { rotation.update(of: $0, to: id) }
         case .safeDrain(let node, _): resources = [.node(node)]
         case .cleanup(let node?): resources = [.availability(node)]
         // These plan each of their steps, or change no existing object of the swarm.

@@ -151,3 +151,22 @@ extension Line {
         return Line(kept)
     }
 }
+
+extension Painter {
+    /// Marks the UTF-8 ranges that a search has found in a drawn text.
+    mutating func highlight(
+        _ ranges: [Range<Int>],
+        of text: SafeText,
+        row: Int,
+        column: Int,
+        in clip: Rect,
+        isCurrent: Bool = false
+    ) {
+        for range in ranges {
+            let start = text.isASCII ? range.lowerBound : text.utf8Width(upTo: range.lowerBound)
+            let end = text.isASCII ? range.upperBound : text.utf8Width(upTo: range.upperBound)
+            let area = Rect(row: row, column: column + start, rows: 1, columns: end - start)
+            grid.restyle(area.intersection(clip), slot: .match, attributes: isCurrent ? .bold : [])
+        }
+    }
+}

@@ -118,7 +118,8 @@ extension DialogItem {
             let services = cluster.stack(named: name)?.members.services ?? []
             return Self.forecastPlan(services.map { .removeService($0) })
         case .changeSpec(let reference, let version, let edit)?:
-            guard let command = edit.command(for: reference, version: version, in: cluster) else {
+            guard let command = edit.command(for: reference, version: version, in: cluster.store)
+            else {
                 return .without(.unreadable)
             }
             return Self.forecastPlan([command])
@@ -144,44 +145,6 @@ extension DialogItem {
     private static func forecastPlan(_ commands: [ClusterCommand]) -> ForecastPlan {
         let commands = commands.filter(\.isWorthAForecast)
         return commands.isEmpty ? .without(.nothingMoves) : .commands(ForecastRequest(commands))
-    }
-}
-
-extension SpecEdit {
-    /// Converts the edit to a command for a simulated cluster, or returns `nil` if the edit is
-    /// invalid.
-    ///
-    /// Fields of a live engine's spec that skep does not model are assumed not to move tasks.
-    func command(
-        for reference: ObjectReference,
-        version: UInt64,
-        in cluster: ClusterState
-    ) -> ClusterCommand? {
-        guard let before = try? JSONValue(bytes: Array(self.before.utf8)),
-            let after = try? JSONValue(bytes: Array(self.after.utf8))
-        else { return nil }
-        switch reference {
-        case .service(let id):
-            return cluster.store.service(id).flatMap { service in
-                Self.edited(service.spec, before, after)
-                    .map { .updateService(id, version: version, spec: $0) }
-            }
-        case .node(let id):
-            return cluster.store.node(id).flatMap { node in
-                Self.edited(node.spec, before, after)
-                    .map { .updateNode(id, version: version, spec: $0) }
-            }
-        default: return nil
-        }
-    }
-
-    private static func edited<Spec: Codable>(
-        _ spec: Spec,
-        _ before: JSONValue,
-        _ after: JSONValue
-    ) -> Spec? {
-        let old = try? JSONValue(encoding: spec)
-        return try? old?.applying(changeFrom: before, to: after).decoded(Spec.self)
     }
 }
 

@@ -12,7 +12,7 @@ enum KeyGroup: String, Hashable, Sendable, CaseIterable {
 }
 
 /// The kind of a screen, which determines its key bindings.
-enum ScreenKind: Hashable, Sendable, CaseIterable {
+enum ScreenKind: String, Hashable, Sendable, CaseIterable {
     case nodes, managers, services, tasks, stacks, networks, configs, secrets, volumes, images
     case dashboardServices, dashboardNodes, dashboardMap, dashboardEvents, dashboardLogs
     case rollout, logs, help, operations, describe, json, plan, lookup, requests, zones, secretText
@@ -69,52 +69,24 @@ enum ScreenKind: Hashable, Sendable, CaseIterable {
     /// The screen's name in the help.
     var title: String {
         switch self {
-        case .nodes: "nodes"
-        case .managers: "managers"
-        case .services: "services"
-        case .tasks: "tasks"
-        case .stacks: "stacks"
-        case .networks: "networks"
-        case .configs: "configs"
-        case .secrets: "secrets"
-        case .volumes: "volumes"
-        case .images: "images"
         case .dashboardServices: "dashboard · services"
         case .dashboardNodes: "dashboard · nodes"
         case .dashboardMap: "dashboard · replica map"
         case .dashboardEvents: "dashboard · events"
         case .dashboardLogs: "dashboard · logs"
-        case .rollout: "rollout"
         case .stackRollout: "stack rollout"
-        case .logs: "logs"
-        case .help: "help"
-        case .operations: "operations"
-        case .describe: "describe"
         case .json: "raw JSON"
         case .plan: "stack plan"
         case .deployed: "deployed stack"
-        case .lookup: "lookup"
-        case .requests: "requests"
-        case .zones: "zones"
         case .secretText: "token or key"
-        case .swarm: "swarm"
         case .eventPage: "events"
-        case .aliases: "aliases"
-        case .lessons: "lessons"
-        case .messages: "messages"
-        case .output: "output"
-        case .docker: "docker"
         case .whatIf: "what if"
         case .why: "placement"
         case .safeDrain: "safe drain"
-        case .rebalance: "rebalance"
-        case .checks: "checks"
         case .access: "node access"
         case .forwards: "forwarded ports"
-        case .disks: "disks"
-        case .releases: "releases"
-        case .maintenance: "maintenance"
         case .subcommand: "operation"
+        default: rawValue
         }
     }
 }

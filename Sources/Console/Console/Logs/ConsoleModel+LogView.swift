@@ -7,6 +7,10 @@ import SwarmModel
 import SwarmStore
 
 extension ConsoleModel {
+    func logWindow(on buffer: LogBuffer, _ view: LogView) -> LogWindow {
+        LogWindow(buffer: buffer, view: view, area: layout.logArea, prefix: logPrefix)
+    }
+
     /// The current names of the tasks and nodes in the log.
     var logNames: LogNames { LogNames(cluster: cluster) }
 
@@ -115,12 +119,7 @@ extension ConsoleModel {
     mutating func toggleLogFollowing() -> [ConsoleEffect] {
         guard case .logs(var page) = pages.top.body, let buffer = logBuffer else { return [] }
         if page.view.follows {
-            let window = LogWindow(
-                buffer: buffer,
-                view: page.view,
-                area: layout.logArea,
-                prefix: logPrefix
-            )
+            let window = logWindow(on: buffer, page.view)
             page.view.top = window.start.index
             page.view.topRow = window.start.row
         }

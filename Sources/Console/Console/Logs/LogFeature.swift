@@ -246,12 +246,7 @@ extension ConsoleModel {
 
     mutating func moveInLogs(_ movement: Movement) {
         guard case .logs(var page) = pages.top.body, let buffer = logBuffer else { return }
-        let window = LogWindow(
-            buffer: buffer,
-            view: page.view,
-            area: layout.logArea,
-            prefix: logPrefix
-        )
+        let window = logWindow(on: buffer, page.view)
         switch movement {
         case .rows(let rows): page.view = window.scrolled(by: rows)
         case .pages(let pages):
@@ -292,12 +287,7 @@ extension ConsoleModel {
         switch pages.top.body {
         case .logs(var page):
             guard let buffer = logBuffer else { return [] }
-            let window = LogWindow(
-                buffer: buffer,
-                view: page.view,
-                area: layout.logArea,
-                prefix: logPrefix
-            )
+            let window = logWindow(on: buffer, page.view)
             if let view = window.atMatch(forward: forward) {
                 page.view = view
                 isFound = true

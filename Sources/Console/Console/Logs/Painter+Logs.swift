@@ -101,12 +101,12 @@ extension Painter {
                 case .line(let line): grid.write(line, row: row, column: shift, in: clip)
                 }
                 highlight(
-                    view,
-                    part.row.text,
-                    isFound: isFound,
+                    view.search.ranges(in: part.row.text.string),
+                    of: part.row.text,
                     row: row,
                     column: shift,
-                    in: clip
+                    in: clip,
+                    isCurrent: isFound
                 )
                 if !view.wraps, shift + part.row.text.width > body.endColumn {
                     grid.write("…", row: row, column: body.endColumn - 1, slot: .accent, in: body)
@@ -162,23 +162,6 @@ extension Painter {
             prefix.naming == .inService ? 0 : task.serviceName.utf8.reduce(0) { $0 + Int($1) }
         let role = StyleRole.logHues[abs(hue &+ offset) % StyleRole.logHues.count]
         return (prefix.name(of: task, in: cluster), role)
-    }
-
-    private mutating func highlight(
-        _ view: LogView,
-        _ text: SafeText,
-        isFound: Bool,
-        row: Int,
-        column: Int,
-        in clip: Rect
-    ) {
-        guard !view.search.isEmpty else { return }
-        for range in view.search.ranges(in: text.string) {
-            let start = text.isASCII ? range.lowerBound : text.utf8Width(upTo: range.lowerBound)
-            let end = text.isASCII ? range.upperBound : text.utf8Width(upTo: range.upperBound)
-            let area = Rect(row: row, column: column + start, rows: 1, columns: end - start)
-            grid.restyle(area.intersection(clip), slot: .match, attributes: isFound ? .bold : [])
-        }
     }
 
     func name(ofLog target: LogTarget) -> SafeText {

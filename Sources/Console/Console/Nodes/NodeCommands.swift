@@ -75,7 +75,7 @@ enum NodeCommands {
         return try model.ask(.safeDrain(node.id, parallelism: options.parallelism), call: call)
     }
 
-    private static func onNode(
+    static func onNode(
         _ name: String,
         _ summary: LocalizedText,
         _ docker: String,

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import Localization
@@ -29,11 +30,6 @@ enum CreateCommands {
             }
         }
     ]
-}
-
-/// A kind of object that is created from a file's content.
-package enum FileObjectKind: String, Hashable, Sendable {
-    case config, secret
 }
 
 extension DialogBuilder {

@@ -131,7 +131,11 @@ extension Painter {
         let node = (current?.node ?? row.slot.old?.node).map { name(of: .node($0)) }
         write(node ?? "", columns.node, .text, in: rect)
         let (status, slot) = summary(for: row, progress)
-        write(status.safe, columns.state, slot, in: rect)
+        // A restart that races with an update can leave a second running task in the slot.
+        let extra = model.cluster?.store.tasks(of: progress.tracker.service.id, in: row.slot.slot)
+            .first { $0.isServing && $0.id != row.slot.old?.id && $0.id != row.slot.new?.id }
+        let prefix: SafeText = extra.map { "+" + glimpse(TaskSummary($0)).0 + " " } ?? ""
+        write(prefix + status.safe, columns.state, slot, in: rect)
         if !rect.isEmpty { drawTimes(row, columns.times, in: rect) }
     }
 

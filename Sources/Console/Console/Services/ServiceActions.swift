@@ -37,7 +37,7 @@ enum ServiceActions {
             in: [.service],
             docker: "docker service logs -f SERVICE"
         ) { $0.openLogsOfSelection() },
-        changeOfMarked(
+        change(
             "service.scale",
             "Scale",
             "scale",
@@ -49,14 +49,14 @@ enum ServiceActions {
             },
             { .scale($0) }
         ),
-        changeOfMarked(
+        change(
             "service.image",
             "Change the image",
             "image",
             .character("i"),
             "docker service update --image IMAGE SERVICE"
         ) { .image($0) },
-        changeOfMarked(
+        change(
             "service.environment",
             "Set an environment variable",
             nil,
@@ -68,16 +68,17 @@ enum ServiceActions {
             "Labels",
             nil,
             .character("L"),
-            "docker service update --label-add KEY=VALUE SERVICE"
+            "docker service update --label-add KEY=VALUE SERVICE",
+            isForOne: true
         ) { .serviceLabels($0) },
-        changeOfMarked(
+        change(
             "service.force",
             "Force update: replace every task",
             "restart",
             .character("r"),
             "docker service update --force SERVICE"
         ) { .forceUpdate($0) },
-        changeOfMarked(
+        change(
             "service.rollback",
             "Roll back to the previous good release",
             "rollback",
@@ -90,6 +91,7 @@ enum ServiceActions {
             "pause",
             .character("p"),
             "skep rollout pause SERVICE",
+            isForOne: true,
             rejection: { $0.service.flatMap(ServiceRequest.rejection(ofPausing:)) },
             { .holdUpdate($0) }
         ),
@@ -99,6 +101,7 @@ enum ServiceActions {
             "resume",
             .character("Z"),
             "skep rollout resume SERVICE",
+            isForOne: true,
             rejection: {
                 guard let service = $0.service else { return nil }
                 if service.spec.canary != nil { return ServiceRequest.canaryRejection }
@@ -119,36 +122,14 @@ enum ServiceActions {
         },
     ]
 
-    /// Creates an action that applies to all marked services, with a single confirmation.
-    private static func changeOfMarked(
-        _ id: String,
-        _ title: LocalizedText,
-        _ hint: LocalizedText?,
-        _ key: Key,
-        _ docker: String,
-        rejection: @escaping @Sendable (ActionContext) -> LocalizedText? = { _ in nil },
-        _ change: @escaping @Sendable (ServiceID) -> Change
-    ) -> Action {
-        Action(
-            id,
-            title,
-            hint: hint,
-            keys: [key],
-            in: [.service],
-            risk: .change,
-            docker: docker,
-            rejection: rejection,
-            perform: { model in model.askAboutMarked { $0.service.map(change) } }
-        )
-    }
-
-    /// Creates an action that applies to a single service.
+    /// Creates an action for the selected service, or for all marked ones with a single confirmation.
     private static func change(
         _ id: String,
         _ title: LocalizedText,
         _ hint: LocalizedText?,
         _ key: Key,
         _ docker: String,
+        isForOne: Bool = false,
         rejection: @escaping @Sendable (ActionContext) -> LocalizedText? = { _ in nil },
         _ change: @escaping @Sendable (ServiceID) -> Change
     ) -> Action {
@@ -160,11 +141,11 @@ enum ServiceActions {
             in: [.service],
             risk: .change,
             docker: docker,
-            isForOne: true,
+            isForOne: isForOne,
             rejection: rejection,
             perform: { model in
-                guard let service = model.situation.service else { return [] }
-                return model.ask(change(service.id))
+                guard isForOne else { return model.askAboutMarked { $0.service.map(change) } }
+                return model.situation.service.map { model.ask(change($0.id)) } ?? []
             }
         )
     }

@@ -39,8 +39,6 @@ struct Hints: Hashable, Sendable {
     /// - Parameter areEnabled: `false` for users who already know the keys.
     init(areEnabled: Bool) { left = areEnabled ? Hint.allCases : [] }
 
-    var current: Hint? { left.first }
-
     /// Returns the first remaining tip whose key works on the given screen.
     func current(on surface: ScreenKind, isRoot: Bool) -> Hint? {
         left.first { hint in

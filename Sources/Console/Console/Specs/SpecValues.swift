@@ -34,7 +34,6 @@ extension UpdateConfig {
 }
 
 extension UpdateConfig? {
-    var arguments: String { self?.arguments ?? "" }
 }
 
 extension EndpointSpec? {

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -52,15 +53,11 @@ extension DialogBuilder {
                 : "A restarted manager rejoins the swarm automatically."
         )
         if isOn { contents.addLine("Running managers are not affected.", .dim) }
-        var spec = store.cluster.spec
-        if spec.locksManagers == isOn {
+        if store.cluster.spec.locksManagers == isOn {
             contents.rejection =
                 isOn ? "autolock is already enabled" : "autolock is already disabled"
         }
-        spec.locksManagers = isOn
-        contents.action = .command(
-            .updateCluster(version: store.cluster.meta.version, spec: spec)
-        )
+        contents.action = .command(store.cluster.settingAutolock(isOn))
         return contents
     }
 

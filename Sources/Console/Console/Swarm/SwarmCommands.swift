@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import Localization
@@ -74,26 +75,16 @@ enum SwarmCommands {
             let node = try model.resolver().node(call.word(0))
             return try model.ask(.unlock(node.id, key: call.word(1)), call: call)
         },
-        Command(
-            "leave NODE",
+        NodeCommands.onNode(
+            "leave",
             "make a node leave the swarm",
-            docker: "docker swarm leave --force",
-            arguments: [.node],
-            counts: 1...1
-        ) { model, call throws(CommandRejection) in
-            let node = try model.resolver().node(call.word(0))
-            return try model.ask(.leave(node.id), call: call)
-        },
-        Command(
-            "force-new-cluster NODE",
+            "docker swarm leave --force"
+        ) { .leave($0) },
+        NodeCommands.onNode(
+            "force-new-cluster",
             "recover from lost quorum by making one manager the only manager",
-            docker: "docker swarm init --force-new-cluster",
-            arguments: [.node],
-            counts: 1...1
-        ) { model, call throws(CommandRejection) in
-            let node = try model.resolver().node(call.word(0))
-            return try model.ask(.forceNewCluster(node.id), call: call)
-        },
+            "docker swarm init --force-new-cluster"
+        ) { .forceNewCluster($0) },
     ]
 
     private static func role(

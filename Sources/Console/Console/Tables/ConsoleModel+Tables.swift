@@ -14,21 +14,9 @@ extension ConsoleModel {
 
     /// Modifies the focused table.
     mutating func withTable(_ change: (inout TablePage, Int) -> Void) {
-        let layout = layout
-        switch pages.top.body {
-        case .table(var table):
-            change(&table, layout.tableHeight)
-            pages.top.body = .table(table)
-        case .dashboard(var dashboard):
-            let dashboardLayout = DashboardLayout(dashboard, in: layout.content)
-            if dashboard.focus == .services {
-                change(&dashboard.services, dashboardLayout.height(of: .services))
-            }
-            if dashboard.focus == .nodes {
-                change(&dashboard.nodes, dashboardLayout.height(of: .nodes))
-            }
-            pages.top.body = .dashboard(dashboard)
-        default: break
+        let focused = table?.kind
+        forEachVisibleTable { table, height in
+            if table.kind == focused { change(&table, height) }
         }
     }
 

@@ -240,7 +240,9 @@ extension Painter {
                 in: rect
             )
             drawGraph(of: cell, row: row, column: rect.column + location.start, in: rect)
-            highlight(text, table.filter, row: row, column: rect.column + location.start, in: rect)
+            if table.filter.isEmpty { continue }
+            let matches = table.filter.highlights(in: text.string)
+            highlight(matches, of: text, row: row, column: rect.column + location.start, in: rect)
         }
     }
 
@@ -248,23 +250,6 @@ extension Painter {
         guard !cell.graph.isEmpty else { return }
         let slot = cell.slot == .text ? .progress : cell.slot
         grid.write(cell.graph, row: row, column: column, slot: slot, in: rect)
-    }
-
-    /// Highlights the filter's matches in a cell.
-    private mutating func highlight(
-        _ text: SafeText,
-        _ filter: RowFilter,
-        row: Int,
-        column: Int,
-        in rect: Rect
-    ) {
-        guard !filter.isEmpty else { return }
-        for range in filter.highlights(in: text.string) {
-            let start = text.isASCII ? range.lowerBound : text.utf8Width(upTo: range.lowerBound)
-            let end = text.isASCII ? range.upperBound : text.utf8Width(upTo: range.upperBound)
-            let area = Rect(row: row, column: column + start, rows: 1, columns: end - start)
-            grid.restyle(area.intersection(rect), slot: .match)
-        }
     }
 
     private func title(of table: TablePage) -> Line {

@@ -17,18 +17,6 @@ struct RowReader {
     /// The latest resource usage of the containers.
     var usage = UsageBook()
 
-    init(
-        cluster: ClusterState,
-        rollouts: RolloutTrackers,
-        now: Moment,
-        usage: UsageBook = UsageBook()
-    ) {
-        self.cluster = cluster
-        self.rollouts = rollouts
-        self.now = now
-        self.usage = usage
-    }
-
     /// Returns a copy that shows only the network's addresses if the table lists a network's tasks.
     func reading(_ kind: TableKind) -> RowReader {
         var reader = self

@@ -45,20 +45,7 @@ enum TaskScope: Hashable, Sendable {
 
 extension TableKind {
     /// The plural name of the listed objects.
-    var noun: String {
-        switch self {
-        case .nodes: "nodes"
-        case .managers: "managers"
-        case .services: "services"
-        case .tasks: "tasks"
-        case .stacks: "stacks"
-        case .networks: "networks"
-        case .configs: "configs"
-        case .secrets: "secrets"
-        case .volumes: "volumes"
-        case .images: "images"
-        }
-    }
+    var noun: String { surface.title }
 
     /// Returns the name of the table's scope for breadcrumbs and titles, or `nil` if the table
     /// lists all objects.

@@ -3,15 +3,7 @@ package import Cells
 import Localization
 import Reports
 
-/// Draws the tab bar with one or two consoles below it.
-///
-/// A single tab is drawn without a bar.
-package func view(_ tabs: ConsoleTabs, size: Size) -> Grid {
-    var memory = DrawingMemory()
-    return view(tabs, size: size, keeping: &memory)
-}
-
-/// Draws the tabs, reusing unchanged parts of the previous frame.
+/// Draws the tab bar with one or two consoles below it, reusing parts of the previous frame.
 package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout DrawingMemory) -> Grid {
     memory.beginFrame()
     return Wording.$language.withValue(tabs.language) {

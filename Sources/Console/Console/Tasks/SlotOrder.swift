@@ -12,11 +12,6 @@ struct ServiceSlot: Hashable, Sendable {
         service = task.serviceID
         slot = task.slotKey
     }
-
-    init(_ service: ServiceID, _ slot: TaskSlot) {
-        self.service = service
-        self.slot = slot
-    }
 }
 
 /// Maps slots to numbers in their default order, so that lookups need no name comparisons.

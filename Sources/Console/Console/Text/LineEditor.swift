@@ -25,7 +25,6 @@ struct LineEditor: Hashable, Sendable {
 
     var text: String { String(characters) }
     var isEmpty: Bool { characters.isEmpty }
-    var isAtEnd: Bool { cursor == characters.count }
 
     /// Handles a key.
     ///

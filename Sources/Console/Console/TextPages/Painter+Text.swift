@@ -25,7 +25,8 @@ extension Painter {
             let line = page.lines[index]
             let row = area.row + offset
             grid.write(line, row: row, column: area.column - page.left, in: area)
-            highlight(page, line.text, row: row, in: area)
+            let matches = page.search.ranges(in: line.text.string)
+            highlight(matches, of: line.text, row: row, column: area.column - page.left, in: area)
             markCuts(line.width - page.left, left: page.left, row: row, in: area)
             hits.add(area.rows(offset..<offset + 1), .line(index))
             if index == page.cursor { grid.restyle(area.rows(offset..<offset + 1), slot: .cursor) }
@@ -41,20 +42,6 @@ extension Painter {
         }
         if left > 0, width + left > 0 {
             grid.write("…", row: row, column: area.column, slot: .dim, in: area)
-        }
-    }
-
-    private mutating func highlight(_ page: TextPage, _ text: SafeText, row: Int, in area: Rect) {
-        guard !page.search.isEmpty else { return }
-        for range in page.search.ranges(in: text.string) {
-            let start = text.utf8Width(upTo: range.lowerBound)
-            let rect = Rect(
-                row: row,
-                column: area.column - page.left + start,
-                rows: 1,
-                columns: text.utf8Width(upTo: range.upperBound) - start
-            )
-            grid.restyle(rect.intersection(area), slot: .match)
         }
     }
 

@@ -10,17 +10,15 @@ extension ClusterFinding {
     static func aboutOperations(on service: Service, in store: Store, now: Moment)
         -> [ClusterFinding]
     {
-        let displaced =
-            service.spec.task.container.mounts.isEmpty
-            ? nil
-            : MaintenanceRecord(in: store).flatMap { DisplacedService(service, in: $0.plan, store) }
+        let marker = aboutMarker(of: service, in: store, now: now)
+        if service.spec.task.container.mounts.isEmpty { return [marker].compactMap(\.self) }
+        let displaced = MaintenanceRecord(in: store).flatMap {
+            DisplacedService(service, in: $0.plan, store)
+        }
         let data = displaced.map {
             Self(.volume, .failure, service, row: "without its data", $0.message, $0.fix)
         }
-        return [
-            data ?? aboutVolumes(of: service, in: store),
-            aboutMarker(of: service, in: store, now: now),
-        ].compactMap(\.self)
+        return [data ?? aboutVolumes(of: service, in: store), marker].compactMap(\.self)
     }
 
     private init(

@@ -47,7 +47,7 @@ package struct ClusterEventFeed: Sendable {
     }
 
     /// Returns the events before the latest snapshot.
-    package func past(since start: Moment, _ known: [PastEngineEvent]) -> [Event] {
+    package func past(since start: Moment, _ known: [EngineEvent]) -> [Event] {
         guard let cluster else { return [] }
         return PastEvents(cluster, since: start, known).events.map { Self.event($0, in: cluster) }
     }
@@ -73,20 +73,11 @@ package struct ClusterEventFeed: Sendable {
         _ action: String,
         _ snapshot: ClusterSnapshot
     ) -> Event {
-        let time = snapshot.wallTime(of: snapshot.now).nanoseconds
-        return Event(
-            message: message,
-            isBad: isBad,
-            json: [
-                "Type": "swarm", "Action": .string(action),
-                "Actor": [
-                    "ID": .string(snapshot.store.cluster.id.description), "Attributes": .object([]),
-                ],
-                "scope": "swarm", "time": .number("\(time / 1_000_000_000)"),
-                "timeNano": .number("\(time)"),
-                // Strip the leading time of day.
-                "Message": .string(String(message.string.drop { $0 != " " }.dropFirst())),
-            ]
-        )
+        let time = snapshot.wallTime(of: snapshot.now)
+        let id = snapshot.store.cluster.id.description
+        var json = EngineEvent(type: "swarm", action: action, id: id, time: time).json
+        // Strip the leading time of day.
+        json["Message"] = .string(String(message.string.drop { $0 != " " }.dropFirst()))
+        return Event(message: message, isBad: isBad, json: json)
     }
 }

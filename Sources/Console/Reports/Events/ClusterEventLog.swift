@@ -58,18 +58,12 @@ extension ClusterEvent {
     /// The engine emits no task events, so skep gives them the type `task` and uses their state as
     /// the action.
     package func json(in cluster: ClusterState) -> JSONValue {
-        let time = cluster.snapshot.wallTime(of: moment).nanoseconds
-        let attributes = self.attributes.sorted { $0.key < $1.key }
-            .map { JSONValue.Member(key: $0.key, value: .string($0.value)) }
-        return [
-            "Type": .string(ClusterState.kindWord(of: subject)),
-            "Action": .string(action),
-            "Actor": [
-                "ID": .string(subject.fullID), "Attributes": .object(attributes),
-            ],
-            "scope": "swarm",
-            "time": .number("\(time / 1_000_000_000)"),
-            "timeNano": .number("\(time)"),
-        ]
+        EngineEvent(
+            type: ClusterState.kindWord(of: subject),
+            action: action,
+            id: subject.fullID,
+            attributes: attributes,
+            time: cluster.snapshot.wallTime(of: moment)
+        ).json
     }
 }

@@ -1,10 +1,10 @@
 package import Basics
 import Cells
-package import ClusterSession
+import ClusterSession
 import Localization
 import Operations
 import StackDeployment
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 /// The events before a snapshot, rebuilt from its objects and from the events that the engine keeps.
@@ -20,7 +20,7 @@ package struct PastEvents {
     private let start: Moment
     private var stacks: [String: StackHistory] = [:]
 
-    package init(_ cluster: ClusterState, since start: Moment, _ known: [PastEngineEvent]) {
+    package init(_ cluster: ClusterState, since start: Moment, _ known: [EngineEvent]) {
         (self.cluster, self.start) = (cluster, start)
         for name in cluster.stacks.names {
             stacks[name] = StackHistory(of: name, in: cluster.store)
@@ -250,7 +250,7 @@ package struct PastEvents {
     /// Returns one event for each field that an engine's event names.
     ///
     /// - Source: moby: daemon/events.go (`logNodeEvent`, `logServiceEvent`).
-    private func translate(_ event: PastEngineEvent) -> [ClusterEvent] {
+    private func translate(_ event: EngineEvent) -> [ClusterEvent] {
         let isNode = event.type == "node"
         let subject =
             isNode

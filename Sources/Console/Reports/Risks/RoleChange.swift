@@ -1,3 +1,4 @@
+import Operations
 package import Basics
 package import ClusterSession
 package import Localization
@@ -24,9 +25,8 @@ package struct RoleChange: ForecastScript {
         }
         current = queue.isEmpty ? nil : queue.removeFirst()
         guard let node = current.flatMap({ store.node($0) }) else { return [] }
-        var spec = node.spec
-        spec.role = role
-        return [.updateNode(node.id, version: node.meta.version, spec: spec)]
+        return NodeRequest(.role(role), of: node.id).plan(in: ClusterSnapshot(of: store, now: now))
+            .commands
     }
 
     package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
@@ -34,8 +34,6 @@ package struct RoleChange: ForecastScript {
     }
 
     package var isThrough: Bool { queue.isEmpty && current == nil }
-    package var pause: Duration? { nil }
-    package var obstacles: [String] { [] }
 
     /// Returns the first of the nodes that must not be demoted, and the reason.
     package static func rejection(

@@ -149,11 +149,7 @@ struct PlacementText {
         if let task = unallocated { reportAllocation(of: task, into: &text) }
         text.section(report.isEstimate ? "Nodes (estimate)" : "Nodes")
         let chosen = choice(report, ranked)
-        if width >= 110 {
-            table(report, ranked, chosen: chosen, into: &text)
-        } else {
-            list(report, ranked, chosen: chosen, into: &text)
-        }
+        table(report, ranked, chosen: chosen, into: &text)
         text.line(Line())
         for message in legend(report, chosen: chosen) { text.line(Line("  " + message.safe, .dim)) }
     }
@@ -327,45 +323,23 @@ struct PlacementText {
         let nameWidth = nodeWidth(report)
         var head = "  " + localized("NODE").safe.padded(toWidth: nameWidth)
         let titles = Self.titles.map(\.safe)
-        for title in titles { head = head + title.padded(toWidth: title.width + 1) }
+        let isWide = width >= 110
+        for title in titles where isWide { head = head + title.padded(toWidth: title.width + 1) }
+        if !isWide { head = head + localized("FILTERS").safe.padded(toWidth: 9) }
         head = head + numbersHead(report) + localized("REASON").safe
         text.line(Line(head, .heading))
         for row in ranked.inOrder {
             var line = start(row, report, isBest: row.node == chosen, nameWidth)
             for (filter, title) in zip(PlacementFilter.allCases, titles) {
                 let (symbol, slot) = Self.symbol(filter, row)
-                line += Span(symbol.padded(toWidth: title.width + 1), slot)
+                line += Span(isWide ? symbol.padded(toWidth: title.width + 1) : symbol, slot)
             }
+            if !isWide { line += Span("  ") }
             line += numbers(row, report)
             line += Span(reason(row), row.rejection == nil ? .dim : .warn)
             text.line(line)
         }
-    }
-
-    /// Writes the nodes with the seven filters as adjacent symbols, for narrow screens.
-    private func list(
-        _ report: PlacementReport,
-        _ ranked: RankedNodes,
-        chosen: NodeID?,
-        into text: inout Description
-    ) {
-        let nameWidth = nodeWidth(report)
-        let head =
-            "  " + localized("NODE").safe.padded(toWidth: nameWidth)
-            + localized("FILTERS").safe.padded(toWidth: 9) + numbersHead(report)
-            + localized("REASON").safe
-        text.line(Line(head, .heading))
-        for row in ranked.inOrder {
-            var line = start(row, report, isBest: row.node == chosen, nameWidth)
-            for filter in PlacementFilter.allCases {
-                let (symbol, slot) = Self.symbol(filter, row)
-                line += Span(symbol, slot)
-            }
-            line += Span("  ")
-            line += numbers(row, report)
-            line += Span(reason(row), row.rejection == nil ? .dim : .warn)
-            text.line(line)
-        }
+        if isWide { return }
         text.line(Line())
         text.line(
             Line(

@@ -15,8 +15,6 @@ package struct DurationRange: Hashable, Codable, Sendable {
     /// Creates a range that always yields the same duration.
     package init(_ fixed: Duration) { self.init(fixed, fixed) }
 
-    package static let zero = DurationRange(.zero)
-
     /// Draws a uniformly distributed duration, in nanoseconds.
     func draw(using generator: inout SeededGenerator) -> Int64 {
         low + Int64(generator.next() % (UInt64(high - low) + 1))

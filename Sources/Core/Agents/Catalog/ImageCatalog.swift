@@ -24,13 +24,6 @@ package struct ImageCatalog: Hashable, Codable, Sendable {
         for name in [entry.repository] + entry.aliases { positions[name] = position }
     }
 
-    /// Returns this catalog overlaid with the entries of `other`, which replace whole repositories.
-    package func merging(_ other: ImageCatalog) -> ImageCatalog {
-        var merged = self
-        for entry in other.entries { merged.add(entry) }
-        return merged
-    }
-
     /// Returns the entry for a repository name or alias.
     package func entry(for repository: String) -> ImageEntry? {
         positions[repository].map { entries[$0] }

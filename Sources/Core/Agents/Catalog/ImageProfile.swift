@@ -143,11 +143,4 @@ package struct HTTPResponse: Hashable, Codable, Sendable {
     package var body: LogTemplate
     /// The status once the application is unhealthy, or `nil` to keep the normal status.
     package var failingStatus: Int?
-
-    package init(path: String, status: Int, body: LogTemplate, failingStatus: Int? = nil) {
-        self.path = path
-        self.status = status
-        self.body = body
-        self.failingStatus = failingStatus
-    }
 }

@@ -19,13 +19,6 @@ package struct ImageCatalogError: Error, Hashable, Sendable, CustomStringConvert
     package var path: String
     package var problem: Problem
 
-    package init(file: String, line: Int, path: String, problem: Problem) {
-        self.file = file
-        self.line = line
-        self.path = path
-        self.problem = problem
-    }
-
     package var description: String {
         let location = path.isEmpty ? "" : "\(path): "
         return "\(file):\(line): \(location)\(problem.text)"

@@ -69,8 +69,6 @@ struct ShellJob: Codable, Sendable {
     /// Whether the command failed to write to a file.
     var hasFailedWriting = false
 
-    var isOver: Bool { if case .ended = state { true } else { false } }
-
     /// Returns a child job that inherits a copy of this job's state.
     func child(_ number: Int, _ command: ShellCommand) -> ShellJob {
         var child = self

@@ -47,7 +47,7 @@ extension MachineEngine {
     private mutating func report(_ action: String, _ id: String, _ name: String, at now: WallTime) {
         let labels = images[id]?.labels ?? [:]
         report(
-            MachineEvent(
+            EngineEvent(
                 type: "image",
                 action: action,
                 id: id,

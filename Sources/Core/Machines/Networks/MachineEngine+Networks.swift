@@ -93,8 +93,8 @@ extension MachineEngine {
         report("destroy", of: network, at: now)
     }
 
-    func tellable(_ action: String, _ network: MachineNetwork, at now: WallTime) -> MachineEvent {
-        MachineEvent(
+    func tellable(_ action: String, _ network: MachineNetwork, at now: WallTime) -> EngineEvent {
+        EngineEvent(
             type: "network",
             action: action,
             id: network.id,
@@ -411,10 +411,6 @@ extension MachineEngine {
         containers[id]?.endpoints.remove(at: index)
         reportMoves("disconnect", id, endpoint, at: now)
         return endpoint
-    }
-
-    func isOn(_ id: ContainerID, _ network: String) -> Bool {
-        containers[id]?.endpoints.contains { $0.network == network } ?? false
     }
 
     mutating func reportMoves(

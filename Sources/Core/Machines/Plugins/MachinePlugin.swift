@@ -110,7 +110,7 @@ extension MachineEngine {
 
     private mutating func reportPlugin(_ action: String, _ name: String, at now: WallTime) {
         report(
-            MachineEvent(
+            EngineEvent(
                 type: "plugin",
                 action: action,
                 id: name,

@@ -16,7 +16,7 @@ extension MachineEngine {
         volumes[name] = volume
         makeDirectory(MachineVolume.directory(of: name), at: now)
         report(
-            MachineEvent(
+            EngineEvent(
                 type: "volume",
                 action: "create",
                 id: name,
@@ -49,7 +49,7 @@ extension MachineEngine {
         try? disk.remove("/var/lib/docker/volumes/\(name)", recursively: true, at: now)
         guard volumes.removeValue(forKey: name) != nil else { return }
         report(
-            MachineEvent(
+            EngineEvent(
                 type: "volume",
                 action: "destroy",
                 id: name,

@@ -22,9 +22,6 @@ struct EntryLog: Sendable {
         last = base
     }
 
-    var isEmpty: Bool { last.index == base.index }
-    var count: Int { Int(last.index - base.index) }
-
     private func block(of index: UInt64) -> Int {
         Int(index >> Self.blockBits) - Int((base.index + 1) >> Self.blockBits)
     }

@@ -67,9 +67,9 @@ package struct JSONValueDecoder: Decoder {
         }
     }
 
-    package func singleValueContainer() throws -> any SingleValueDecodingContainer { scalar }
-
-    fileprivate var scalar: ScalarReader { ScalarReader(value: value, decoder: self) }
+    package func singleValueContainer() throws -> any SingleValueDecodingContainer {
+        ScalarReader(value: value, decoder: self)
+    }
 
     fileprivate func mismatch(_ desired: String) -> JSONError {
         let path = codingPath.map(\.stringValue).joined(separator: ".")
@@ -149,73 +149,15 @@ private struct MemberReader<Key: CodingKey>: KeyedDecodingContainerProtocol {
         throw DecodingError.keyNotFound(key, .init(codingPath: path, debugDescription: ""))
     }
 
-    private func scalar(_ key: Key) throws -> ScalarReader { try reader(key).scalar }
-
     /// Returns `nil` for an absent or null value.
     ///
     /// This takes one key lookup, where the default `decodeIfPresent` takes three.
-    private func readerIfAny(_ key: Key) -> JSONValueDecoder? {
+    func decodeIfPresent<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value? {
         guard let value = find(key) else { return nil }
         if case .null = value { return nil }
-        return JSONValueDecoder(value, in: codingPath, at: key)
+        return try Value(from: JSONValueDecoder(value, in: codingPath, at: key))
     }
 
-    func decodeIfPresent(_ type: Bool.Type, forKey key: Key) throws -> Bool? {
-        try readerIfAny(key)?.scalar.decode(type)
-    }
-    func decodeIfPresent(_ type: String.Type, forKey key: Key) throws -> String? {
-        try readerIfAny(key)?.scalar.decode(type)
-    }
-    func decodeIfPresent(_ type: Double.Type, forKey key: Key) throws -> Double? {
-        try readerIfAny(key)?.scalar.decode(type)
-    }
-    func decodeIfPresent(_ type: Int.Type, forKey key: Key) throws -> Int? {
-        try readerIfAny(key)?.scalar.decode(type)
-    }
-    func decodeIfPresent(_ type: Int64.Type, forKey key: Key) throws -> Int64? {
-        try readerIfAny(key)?.scalar.decode(type)
-    }
-    func decodeIfPresent(_ type: UInt64.Type, forKey key: Key) throws -> UInt64? {
-        try readerIfAny(key)?.scalar.decode(type)
-    }
-    func decodeIfPresent<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value? {
-        try readerIfAny(key).map { try Value(from: $0) }
-    }
-
-    func decode(_ type: Bool.Type, forKey key: Key) throws -> Bool { try scalar(key).decode(type) }
-    func decode(_ type: String.Type, forKey key: Key) throws -> String {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: Double.Type, forKey key: Key) throws -> Double {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: Float.Type, forKey key: Key) throws -> Float {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: Int.Type, forKey key: Key) throws -> Int { try scalar(key).decode(type) }
-    func decode(_ type: Int8.Type, forKey key: Key) throws -> Int8 { try scalar(key).decode(type) }
-    func decode(_ type: Int16.Type, forKey key: Key) throws -> Int16 {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: Int32.Type, forKey key: Key) throws -> Int32 {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: Int64.Type, forKey key: Key) throws -> Int64 {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: UInt.Type, forKey key: Key) throws -> UInt { try scalar(key).decode(type) }
-    func decode(_ type: UInt8.Type, forKey key: Key) throws -> UInt8 {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: UInt16.Type, forKey key: Key) throws -> UInt16 {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: UInt32.Type, forKey key: Key) throws -> UInt32 {
-        try scalar(key).decode(type)
-    }
-    func decode(_ type: UInt64.Type, forKey key: Key) throws -> UInt64 {
-        try scalar(key).decode(type)
-    }
     func decode<Value: Decodable>(_ type: Value.Type, forKey key: Key) throws -> Value {
         try Value(from: try reader(key))
     }
@@ -242,11 +184,6 @@ private struct ElementReader: UnkeyedDecodingContainer {
     let elements: [JSONValue]
     let codingPath: [any CodingKey]
     private(set) var currentIndex = 0
-
-    init(elements: [JSONValue], codingPath: [any CodingKey]) {
-        self.elements = elements
-        self.codingPath = codingPath
-    }
 
     var count: Int? { elements.count }
     var isAtEnd: Bool { currentIndex >= elements.count }

@@ -183,10 +183,7 @@ extension Constraint {
     private static func trimmed(_ text: ArraySlice<UInt8>) -> String {
         let whole = String(decoding: text, as: UTF8.self)
         if text.allSatisfy({ (0x21..<0x7F).contains($0) }) { return whole }
-        var characters = whole[...]
-        while characters.first?.isWhitespace == true { characters.removeFirst() }
-        while characters.last?.isWhitespace == true { characters.removeLast() }
-        return String(characters)
+        return whole.withoutOuterSpaces
     }
 
     /// A letter or `_`, then at least one letter, digit, `-`, `_` or `.`.

@@ -36,6 +36,12 @@ package struct EngineError: Error, Hashable, Codable, Sendable, CustomStringConv
         message: "rpc error: code = DeadlineExceeded desc = context deadline exceeded"
     )
 
+    /// The error from an engine that is not in a swarm.
+    package static let notInSwarm = EngineError(
+        status: 503,
+        message: "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm "
+            + "join\" to connect this node to swarm and try again."
+    )
     /// The error that a worker returns for any request that requires a manager.
     package static let notAManager = EngineError(
         status: 503,

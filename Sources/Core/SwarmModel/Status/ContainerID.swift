@@ -73,3 +73,20 @@ extension ContainerID: Codable {
         try fields.encode(words, forKey: .words)
     }
 }
+
+extension ContainerID {
+    /// Finds a container by its ID, its name or an ID prefix, and throws if the prefix is ambiguous.
+    package static func find<Container>(
+        _ reference: String,
+        in containers: some Collection<Container>,
+        by names: (Container) -> (id: ContainerID, name: String)
+    ) throws(EngineError) -> Container? {
+        let text = reference.trimmingPrefix("/")
+        let exact = containers.first { names($0).id.description == text }
+        if let found = exact ?? containers.first(where: { names($0).name == text }) { return found }
+        let found = containers.filter { !text.isEmpty && names($0).id.description.hasPrefix(text) }
+        guard found.count > 1 else { return found.first }
+        let message = "multiple IDs found with provided prefix: \(reference)"
+        throw EngineError(status: 400, message: message)
+    }
+}

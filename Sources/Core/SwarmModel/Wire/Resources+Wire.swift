@@ -111,18 +111,9 @@ extension GenericResource: Codable {
     }
 
     /// An engine omits empty and zero values, as in `gpu=0`.
-    private struct Named: Codable {
+    private struct Entry<Value: Codable>: Codable {
         var kind: String?
-        var value: String?
-        enum CodingKeys: String, CodingKey {
-            case kind = "Kind"
-            case value = "Value"
-        }
-    }
-
-    private struct Discrete: Codable {
-        var kind: String?
-        var value: Int64?
+        var value: Value?
         enum CodingKeys: String, CodingKey {
             case kind = "Kind"
             case value = "Value"
@@ -131,10 +122,10 @@ extension GenericResource: Codable {
 
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
-        if let unit = try fields.decodeIfPresent(Named.self, forKey: .named) {
+        if let unit = try fields.decodeIfPresent(Entry<String>.self, forKey: .named) {
             self = .named(kind: unit.kind ?? "", value: unit.value ?? "")
         } else {
-            let count = try fields.decode(Discrete.self, forKey: .discrete)
+            let count = try fields.decode(Entry<Int64>.self, forKey: .discrete)
             self = .discrete(kind: count.kind ?? "", value: count.value ?? 0)
         }
     }
@@ -143,9 +134,9 @@ extension GenericResource: Codable {
         var fields = encoder.container(keyedBy: CodingKeys.self)
         switch self {
         case .named(let kind, let value):
-            try fields.encode(Named(kind: kind, value: value), forKey: .named)
+            try fields.encode(Entry(kind: kind, value: value), forKey: .named)
         case .discrete(let kind, let value):
-            let count = Discrete(kind: kind, value: value == 0 ? nil : value)
+            let count = Entry(kind: kind, value: value == 0 ? nil : value)
             try fields.encode(count, forKey: .discrete)
         }
     }

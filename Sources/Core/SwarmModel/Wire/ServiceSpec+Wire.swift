@@ -131,7 +131,7 @@ extension UpdateConfig: Codable {
         parallelism = try fields.value(.parallelism, or: 0)
         delay = try fields.duration(.delay) ?? .zero
         failureAction = try fields.word(.failureAction, or: .pause) {
-            "unrecongized update failure action \($0)"
+            "unrecognized update failure action \($0)"
         }
         monitor = try fields.duration(.monitor)
         maxFailureRatio = try fields.value(.maxFailureRatio, or: 0)

@@ -7,8 +7,7 @@ package import SwarmModel
 ///
 /// - Source: VAL-3, VAL-51.
 package struct NodeFilters: Hashable, Sendable {
-    /// Hostnames.
-    package var names: [String] = []
+    /// Prefixes of hostnames.
     package var namePrefixes: [String] = []
     package var idPrefixes: [String] = []
     /// Engine labels.
@@ -18,8 +17,6 @@ package struct NodeFilters: Hashable, Sendable {
     /// Current roles, not desired roles (OBJ-31).
     package var roles: [NodeRole] = []
     package var memberships: [NodeMembership] = []
-
-    package init() {}
 
     /// Converts a client's filters like an engine: `name` matches a prefix, and roles and
     /// memberships are case-insensitive.
@@ -48,8 +45,7 @@ package struct NodeFilters: Hashable, Sendable {
     }
 
     package func keeps(_ node: Node) -> Bool {
-        FilterRules.isOne(node.description.hostname, of: names)
-            && FilterRules.begins(node.description.hostname, withOneOf: namePrefixes)
+        FilterRules.begins(node.description.hostname, withOneOf: namePrefixes)
             && FilterRules.begins(node.id.description, withOneOf: idPrefixes)
             && FilterRules.has(node.description.engineLabels, all: labels)
             && FilterRules.has(node.spec.labels, all: nodeLabels)

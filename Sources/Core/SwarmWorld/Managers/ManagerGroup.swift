@@ -89,8 +89,6 @@ package struct ManagerGroup: Codable, Sendable {
     /// Whether commits can take time, because there are several voters or a slow disk.
     var isShared: Bool { membership.voters.count > 1 || hasSlowDisks == true }
 
-    package var quorum: Int { membership.quorum }
-
     /// The leader, which may have lost its quorum without having noticed yet.
     package var leader: NodeID? { leadership?.node }
 

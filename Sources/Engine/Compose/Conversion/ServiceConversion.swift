@@ -145,7 +145,7 @@ struct ServiceConversion {
         func normal(_ names: [String]) -> Set<String> {
             let all = Set(
                 names.map { name in
-                    let name = name.uppercased().trimmed
+                    let name = name.uppercased().withoutOuterSpaces
                     let isWhole = name.hasPrefix("CAP_") || name == "ALL" || name == "RESET"
                     return isWhole ? name : "CAP_" + name
                 }
@@ -194,7 +194,7 @@ struct ServiceConversion {
     private func resources() throws(ComposeError) -> JSONValue {
         func share(_ resources: DeployValues?) throws(ComposeError) -> Int64 {
             guard let text = resources?.text("cpus"), !text.isEmpty else { return 0 }
-            do throws(CPUShare.Failure) {
+            do throws(InvalidValue) {
                 return try CPUShare.nanoCPUs(text)
             } catch {
                 throw failure(error.reason, in: "deploy")
@@ -388,13 +388,5 @@ struct ServiceConversion {
                 }
             )
         }
-    }
-}
-
-extension String {
-    fileprivate var trimmed: String {
-        var rest = self[...].drop(while: \.isWhitespace)
-        while rest.last?.isWhitespace == true { rest.removeLast() }
-        return String(rest)
     }
 }

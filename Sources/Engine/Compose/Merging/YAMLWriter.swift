@@ -1,3 +1,5 @@
+import SwarmModel
+
 /// Writes a tree as YAML, with sorted keys, indented lists, and quotes only where needed.
 ///
 /// Dollar signs are doubled, so that loading the output produces the same tree.

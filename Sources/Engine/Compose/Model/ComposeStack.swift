@@ -17,9 +17,6 @@ package struct ComposeStack: Hashable, Sendable {
     /// Warnings to show before deploying.
     package let warnings: [ComposeWarning]
 
-    /// A stack without files, for deployments whose specs come from another source.
-    package static let empty = ComposeStack(file: StackFile(), warnings: [])
-
     /// The services, sorted by name.
     package var services: [Service] {
         file.services.sorted { $0.key < $1.key }.map {

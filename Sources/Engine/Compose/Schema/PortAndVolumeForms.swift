@@ -1,3 +1,5 @@
+import SwarmModel
+
 /// Expands `[[address:]published:]target[/protocol]`, where each port may be a range.
 enum PortForms {
     static func expand(_ node: YAMLNode, at path: TreePath) throws(ComposeError) -> YAMLNode {
@@ -25,7 +27,7 @@ enum PortForms {
         _ node: YAMLNode,
         at path: TreePath
     ) throws(ComposeError) -> [YAMLNode] {
-        do throws(PortSpec.Failure) {
+        do throws(InvalidValue) {
             return try PortSpec.ports(text).map { port in
                 var fields: [(key: String, value: YAMLNode.Content)] = [
                     ("mode", .text(port.mode)), ("target", .integer(Int64(port.target))),

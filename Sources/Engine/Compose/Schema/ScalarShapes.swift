@@ -1,3 +1,4 @@
+import SwarmModel
 import Basics
 
 /// Validates scalar values and converts them to canonical form.

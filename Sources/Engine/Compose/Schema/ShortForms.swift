@@ -1,3 +1,5 @@
+import SwarmModel
+
 /// Expands short syntax to long syntax.
 ///
 /// A value that matches no short syntax passes through and is validated against the long syntax.
@@ -17,7 +19,8 @@ enum ShortForms {
         case .path: keyed(node, "path")
         case .ports: try PortForms.expand(node, at: path)
         case .volume: try VolumeForms.expand(node, at: path)
-        case .names: try names(node, at: path)
+        case .names:
+            try mapping(of: node, at: path, expected: "a name") { ($0, .mapping(YAMLMapping())) }
         case .keys: keys(node)
         case .ulimit: ulimit(node)
         case .external: try external(node, at: path)
@@ -70,58 +73,36 @@ enum ShortForms {
     /// Expands `NAME=value` items.
     ///
     /// A name without `=` gets a null value.
-    private static func pairs(
-        _ node: YAMLNode,
-        at path: TreePath
-    ) throws(ComposeError) -> YAMLNode {
-        guard let items = node.list else { return node }
-        var pairs = YAMLMapping()
-        for (index, item) in items.enumerated() {
-            guard let text = item.text else {
-                throw .wrongType(
-                    path: path.index(index).description,
-                    expected: "a string such as \"NAME=value\"",
-                    found: item.found,
-                    at: item.location
-                )
-            }
+    private static func pairs(_ node: YAMLNode, at path: TreePath) throws(ComposeError) -> YAMLNode
+    {
+        try mapping(of: node, at: path, expected: "a string such as \"NAME=value\"") { text in
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            let value = parts.count > 1 ? YAMLNode.Content.text(String(parts[1])) : .null
-            pairs.set(
-                .init(
-                    key: String(parts[0]),
-                    keyLocation: item.location,
-                    value: YAMLNode(value, at: item.location)
-                )
-            )
+            return (String(parts[0]), parts.count > 1 ? .text(String(parts[1])) : .null)
         }
-        return node.with(.mapping(pairs))
     }
 
-    private static func names(
-        _ node: YAMLNode,
-        at path: TreePath
+    /// Converts a list of strings to a mapping.
+    private static func mapping(
+        of node: YAMLNode,
+        at path: TreePath,
+        expected: String,
+        entry: (String) -> (key: String, value: YAMLNode.Content)
     ) throws(ComposeError) -> YAMLNode {
         guard let items = node.list else { return node }
-        var names = YAMLMapping()
+        var mapping = YAMLMapping()
         for (index, item) in items.enumerated() {
-            guard let name = item.text else {
+            guard let (key, content) = item.text.map(entry) else {
                 throw .wrongType(
                     path: path.index(index).description,
-                    expected: "a name",
+                    expected: expected,
                     found: item.found,
                     at: item.location
                 )
             }
-            names.set(
-                .init(
-                    key: name,
-                    keyLocation: item.location,
-                    value: YAMLNode(.mapping(YAMLMapping()), at: item.location)
-                )
-            )
+            let value = YAMLNode(content, at: item.location)
+            mapping.set(.init(key: key, keyLocation: item.location, value: value))
         }
-        return node.with(.mapping(names))
+        return node.with(.mapping(mapping))
     }
 
     private static func keys(_ node: YAMLNode) -> YAMLNode {
@@ -207,7 +188,7 @@ enum ShortForms {
         at path: TreePath
     ) throws(ComposeError) -> YAMLNode {
         guard let line = node.text else { return node }
-        do throws(CommandLineSplitter.Failure) {
+        do throws(InvalidValue) {
             let fields = try CommandLineSplitter.split(line)
             return node.with(.list(fields.map { YAMLNode(.text($0), at: node.location) }))
         } catch {

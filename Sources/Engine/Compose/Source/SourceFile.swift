@@ -20,13 +20,7 @@ package struct SourceFile: Hashable, Sendable {
 package struct FileLocation: Hashable, Sendable {
     package var file: String
     package var line: Int
-    package var column: Int
-
-    package init(file: String, line: Int, column: Int = 1) {
-        self.file = file
-        self.line = line
-        self.column = column
-    }
+    package var column = 1
 }
 
 /// Reads a file that a Compose file refers to: a config, a secret or an `env_file`.

@@ -1,3 +1,4 @@
+import SwarmModel
 import Basics
 
 /// Decodes the values of a mapping as Docker's loader does after schema validation.
@@ -119,7 +120,7 @@ struct FieldReader {
     func bytes(_ key: String) throws(ComposeError) -> Int64 {
         guard let node = node(key) else { return 0 }
         if case .integer(let value) = node.content { return value }
-        do throws(ByteSize.Failure) {
+        do throws(InvalidValue) {
             return try ByteSize.parse(node.text ?? "")
         } catch {
             throw Self.failure(
@@ -160,7 +161,7 @@ struct FieldReader {
     /// Decodes a command from a list of arguments or from a command line.
     func command(_ key: String) throws(ComposeError) -> [String] {
         guard let node = node(key), let line = node.text else { return try texts(key) ?? [] }
-        do throws(CommandLineSplitter.Failure) {
+        do throws(InvalidValue) {
             return try CommandLineSplitter.split(line)
         } catch {
             throw Self.failure(
@@ -232,41 +233,5 @@ extension YAMLNode {
         case .list: "[]interface {}"
         case .mapping: "map[string]interface {}"
         }
-    }
-}
-
-/// Parses a byte size as Docker does, in powers of 1024: `100M`, `1g`, `64 kib`, `1.5G` or `4096`.
-///
-/// - Source: docker/go-units `size.go`: `RAMInBytes`.
-enum ByteSize {
-    struct Failure: Error { let reason: String }
-
-    private static let powers: [Character: Double] = [
-        "k": 0x1p10, "m": 0x1p20, "g": 0x1p30, "t": 0x1p40, "p": 0x1p50,
-    ]
-
-    static func parse(_ text: String) throws(Failure) -> Int64 {
-        guard let last = text.lastIndex(where: { $0.isDigit || $0 == "." || $0 == " " }) else {
-            throw Failure(reason: "invalid size: '\(Quoted.bare(text))'")
-        }
-        let digits = text[last] == " " ? text[..<last] : text[...last]
-        let suffix = text[text.index(after: last)...].lowercased()
-        guard let number = GoNumber.parse(digits) else {
-            throw Failure(reason: "strconv.ParseFloat: parsing \"\(digits)\": invalid syntax")
-        }
-        if number < 0 { throw Failure(reason: "invalid size: '\(Quoted.bare(text))'") }
-        guard let letter = suffix.first, suffix != "b" else { return whole(number) }
-        guard let power = powers[letter], ["", "b", "ib"].contains(String(suffix.dropFirst()))
-        else {
-            throw Failure(reason: "invalid suffix: '\(suffix)'")
-        }
-        return whole(number * power)
-    }
-
-    /// Truncates to an integer.
-    ///
-    /// An overflow gives the minimum value, as on the CPUs that Docker runs on.
-    private static func whole(_ number: Double) -> Int64 {
-        Int64(exactly: number.rounded(.towardZero)) ?? .min
     }
 }

@@ -1,3 +1,4 @@
+import SwarmModel
 import Basics
 
 /// A value in a stack file that violates the JSON Schema.
@@ -292,7 +293,7 @@ struct SchemaChecker {
             if let text = node.text, GoDuration.parse(text) != nil { return nil }
             return "use a value such as `1m30s` or `500ms`"
         case .ports:
-            do throws(PortSpec.Failure) {
+            do throws(InvalidValue) {
                 // A fractional number passes here and is rejected later, during decoding.
                 if case .number = node.content { return nil }
                 _ = try PortSpec.parse(node.goText ?? "")

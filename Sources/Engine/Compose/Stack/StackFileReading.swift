@@ -1,3 +1,4 @@
+import SwarmModel
 import Basics
 
 /// Decodes the tree of one file as Docker's loader does.
@@ -237,7 +238,7 @@ struct StackFileReading {
         for (index, item) in items.enumerated() {
             switch item.content {
             case .text, .integer:
-                do throws(PortSpec.Failure) {
+                do throws(InvalidValue) {
                     ports += try PortSpec.ports(item.goText ?? "")
                 } catch {
                     throw FieldReader.failure(

@@ -22,10 +22,6 @@ struct StackFormat {
         }
     }
 
-    private init(version: Int) { self.version = version }
-
-    static let latest = StackFormat(version: newest)
-
     private func since(_ version: Int, _ fields: [String: Schema]) -> [String: Schema] {
         self.version >= version ? fields : [:]
     }

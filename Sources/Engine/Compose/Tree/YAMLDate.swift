@@ -1,3 +1,4 @@
+import SwarmModel
 /// An unquoted date, such as `2024-01-31`.
 ///
 /// Docker's YAML parser converts it to a timestamp, and prints the timestamp where a string is
@@ -97,9 +98,4 @@ struct YAMLDate: Hashable, Sendable {
         let digits = String(number)
         return String(repeating: "0", count: max(0, width - digits.count)) + digits
     }
-}
-
-extension Character {
-    /// Whether the character is an ASCII digit.
-    var isDigit: Bool { ("0"..."9").contains(self) }
 }

@@ -1,3 +1,5 @@
+import SwarmModel
+
 /// A value in a Compose file, with its source location.
 struct YAMLNode: Hashable, Sendable {
     enum Content: Hashable, Sendable {

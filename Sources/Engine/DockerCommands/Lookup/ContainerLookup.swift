@@ -1,34 +1,20 @@
+import Machines
 import SwarmModel
 import SwarmStore
 
-extension ObjectLookup {
+extension StoreLookup {
     /// Returns the container with that ID, name or ID prefix on any node.
     func container(
         _ reference: String
     ) throws(EngineError) -> (task: SwarmTask, id: ContainerID) {
-        let name = reference.hasPrefix("/") ? String(reference.dropFirst()) : reference
-        var found: [(task: SwarmTask, id: ContainerID)] = []
-        for task in store.allTasks {
-            guard let id = task.status.container?.id else { continue }
-            if id.description == name || task.name == name { return (task, id) }
-            if !name.isEmpty, id.description.hasPrefix(name) { found.append((task, id)) }
-        }
-        if found.count > 1 {
-            throw EngineError(
-                status: 400,
-                message: "multiple IDs found with provided prefix: \(reference)"
-            )
-        }
-        if let container = found.first { return container }
-        throw .noContainer(reference)
+        let all = store.allTasks.compactMap { task in task.status.container.map { (task, $0.id) } }
+        let found = try ContainerID.find(reference, in: all) { task, id in (id, task.name) }
+        guard let found else { throw .noContainer(reference) }
+        return found
     }
 }
 
 extension EngineError {
-    static func noContainer(_ reference: String) -> EngineError {
-        EngineError(status: 404, message: "No such container: \(reference)")
-    }
-
     static func noVolume(_ name: String) -> EngineError {
         EngineError(status: 404, message: "get \(name): no such volume")
     }

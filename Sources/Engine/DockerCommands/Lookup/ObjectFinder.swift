@@ -4,7 +4,7 @@ import SwarmStore
 /// Looks up objects as one node's engine does, where that node may be a worker.
 struct ObjectFinder {
     let engine: AskedEngine
-    var lookup: ObjectLookup { ObjectLookup(store: engine.store) }
+    var lookup: StoreLookup { StoreLookup(store: engine.store) }
 
     /// Looks up a node; `self` refers to the queried node.
     func node(_ reference: String) throws(EngineError) -> Node {

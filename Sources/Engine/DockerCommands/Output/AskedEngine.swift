@@ -54,7 +54,7 @@ package struct AskedEngine: Sendable {
     ///
     /// - Throws: The error that a worker or a manager without a leader returns.
     func requireManager() throws(EngineError) {
-        guard isManager else { throw store.nodeCount == 0 ? EngineError.inNoSwarm : .notAManager }
+        guard isManager else { throw store.nodeCount == 0 ? EngineError.notInSwarm : .notAManager }
         if let rejection { throw rejection }
         if snapshot.managers.leader == nil { throw .noLeader }
     }
@@ -66,13 +66,4 @@ package struct AskedEngine: Sendable {
 
     /// Formats a time as Go does.
     func timeText(_ moment: Moment) -> String { GoTime.text(snapshot.wallTime(of: moment)) }
-}
-
-extension EngineError {
-    /// The error of an engine that is not part of a swarm.
-    static let inNoSwarm = EngineError(
-        status: 503,
-        message: "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm "
-            + "join\" to connect this node to swarm and try again."
-    )
 }

@@ -1,3 +1,5 @@
+import SwarmModel
+
 extension CallerEnvironment {
     /// Returns a command's environment variables: first from `--env-file`, then from `-e`.
     ///
@@ -9,7 +11,7 @@ extension CallerEnvironment {
         var all: [String] = []
         for path in files { all += try VariablesFile.read(path, in: self) }
         for text in given {
-            do throws(FlagError) {
+            do throws(InvalidValue) {
                 all.append(try KeyValueFlag.variable(text, in: self))
             } catch {
                 throw CommandFailure(

@@ -43,7 +43,7 @@ package struct CallerEnvironment: Sendable {
         throw CommandFailure("open \(path): no such file or directory")
     }
 
-    var lookup: ObjectLookup { ObjectLookup(store: store) }
+    var lookup: StoreLookup { StoreLookup(store: store) }
 
     /// The node that runs node-local commands, which is the leader, as in ``AskedEngine``.
     var engine: NodeID? {

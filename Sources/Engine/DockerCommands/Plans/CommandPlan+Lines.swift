@@ -30,7 +30,7 @@ extension CommandPlan {
     package static func unlistedNetworks(of line: Invocation, in store: Store) -> [String] {
         let typed = ["network", "network-add", "network-rm"].flatMap { line.values($0) }
         return typed.compactMap { try? NetworkFlag.read($0).name }.filter { name in
-            !name.isEmpty && (try? ObjectLookup(store: store).network(name)) == nil
+            !name.isEmpty && (try? StoreLookup(store: store).network(name)) == nil
         }
     }
 

@@ -156,7 +156,7 @@ package struct DockerLineRunner: Sendable {
     private func container(_ reference: String) async throws(CommandFailure) -> SwarmTask {
         let store = await session.snapshot().store
         do throws(EngineError) {
-            return try ObjectLookup(store: store).container(reference).task
+            return try StoreLookup(store: store).container(reference).task
         } catch {
             throw CommandFailure(fromDaemon: error)
         }

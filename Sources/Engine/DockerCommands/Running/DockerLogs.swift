@@ -48,7 +48,7 @@ struct DockerLogs {
         _ kind: String,
         _ store: Store
     ) throws(CommandFailure) -> (LogRequest.Target, [SwarmTask]) {
-        let lookup = ObjectLookup(store: store)
+        let lookup = StoreLookup(store: store)
         if kind == "container" {
             do throws(EngineError) {
                 let task = try lookup.container(name).task

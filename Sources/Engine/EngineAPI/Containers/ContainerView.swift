@@ -75,12 +75,14 @@ extension EngineView {
         removed: Set<ContainerID> = []
     ) -> [ContainerView] {
         guard let node, reading.isPoweredOn else { return [] }
-        return store.tasks(on: node.id)
+        let all = store.tasks(on: node.id)
             // Network attachment tasks for standalone containers have no container of their own.
             .filter { !$0.isServiceless }
             .compactMap { ContainerView($0, reading, self) }
             .filter { !removed.contains($0.id) }
-            .sorted { ($0.createdAt, $0.task.id) > ($1.createdAt, $1.task.id) }
+        // A view is too large to move around in a sort.
+        let keys = all.map { ($0.createdAt, $0.task.id) }
+        return all.indices.sorted { keys[$0] > keys[$1] }.map { all[$0] }
     }
 
     /// Finds a container by ID, name or ID prefix.
@@ -88,17 +90,8 @@ extension EngineView {
         _ reference: String,
         among containers: [ContainerView]
     ) throws(EngineError) -> ContainerView {
-        let name = reference.hasPrefix("/") ? String(reference.dropFirst()) : reference
-        let exact = containers.first { $0.id.description == name || $0.task.name == name }
-        if let exact { return exact }
-        let found = containers.filter { !name.isEmpty && $0.id.description.hasPrefix(name) }
-        if found.count > 1 {
-            throw EngineError(
-                status: 400,
-                message: "multiple IDs found with provided prefix: \(reference)"
-            )
-        }
-        if let container = found.first { return container }
-        throw EngineError(status: 404, message: "No such container: \(reference)")
+        let found = try ContainerID.find(reference, in: containers) { ($0.id, $0.task.name) }
+        guard let found else { throw .noContainer(reference) }
+        return found
     }
 }

@@ -1,6 +1,6 @@
 import Basics
 package import ClusterSession
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 /// Derives events from two snapshots of a cluster.

@@ -28,3 +28,17 @@ package struct EventWriting: Hashable, Sendable {
         return contentType == Self.sequenceType ? [0x1E] + line : line
     }
 }
+
+extension EngineEvent {
+    /// Returns the event as JSON.
+    ///
+    /// `status`, `id` and `from` were removed in API 1.52.
+    package func wireForm(_ form: APIForm) -> JSONValue {
+        var event: JSONValue = [:]
+        if form.keeps(until: 52), type == "container" || type == "image" {
+            event = event.adding("status", .string(action)).adding("id", .string(id))
+            if let image = attributes["image"] { event = event.adding("from", .string(image)) }
+        }
+        return .object(event.members + json.members)
+    }
+}

@@ -51,11 +51,6 @@ package struct APIRequest: Hashable, Sendable {
         body.isEmpty ? .object([]) : try json()
     }
 
-    /// Decodes the JSON body, throwing 400 if it does not match the type.
-    package func decode<Value: Decodable>(_ type: Value.Type) throws(EngineError) -> Value {
-        try Self.decode(type, from: json())
-    }
-
     /// Decodes part of a request body, throwing 400 if it does not match the type.
     package static func decode<Value: Decodable>(
         _ type: Value.Type,
@@ -102,12 +97,6 @@ package struct APITarget: Hashable, Sendable {
             form = .newest
         }
         self.parts = parts
-    }
-
-    package init(parts: [String], query: QueryItems, form: APIForm = .newest) {
-        self.parts = parts
-        self.query = query
-        self.form = form
     }
 }
 

@@ -182,15 +182,9 @@ extension EngineView {
 
     /// The `Swarm` block of `GET /info`.
     package func swarmInfo() throws(EngineError) -> JSONValue {
-        guard let node else {
+        guard let node, !isLocked else {
             return [
-                "NodeID": "", "NodeAddr": "", "LocalNodeState": "inactive",
-                "ControlAvailable": false, "Error": "", "RemoteManagers": .null,
-            ]
-        }
-        if isLocked {
-            return [
-                "NodeID": "", "NodeAddr": "", "LocalNodeState": "locked",
+                "NodeID": "", "NodeAddr": "", "LocalNodeState": .string(swarmStateWord),
                 "ControlAvailable": false, "Error": "", "RemoteManagers": .null,
             ]
         }

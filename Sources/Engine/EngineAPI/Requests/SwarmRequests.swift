@@ -9,7 +9,7 @@ extension EngineView {
     /// - Throws: 400 for an invalid address, or 503 if the machine is already in a swarm.
     package func firstNode(_ body: JSONValue) throws(EngineError) -> NewNode {
         try Self.checkAddress(body["AdvertiseAddr"]?.text ?? "")
-        if isLocked { throw .swarmLocked }
+        if isLocked { throw .locked }
         if node != nil { throw .alreadyInSwarm }
         try Self.checkNetworks(body)
         return NewNode(

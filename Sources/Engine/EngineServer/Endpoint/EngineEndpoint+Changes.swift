@@ -1,3 +1,4 @@
+import SwarmStore
 import UncheckedWrites
 import Basics
 import ClusterSession

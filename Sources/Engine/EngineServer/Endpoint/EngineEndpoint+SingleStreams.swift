@@ -106,36 +106,43 @@ extension EngineEndpoint {
             awaitsStart: true
         )
         await engine.note("attach", of: id, [:])
-        return .hijack(
-            APIHijack(contentType: Self.rawType(isTerminal: isTerminal)) { connection in
-                _ = await pause.wait(Self.settling)
-                await withTaskGroup(of: Void.self) { group in
-                    group.addTask {
-                        for await line in lines where isTerminal || (line.isError ? error : out) {
-                            let bytes = SingleLogFraming.framed(
-                                line.bytes,
-                                isError: line.isError,
-                                isTerminal: isTerminal
-                            )
-                            guard await connection.write(bytes) else { return }
-                        }
-                    }
-                    group.addTask {
-                        let hasLeft = await Self.type(
-                            connection,
-                            isTerminal ? keys : nil,
-                            to: wantsInput ? id.description : nil,
-                            engine,
-                            closes: closes
-                        )
-                        // A client that closed its input may still be reading.
-                        if !hasLeft { try? await Task.sleep(for: .seconds(1_000_000_000)) }
-                    }
-                    await group.next()
-                    group.cancelAll()
-                }
+        return relay(isTerminal: isTerminal) { write in
+            for await line in lines where isTerminal || (line.isError ? error : out) {
+                guard await write(line.bytes, line.isError) else { return }
             }
-        )
+        } input: {
+            let process = wantsInput ? id.description : nil
+            return await Self.type($0, isTerminal ? keys : nil, to: process, engine, closes: closes)
+        }
+    }
+
+    /// Connects a client to a process, until the output ends or `input` reports the detach keys.
+    private func relay(
+        isTerminal: Bool,
+        output: @escaping @Sendable (([UInt8], _ isError: Bool) async -> Bool) async -> Void,
+        input: @escaping @Sendable (RawConnection) async -> Bool,
+        end: @escaping @Sendable () async -> Void = {}
+    ) -> APIResponse {
+        let hijack = APIHijack(contentType: Self.rawType(isTerminal: isTerminal)) { connection in
+            _ = await pause.wait(Self.settling)
+            await withTaskGroup(of: Void.self) { group in
+                group.addTask {
+                    await output {
+                        let frame = SingleLogFraming.framed($0, isError: $1, isTerminal: isTerminal)
+                        return await connection.write(frame)
+                    }
+                }
+                group.addTask {
+                    if await input(connection) { return }
+                    // A client that closed its input may still be reading.
+                    try? await Task.sleep(for: .seconds(1_000_000_000))
+                }
+                await group.next()
+                group.cancelAll()
+            }
+            await end()
+        }
+        return .hijack(hijack)
     }
 
     /// Forwards a client's input to a process.
@@ -181,37 +188,21 @@ extension EngineEndpoint {
         _ query: QueryItems,
         _ view: EngineView
     ) async throws(EngineError) -> APIResponse {
-        let condition = query["condition"] ?? ""
-        guard ["", "not-running", "next-exit", "removed"].contains(condition) else {
-            throw EngineError(status: 400, message: "invalid condition: \"\(condition)\"")
-        }
         let engine = try await engine(view)
         let (id, before) = (container.id, container.run.endedAt)
-        return .stream(
-            APIStream(
-                contentType: APIReply.jsonType,
-                pieces: AsyncStream { continuation in
-                    let waiting = Task {
-                        for await _ in await engine.events() {
-                            guard let now = await engine.reading().containers[id] else { break }
-                            let isOver =
-                                switch condition {
-                                case "removed": false
-                                case "next-exit": now.run.endedAt != before
-                                default: !now.isRunning
-                                }
-                            if isOver { break }
-                        }
-                        guard !Task.isCancelled else { return continuation.finish() }
-                        let code = await engine.lastExitCode(of: id) ?? 0
-                        let form: JSONValue = ["Error": .null, "StatusCode": JSONValue(code)]
-                        if let bytes = try? APIReply.jsonBytes(form) { continuation.yield(bytes) }
-                        continuation.finish()
+        return try waitResponse(query) { condition in
+            for await _ in await engine.events() {
+                guard let now = await engine.reading().containers[id] else { break }
+                let isOver =
+                    switch condition {
+                    case "removed": false
+                    case "next-exit": now.run.endedAt != before
+                    default: !now.isRunning
                     }
-                    continuation.onTermination = { _ in waiting.cancel() }
-                }
-            )
-        )
+                if isOver { break }
+            }
+            return Int(await engine.lastExitCode(of: id) ?? 0)
+        }
     }
 
     // MARK: - Exec
@@ -231,18 +222,7 @@ extension EngineEndpoint {
             guard container.isRunning else {
                 throw EngineError(status: 409, message: "Container \(container.id) is not running")
             }
-            let options = try ExecRequest(request)
-            let number = UInt64.random(in: .min ... .max)
-            var exec = EngineExec(
-                id: ExecRequest.id(container.id, number),
-                container: container.id,
-                arguments: options.arguments
-            )
-            exec.isTerminal = options.isTerminal
-            exec.wantsInput = options.wantsInput
-            exec.environment = options.environment
-            exec.user = options.user
-            exec.directory = options.directory
+            var exec = try EngineExec(request, in: container.id, number: .random(in: 0 ... .max))
             exec.detachKeys = try request.json()["DetachKeys"]?.text ?? ""
             _ = try DetachKeys(exec.detachKeys)
             await engine.prepare(exec)
@@ -291,38 +271,17 @@ extension EngineEndpoint {
             }
             return .reply(.empty())
         }
-        return .hijack(
-            APIHijack(contentType: Self.rawType(isTerminal: isRaw)) { connection in
-                _ = await pause.wait(Self.settling)
-                await withTaskGroup(of: Void.self) { group in
-                    group.addTask {
-                        for await piece in output {
-                            for (bytes, isError) in [(piece.out, false), (piece.error, true)]
-                            where !bytes.isEmpty {
-                                let framed = SingleLogFraming.framed(
-                                    bytes,
-                                    isError: isError,
-                                    isTerminal: isRaw
-                                )
-                                guard await connection.write(framed) else { return }
-                            }
-                        }
-                    }
-                    group.addTask {
-                        let hasLeft = await Self.type(
-                            connection,
-                            exec.isTerminal ? keys : nil,
-                            to: exec.wantsInput ? exec.id : nil,
-                            engine,
-                            closes: true
-                        )
-                        if !hasLeft { try? await Task.sleep(for: .seconds(1_000_000_000)) }
-                    }
-                    await group.next()
-                    group.cancelAll()
-                }
-                await reportEnd()
+        return relay(isTerminal: isRaw) { write in
+            for await piece in output {
+                if !piece.out.isEmpty, await !write(piece.out, false) { return }
+                if !piece.error.isEmpty, await !write(piece.error, true) { return }
             }
-        )
+        } input: {
+            let process = exec.wantsInput ? exec.id : nil
+            let keys = exec.isTerminal ? keys : nil
+            return await Self.type($0, keys, to: process, engine, closes: true)
+        } end: {
+            await reportEnd()
+        }
     }
 }

@@ -1,3 +1,4 @@
+import Machines
 import Basics
 import ClusterSession
 import ContainerShell
@@ -32,7 +33,9 @@ extension EngineEndpoint {
             let accepted = request.accepted
             return .stream(try await feed.stream(query, view, accepted: accepted))
         case .statistics(let name): return try await statistics(of: name, query, view)
-        case .wait(let name): return try await waited(for: name, query, view)
+        case .wait(let name):
+            let task = try await container(name, view).task.id
+            return try waitResponse(query) { _ in Int(await Self.exitCode(of: task, session)) }
         case .pull: return try await pulled(request, view)
         case .build: return try await built(request, view)
         }
@@ -93,32 +96,25 @@ extension EngineEndpoint {
         "application/vnd.docker.\(isTerminal ? "raw" : "multiplexed")-stream"
     }
 
-    /// Responds when a container has exited.
-    private func waited(
-        for name: String,
-        _ query: QueryItems,
-        _ view: EngineView
-    ) async throws(EngineError) -> APIResponse {
+    /// Responds to a container's `wait` with the code that `exit` returns for the request's condition.
+    func waitResponse(_ query: QueryItems, exit: @escaping @Sendable (String) async -> Int)
+        throws(EngineError) -> APIResponse
+    {
         let condition = query["condition"] ?? ""
         guard ["", "not-running", "next-exit", "removed"].contains(condition) else {
             throw EngineError(status: 400, message: "invalid condition: \"\(condition)\"")
         }
-        let task = try await container(name, view).task.id
-        let session = session
-        return .stream(
-            APIStream(
-                contentType: APIReply.jsonType,
-                pieces: AsyncStream { continuation in
-                    let waiting = Task {
-                        let code = await Self.exitCode(of: task, session)
-                        let form: JSONValue = ["Error": .null, "StatusCode": JSONValue(code)]
-                        if let bytes = try? APIReply.jsonBytes(form) { continuation.yield(bytes) }
-                        continuation.finish()
-                    }
-                    continuation.onTermination = { _ in waiting.cancel() }
-                }
-            )
-        )
+        let pieces = AsyncStream<[UInt8]> { continuation in
+            let waiting = Task {
+                let form: JSONValue = [
+                    "Error": .null, "StatusCode": JSONValue(await exit(condition)),
+                ]
+                if let bytes = try? APIReply.jsonBytes(form) { continuation.yield(bytes) }
+                continuation.finish()
+            }
+            continuation.onTermination = { _ in waiting.cancel() }
+        }
+        return .stream(APIStream(contentType: APIReply.jsonType, pieces: pieces))
     }
 
     private static func exitCode(of id: TaskID, _ session: any ClusterSession) async -> Int32 {
@@ -146,7 +142,7 @@ extension EngineEndpoint {
                     message: "Container \(container.id) is not running"
                 )
             }
-            let exec = await ledger.add(container, try ExecRequest(request))
+            let exec = try await ledger.add(container, request)
             await publish("exec_create", exec, container)
             return .reply(try .json(["Id": .string(exec.id)] as JSONValue, status: 201))
         case .start(let id): return try await started(id, request, view)
@@ -204,7 +200,7 @@ extension EngineEndpoint {
 
     private func publish(
         _ action: String,
-        _ exec: ExecRegistry.Exec,
+        _ exec: EngineExec,
         _ container: ContainerView
     ) async {
         let message = exec.arguments.joined(separator: " ")

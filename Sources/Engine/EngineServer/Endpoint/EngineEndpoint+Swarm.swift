@@ -95,7 +95,7 @@ extension EngineEndpoint {
         _ query: QueryItems,
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
-        if view.isLocked { throw .swarmLocked }
+        if view.isLocked { throw .locked }
         guard let node = view.node else { throw .notPartOfSwarm }
         _ = try await session.perform(.leaveSwarm(node.id, force: query.flag("force")))
         roster.left(view.machine)

@@ -33,18 +33,7 @@ actor EngineEventFeed {
 
     /// Publishes the machines' local events.
     func follow(_ source: any EngineSource) async {
-        for await (machine, event) in await source.machineEvents() {
-            publish(
-                EngineEvent(
-                    type: event.type,
-                    action: event.action,
-                    id: event.id,
-                    attributes: event.attributes,
-                    machine: machine,
-                    time: event.time
-                )
-            )
-        }
+        for await event in await source.machineEvents() { publish(event) }
     }
 
     private static func isDesired(_ event: EngineEvent, _ filter: EventFilter) -> Bool {

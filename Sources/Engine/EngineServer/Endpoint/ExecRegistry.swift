@@ -1,3 +1,4 @@
+import Machines
 import Basics
 import ContainerShell
 import EngineAPI
@@ -6,26 +7,10 @@ import SwarmModel
 /// State about task containers that this server keeps because the cluster does not: execs, and
 /// exited containers that users removed.
 actor ExecRegistry {
-    /// An exec that is pending, running or finished.
-    struct Exec: Sendable {
-        let id: String
-        let container: ContainerID
-        let task: TaskID
-        let arguments: [String]
-        let isTerminal: Bool
-        let wantsInput: Bool
-        let environment: [String]
-        let user: String
-        let directory: String
-        var hasStarted = false
-        var isRunning = false
-        var exitCode: Int32?
-    }
-
     private static let execMaximum = 512
 
     private(set) var removed: Set<ContainerID> = []
-    private var execs: [String: Exec] = [:]
+    private var execs: [String: EngineExec] = [:]
     private var order: [String] = []
     private var count: UInt64 = 0
 
@@ -36,26 +21,16 @@ actor ExecRegistry {
     func remove(_ container: ContainerID) { removed.insert(container) }
 
     /// Registers an exec, evicting the oldest one if the registry is full.
-    func add(_ container: ContainerView, _ request: ExecRequest) -> Exec {
+    func add(_ container: ContainerView, _ request: APIRequest) throws(EngineError) -> EngineExec {
         count += 1
-        let exec = Exec(
-            id: ExecRequest.id(container.id, count),
-            container: container.id,
-            task: container.task.id,
-            arguments: request.arguments,
-            isTerminal: request.isTerminal,
-            wantsInput: request.wantsInput,
-            environment: request.environment,
-            user: request.user,
-            directory: request.directory
-        )
+        let exec = try EngineExec(request, in: container.id, number: count)
         execs[exec.id] = exec
         order.append(exec.id)
         if order.count > Self.execMaximum { execs[order.removeFirst()] = nil }
         return exec
     }
 
-    func exec(_ id: String) throws(EngineError) -> Exec {
+    func exec(_ id: String) throws(EngineError) -> EngineExec {
         guard let exec = execs[id] else {
             throw EngineError(status: 404, message: "No such exec instance: \(id)")
         }
@@ -65,7 +40,7 @@ actor ExecRegistry {
     /// Marks an exec as started.
     ///
     /// Each exec can start only once.
-    func start(_ id: String) throws(EngineError) -> Exec {
+    func start(_ id: String) throws(EngineError) -> EngineExec {
         var exec = try exec(id)
         guard !exec.hasStarted else {
             throw EngineError(

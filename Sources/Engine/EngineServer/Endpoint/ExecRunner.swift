@@ -1,3 +1,4 @@
+import Machines
 import ContainerShell
 import EngineAPI
 
@@ -22,7 +23,7 @@ protocol ContainerContext: Sendable {
 struct ExecRunner: Sendable {
     let context: any ContainerContext
     let ledger: ExecRegistry
-    let exec: ExecRegistry.Exec
+    let exec: EngineExec
     let setting: ProcessSetting
 
     private static let killed: Int32 = 137

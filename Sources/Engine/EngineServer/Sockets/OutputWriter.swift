@@ -32,7 +32,7 @@ struct OutputWriter: Sendable {
             case .hijack(let hijack):
                 // A client that did not request an upgrade gets a stream that ends when the
                 // connection closes.
-                try await sendHead(.ok, contentType: hijack.contentType, closes: true)
+                try await send(head(200, hijack.contentType, [], closes: true))
                 await hijack.run(
                     RawConnection(input: AsyncStream { nil }, write: { await write($0) })
                 )
@@ -53,45 +53,37 @@ struct OutputWriter: Sendable {
     }
 
     func head(of reply: APIReply) -> HTTPResponseHead {
-        var head = HTTPResponseHead(
-            version: .http1_1,
-            status: HTTPResponseStatus(statusCode: reply.status)
-        )
-        head.headers = Self.commonHeaders
-        for header in reply.headers { head.headers.add(name: header.name, value: header.value) }
-        if let type = reply.contentType { head.headers.add(name: "Content-Type", value: type) }
+        var head = head(reply.status, reply.contentType, reply.headers, closes: !staysOpen)
         if reply.status != 204 {
             head.headers.add(name: "Content-Length", value: "\(reply.body.count)")
         }
-        if !staysOpen { head.headers.add(name: "Connection", value: "close") }
         return head
     }
 
     private func send(_ stream: APIStream) async throws {
-        try await sendHead(
-            .ok,
-            contentType: stream.contentType,
-            headers: stream.headers,
-            closes: !staysOpen
-        )
+        try await send(head(200, stream.contentType, stream.headers, closes: !staysOpen))
         for await piece in stream.pieces where !piece.isEmpty {
             guard await write(piece) else { return }
         }
         if !Task.isCancelled { try await channel.writeAndFlush(HTTPServerResponsePart.end(nil)) }
     }
 
-    private func sendHead(
-        _ status: HTTPResponseStatus,
-        contentType: String?,
-        headers: [APIReply.Header] = [],
+    private func head(
+        _ status: Int,
+        _ contentType: String?,
+        _ headers: [APIReply.Header],
         closes: Bool
-    ) async throws {
-        var head = HTTPResponseHead(version: .http1_1, status: status)
+    ) -> HTTPResponseHead {
+        var head = HTTPResponseHead(version: .http1_1, status: .init(statusCode: status))
         head.headers = Self.commonHeaders
         for header in headers { head.headers.add(name: header.name, value: header.value) }
         if let contentType { head.headers.add(name: "Content-Type", value: contentType) }
         if closes { head.headers.add(name: "Connection", value: "close") }
-        // Flush now, because clients wait for the headers even if there is no body yet.
+        return head
+    }
+
+    /// Flushes at once, because clients wait for the headers even if there is no body yet.
+    private func send(_ head: HTTPResponseHead) async throws {
         try await channel.writeAndFlush(HTTPServerResponsePart.head(head))
     }
 

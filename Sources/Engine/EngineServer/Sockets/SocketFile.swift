@@ -2,13 +2,7 @@ package import NIOCore
 package import NIOPosix
 import Synchronization
 
-#if canImport(Glibc)
 import Glibc
-#elseif canImport(Musl)
-import Musl
-#else
-import Darwin
-#endif
 
 /// The path of a Unix socket, which this process claims and cleans up afterward.
 ///

@@ -58,7 +58,7 @@ extension NodeEngines {
 extension EngineConnection {
     /// - Returns: the number of bytes freed.
     fileprivate func remove(_ item: PrunePlan.Item) async throws(EngineError) -> Int64 {
-        let id = EngineRequest.escaped(item.id)
+        let id = percentEncoded(item.id)
         switch item.kind {
         case .container: _ = try await send(EngineRequest(.delete, "/containers/\(id)"))
         case .volume: _ = try await send(EngineRequest(.delete, "/volumes/\(id)"))

@@ -188,12 +188,12 @@ extension EngineRequest {
 
 extension EngineConnection {
     func volume(_ name: String) async throws(EngineError) -> JSONValue? {
-        try await jsonIfFound(EngineRequest(.get, "/volumes/\(EngineRequest.escaped(name))"))
+        try await jsonIfFound(EngineRequest(.get, "/volumes/\(percentEncoded(name))"))
     }
 
     func removeVolume(_ name: String) async throws(EngineError) {
         do throws(EngineError) {
-            _ = try await send(EngineRequest(.delete, "/volumes/\(EngineRequest.escaped(name))"))
+            _ = try await send(EngineRequest(.delete, "/volumes/\(percentEncoded(name))"))
         } catch {
             guard error.status == 404 else { throw error }
         }

@@ -21,9 +21,9 @@ package enum PinnedService {
 
     /// Whether the service has all its replicas again.
     static func isRunning(_ service: Service, in store: Store) -> Bool {
-        let running = store.tasks(of: service.id).count { $0.state == .running && $0.isDesired }
-        return service.spec.marker?.stoppedReplicas == nil
-            && running >= service.spec.mode.replicas ?? 0
+        // A server that has exited with code 0 also fills its slot.
+        service.spec.marker?.stoppedReplicas == nil && Readiness(of: service, in: store) >= .running
+            && store.tally(of: service.id).running >= service.spec.mode.replicas ?? 0
     }
 
     /// The command that pins a replicated service before a node is drained.

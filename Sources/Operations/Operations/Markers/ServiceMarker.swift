@@ -171,7 +171,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
 
 extension ServiceSpec {
     package var marker: ServiceMarker? {
-        for label in ServiceMarker.labels {
+        for label in ServiceMarker.labels where labels[label] != nil {
             if let marker = ServiceMarker(label: label, of: self) { return marker }
         }
         return nil

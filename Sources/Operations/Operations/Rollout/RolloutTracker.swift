@@ -335,9 +335,10 @@ package struct RolloutTracker: Sendable {
             slot.new = TaskSummary(task)
             return
         }
-        if known?.id != task.id { slot.attempts += 1 }
-        let wasRunning = known?.id == task.id && known?.milestones.running != nil
         let glimpse = TaskSummary(task)
+        // A rollback also finds the tasks that ran its spec before the update.
+        if known?.id != task.id, task.isDesired || !isKept(glimpse) { slot.attempts += 1 }
+        let wasRunning = known?.id == task.id && known?.milestones.running != nil
         slot.new = glimpse
         noteFailure(of: task, attempts: slot.attempts)
         guard !wasRunning, !isKept(glimpse), let running = task.milestones.running else { return }

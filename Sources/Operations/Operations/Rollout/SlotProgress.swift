@@ -48,12 +48,6 @@ package struct SlotProgress: Hashable, Sendable {
     /// The number of tasks created from the new spec in this slot, including failed tasks.
     package var attempts = 0
 
-    package init(slot: TaskSlot, old: TaskSummary? = nil, new: TaskSummary? = nil) {
-        self.slot = slot
-        self.old = old
-        self.new = new
-    }
-
     /// Whether the old task is running on a node that is up.
     package var runsOld: Bool {
         old.map { $0.state == .running && !$0.isCutOff && $0.id != new?.id } ?? false

@@ -38,8 +38,7 @@ extension SwarmTask {
     ///
     /// After a pull timeout, Docker 29 leaves a task in `preparing` permanently, and Swarm keeps waiting.
     package func isStalled(at now: Moment) -> Bool {
-        isDesired && (.assigned ..< .running).contains(state) && !status.error.isEmpty
-            && now - meta.createdAt >= .seconds(30)
+        hasStartError && now - meta.createdAt >= .seconds(30)
     }
 
     /// Whether Swarm reports the task as failed, rejected or orphaned.
@@ -65,8 +64,7 @@ extension SwarmTask {
 extension Store {
     /// A task of the service's current release that is stalled.
     func stalledTask(of service: Service, now: Moment) -> TaskFailure? {
-        let tally = tally(of: service.id)
-        guard tally.live > tally.running else { return nil }
+        guard tally(of: service.id).withStartError > 0 else { return nil }
         return tasks(of: service.id).first {
             $0.isStalled(at: now) && $0.spec.value.runsSame(as: service.spec.task)
         }.map { TaskFailure($0, in: self) }

@@ -150,3 +150,11 @@ extension Node {
         return .updateNode(id, version: meta.version, spec: spec)
     }
 }
+
+extension Cluster {
+    package func settingAutolock(_ isOn: Bool) -> ClusterCommand {
+        var spec = spec
+        spec.locksManagers = isOn
+        return .updateCluster(version: meta.version, spec: spec)
+    }
+}

@@ -73,6 +73,14 @@ package struct UnfinishedDeployment: Sendable {
         .map(\.name)
     }
 
+    /// Whether an undo has begun, and a service has yet to complete its rollback.
+    package var isRollingBack: Bool {
+        record.progress.isUndoing == true
+            && baselines.compactMap { store.service(named: $0.name) }.contains {
+                $0.updateStatus?.state.isActive == true || $0.spec.marker?.kind == .rollback
+            }
+    }
+
     /// Whether a canary has begun since, so that an abort of the stack means that canary.
     package var hasLaterCanary: Bool {
         released.contains { name in

@@ -110,7 +110,7 @@ package struct StackRollbackRequest: Sendable {
             )
         }
         let plan = StackRollbackPlan(unfinished.scope, .unfinished(unfinished.record), in: snapshot)
-        guard !plan.steps.changes.isEmpty || unfinished.record.progress.isUndoing == true else {
+        guard !plan.steps.changes.isEmpty || unfinished.isRollingBack else {
             throw .impossible(
                 "its unfinished deployment has left nothing to restore. End it with skep rollout abort \(stack)."
             )

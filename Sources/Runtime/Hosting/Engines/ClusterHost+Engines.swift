@@ -2,7 +2,7 @@ import Agents
 import Basics
 import ClusterSession
 package import Machines
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 import SwarmWorld
 
@@ -89,7 +89,7 @@ extension HostSession: EngineSource {
         await host.engines.engine(of: machine, EngineContext(host))
     }
 
-    package func machineEvents() async -> AsyncStream<(machine: String, event: MachineEvent)> {
+    package func machineEvents() async -> AsyncStream<EngineEvent> {
         host.board.listen()
     }
 }

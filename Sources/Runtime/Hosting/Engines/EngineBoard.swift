@@ -8,7 +8,7 @@ import Synchronization
 final class EngineBoard: Sendable {
     private struct State {
         var containers: [String: [SingleContainer]] = [:]
-        var listeners: [Int: AsyncStream<(machine: String, event: MachineEvent)>.Continuation] = [:]
+        var listeners: [Int: AsyncStream<EngineEvent>.Continuation] = [:]
         var count = 0
     }
 
@@ -21,17 +21,18 @@ final class EngineBoard: Sendable {
 
     var containers: [String: [SingleContainer]] { state.withLock { $0.containers } }
 
-    func report(_ events: [MachineEvent], of machine: String) {
+    func report(_ events: [EngineEvent], of machine: String) {
         state.withLock { state in
-            for event in events {
-                for (_, listener) in state.listeners { listener.yield((machine, event)) }
+            for var event in events {
+                event.machine = machine
+                for (_, listener) in state.listeners { listener.yield(event) }
             }
         }
     }
 
-    func listen() -> AsyncStream<(machine: String, event: MachineEvent)> {
+    func listen() -> AsyncStream<EngineEvent> {
         let (stream, continuation) = AsyncStream.makeStream(
-            of: (machine: String, event: MachineEvent).self,
+            of: EngineEvent.self,
             bufferingPolicy: .bufferingNewest(Self.waitingMaximum)
         )
         let number = state.withLock { state in

@@ -86,7 +86,7 @@ extension EngineHost {
         if isNeighbour || owner.endpoints.contains(where: { $0.gateway == address }) { return true }
         guard let snapshot = await context.host?.snapshot() else { return false }
         if owner.endpoints.contains(where: { $0.attachment != nil }) {
-            return snapshot.hasOwner(of: address)
+            return snapshot.store.hasOwner(ofAddress: address)
         }
         return snapshot.store.nodes.contains { $0.status.address == address }
     }

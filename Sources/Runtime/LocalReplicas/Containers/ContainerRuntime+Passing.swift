@@ -1,3 +1,4 @@
+import Basics
 import EngineClient
 package import Replicas
 package import SwarmModel
@@ -5,7 +6,7 @@ package import SwarmModel
 // Forwards the client requests that only the real engine can handle.
 extension ContainerRuntime {
     package nonisolated func pass(_ call: PassedCall) async throws(EngineError) -> PassedResponse {
-        let path = call.parts.map { "/" + EngineRequest.escaped($0).replacing("%3A", with: ":") }
+        let path = call.parts.map { "/" + percentEncoded($0).replacing("%3A", with: ":") }
             .joined()
         let json = try? JSONValue(bytes: call.body)
         var request = EngineRequest(

@@ -38,11 +38,6 @@ struct Resident {
         var grace: Duration
     }
 
-    init(directory: ReplicaDirectory, home: ReplicaHome) {
-        self.directory = directory
-        self.home = home
-    }
-
     /// Whether the replica is neither running nor starting.
     var isAtRest: Bool {
         switch stage {

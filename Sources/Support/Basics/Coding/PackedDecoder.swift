@@ -174,27 +174,6 @@ private struct PackedArray: UnkeyedDecodingContainer {
         return true
     }
 
-    mutating func decode(_: Bool.Type) throws -> Bool { try next { try $0.bool(at: $1) } }
-    mutating func decode(_: String.Type) throws -> String { try next { try $0.text(at: $1) } }
-    mutating func decode(_: Double.Type) throws -> Double { try next { try $0.double(at: $1) } }
-    mutating func decode(_: Float.Type) throws -> Float {
-        Float(try next { try $0.double(at: $1) })
-    }
-    mutating func decode(_: Int.Type) throws -> Int { try integer() }
-    mutating func decode(_: Int8.Type) throws -> Int8 { try integer() }
-    mutating func decode(_: Int16.Type) throws -> Int16 { try integer() }
-    mutating func decode(_: Int32.Type) throws -> Int32 { try integer() }
-    mutating func decode(_: Int64.Type) throws -> Int64 { try integer() }
-    mutating func decode(_: UInt.Type) throws -> UInt { try integer() }
-    mutating func decode(_: UInt8.Type) throws -> UInt8 { try integer() }
-    mutating func decode(_: UInt16.Type) throws -> UInt16 { try integer() }
-    mutating func decode(_: UInt32.Type) throws -> UInt32 { try integer() }
-    mutating func decode(_: UInt64.Type) throws -> UInt64 { try integer() }
-
-    private mutating func integer<Number: FixedWidthInteger>() throws -> Number {
-        try next { try $0.integer(Number.self, at: $1) }
-    }
-
     mutating func decode<Value: Decodable>(_ type: Value.Type) throws -> Value {
         try next { try $0.decode(type, at: $1) }
     }

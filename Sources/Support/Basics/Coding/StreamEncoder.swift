@@ -116,11 +116,6 @@ private struct ArrayWriter<Writer: CodingWriter>: UnkeyedEncodingContainer {
     var codingPath: [any CodingKey] { [] }
     private(set) var count = 0
 
-    init(state: EncodingState<Writer>, depth: Int) {
-        self.state = state
-        self.depth = depth
-    }
-
     private mutating func next() -> Writer {
         state.close(to: depth)
         count += 1
@@ -128,21 +123,6 @@ private struct ArrayWriter<Writer: CodingWriter>: UnkeyedEncodingContainer {
     }
 
     mutating func encodeNil() { next().null() }
-    mutating func encode(_ value: Bool) { next().write(value) }
-    mutating func encode(_ value: String) { next().write(value) }
-    mutating func encode(_ value: Double) { next().write(value) }
-    mutating func encode(_ value: Float) { next().write(value) }
-    mutating func encode(_ value: Int) { next().write(Int64(value)) }
-    mutating func encode(_ value: Int8) { next().write(Int64(value)) }
-    mutating func encode(_ value: Int16) { next().write(Int64(value)) }
-    mutating func encode(_ value: Int32) { next().write(Int64(value)) }
-    mutating func encode(_ value: Int64) { next().write(value) }
-    mutating func encode(_ value: UInt) { next().write(UInt64(value)) }
-    mutating func encode(_ value: UInt8) { next().write(UInt64(value)) }
-    mutating func encode(_ value: UInt16) { next().write(UInt64(value)) }
-    mutating func encode(_ value: UInt32) { next().write(UInt64(value)) }
-    mutating func encode(_ value: UInt64) { next().write(value) }
-
     mutating func encode<Value: Encodable>(_ value: Value) throws {
         _ = next()
         try state.encode(value)

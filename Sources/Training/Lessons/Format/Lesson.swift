@@ -58,11 +58,6 @@ package struct LessonStart: Hashable, Sendable {
 package struct LessonFileText: Hashable, Sendable {
     package var path: String
     package var text: String
-
-    package init(path: String, text: String) {
-        self.path = path
-        self.text = text
-    }
 }
 
 /// An action on the cluster, used for setup, solutions and common mistakes.

@@ -170,11 +170,11 @@ struct ConditionReader {
         case .duration: return .text(GoDuration.format(field.duration()))
         case .time: return .lasting(field.duration())
         case .memory:
-            let bytes = DockerQuantity.bytes(field.text)
+            let bytes = try? ByteSize.parse(field.text)
             if bytes == nil { field.complain("must be an amount of memory, such as 100M") }
             return .text(LessonAmount.memory(bytes ?? 0))
         case .cpus:
-            let nano = DockerQuantity.nanoCPUs(field.text)
+            let nano = try? CPUShare.nanoCPUs(field.text)
             if nano == nil { field.complain("must be a number of CPUs, such as 0.5") }
             return .text(LessonAmount.cpus(nano ?? 0))
         case .texts:

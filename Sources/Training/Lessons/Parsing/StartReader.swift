@@ -90,11 +90,11 @@ struct StartReader {
             node.availability = NodeAvailability(rawValue: word) ?? .active
         }
         if let cpus = keys["cpus"] {
-            node.nanoCPUs = DockerQuantity.nanoCPUs(cpus.text) ?? 0
+            node.nanoCPUs = (try? CPUShare.nanoCPUs(cpus.text)) ?? 0
             if node.nanoCPUs <= 0 { cpus.complain("must be a number of CPUs, such as 2") }
         }
         if let memory = keys["memory"] {
-            node.memoryBytes = DockerQuantity.bytes(memory.text) ?? 0
+            node.memoryBytes = (try? ByteSize.parse(memory.text)) ?? 0
             if node.memoryBytes <= 0 { memory.complain("must be an amount of memory, such as 4G") }
         }
         return node

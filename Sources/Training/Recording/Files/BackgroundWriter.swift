@@ -1,3 +1,4 @@
+import POSIX
 import Basics
 import Glibc
 import Synchronization
@@ -92,26 +93,14 @@ package final class BackgroundWriter<Writer: RecordEncoder>: Sendable {
                 var bytes: [UInt8] = []
                 for item in waiting { bytes += try scribe.bytes(for: item.item, at: item.time) }
                 if isClosed { bytes += try scribe.ending(at: mail.now) }
-                if let number = write(bytes, to: file) { throw FileWriteError(path, number) }
+                if let number = OutputFile.write(bytes, to: file) {
+                    throw FileWriteError(path, number)
+                }
             } catch {
                 mail.refuse()
                 return "\(error)"
             }
             if isClosed { return nil }
-        }
-        return nil
-    }
-
-    /// Returns the errno value, or `nil` if all bytes were written.
-    private static func write(_ bytes: [UInt8], to file: Int32) -> Int32? {
-        var sent = 0
-        while sent < bytes.count {
-            let count = bytes[sent...].withUnsafeBytes {
-                Glibc.write(file, $0.baseAddress, $0.count)
-            }
-            if count < 0, errno == EINTR { continue }
-            guard count > 0 else { return errno }
-            sent += count
         }
         return nil
     }

@@ -1,3 +1,5 @@
+import SwarmModel
+
 /// Splits the words after a command into flags and arguments.
 ///
 /// - Source: spf13/pflag `parseArgs`, `parseLongArg`, `parseSingleShortArg`.
@@ -48,7 +50,7 @@ struct FlagReader {
         let typed = parts.count > 1 ? String(parts[1]) : nil
         if name == "help" {
             let value = typed ?? "true"
-            do throws(FlagError) { wantsHelp = try FlagValues.toggle(value) } catch {
+            do throws(InvalidValue) { wantsHelp = try FlagValues.toggle(value) } catch {
                 throw .value(value, flag: "--help", reason: error.reason)
             }
             return

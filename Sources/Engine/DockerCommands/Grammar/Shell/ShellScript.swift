@@ -22,8 +22,6 @@ package struct ShellScript: Hashable, Sendable {
     }
 
     package var pipelines: [Pipeline] = []
-
-    package var isEmpty: Bool { pipelines.isEmpty }
 }
 
 /// A word before substitution.

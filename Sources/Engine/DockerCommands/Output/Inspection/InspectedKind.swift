@@ -1,3 +1,4 @@
+import Machines
 import Basics
 import ClusterSession
 import SwarmModel

@@ -1,3 +1,4 @@
+import Machines
 import Basics
 import ClusterSession
 import SwarmModel
@@ -29,7 +30,7 @@ struct TaskContainer: TaskContainerView {
 
     /// Returns the container with that ID or name on any node.
     static func named(_ name: String, by engine: AskedEngine) throws(EngineError) -> TaskContainer {
-        let task = try ObjectLookup(store: engine.store).container(name).task
+        let task = try StoreLookup(store: engine.store).container(name).task
         guard let container = TaskContainer(task, engine) else { throw .noContainer(name) }
         return container
     }

@@ -6,13 +6,13 @@ import SwarmModel
 /// - Source: docker/cli `opts/opts.go` and `opts/hosts.go`.
 enum AddressFlag {
     /// Returns an IP address in canonical form.
-    static func address(_ text: String) throws(FlagError) -> String {
+    static func address(_ text: String) throws(InvalidValue) -> String {
         if let address = InternetAddress(text.withoutOuterSpaces) { return address.description }
-        throw FlagError("IP address is not correctly formatted: \(text)")
+        throw InvalidValue("IP address is not correctly formatted: \(text)")
     }
 
     /// Parses a search domain, or `.` for no domain.
-    static func domain(_ text: String) throws(FlagError) -> String {
+    static func domain(_ text: String) throws(InvalidValue) -> String {
         let domain = text.withoutOuterSpaces
         if domain == "." { return domain }
         let name = domain.hasSuffix(".") ? String(domain.dropLast()) : domain
@@ -24,7 +24,7 @@ enum AddressFlag {
                     && part.allSatisfy(isDomainByte)
             }
         if isDomain { return name }
-        throw FlagError("\(domain) is not a valid domain")
+        throw InvalidValue("\(domain) is not a valid domain")
     }
 
     private static func isDomainByte(_ byte: UInt8) -> Bool {
@@ -33,11 +33,11 @@ enum AddressFlag {
     }
 
     /// Converts `db:10.0.0.5` or `db=[::1]` to the spec's format, with the address before the name.
-    static func host(_ text: String) throws(FlagError) -> String {
+    static func host(_ text: String) throws(InvalidValue) -> String {
         let symbol: Character = text.contains("=") ? "=" : ":"
         let parts = text.split(separator: symbol, maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2, !parts[0].isEmpty, !parts[0].contains(":") else {
-            throw FlagError("bad format for add-host: \(goQuoted(text))")
+            throw InvalidValue("bad format for add-host: \(goQuoted(text))")
         }
         var address = String(parts[1])
         if address != "host-gateway" {
@@ -45,7 +45,7 @@ enum AddressFlag {
                 address = String(address.dropFirst().dropLast())
             }
             if InternetAddress(address.withoutOuterSpaces) == nil {
-                throw FlagError("invalid IP address in add-host: \(goQuoted(address))")
+                throw InvalidValue("invalid IP address in add-host: \(goQuoted(address))")
             }
         }
         return "\(address) \(parts[0])"

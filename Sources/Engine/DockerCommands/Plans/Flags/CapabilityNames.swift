@@ -1,3 +1,4 @@
+import Basics
 /// Linux capabilities, which may be given in lowercase and without `CAP_`.
 ///
 /// - Source: docker/cli `opts/capabilities.go` and `cli/command/service/update.go`:

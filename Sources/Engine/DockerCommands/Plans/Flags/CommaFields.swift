@@ -1,10 +1,12 @@
+import SwarmModel
+
 /// Parses one CSV record, as Docker does for long-form flag values.
 ///
 /// - Source: Go's `encoding/csv`.
 enum CommaFields {
-    static func read(_ text: String) throws(FlagError) -> [String] {
+    static func read(_ text: String) throws(InvalidValue) -> [String] {
         let bytes = Array(text.utf8)
-        if bytes.isEmpty { throw FlagError("EOF") }
+        if bytes.isEmpty { throw InvalidValue("EOF") }
         var fields: [String] = []
         var position = 0
         while true {
@@ -20,7 +22,7 @@ enum CommaFields {
     private static func plain(
         _ bytes: [UInt8],
         _ position: inout Int
-    ) throws(FlagError) -> [UInt8] {
+    ) throws(InvalidValue) -> [UInt8] {
         let start = position
         position = bytes[start...].firstIndex(of: UInt8(ascii: ",")) ?? bytes.count
         let field = bytes[start..<position]
@@ -34,7 +36,7 @@ enum CommaFields {
     private static func quoted(
         _ bytes: [UInt8],
         _ position: inout Int
-    ) throws(FlagError) -> [UInt8] {
+    ) throws(InvalidValue) -> [UInt8] {
         var field: [UInt8] = []
         position += 1
         while let end = bytes[position...].firstIndex(of: UInt8(ascii: "\"")) {
@@ -50,8 +52,8 @@ enum CommaFields {
         throw failure("extraneous or missing \" in quoted-field", at: bytes.count)
     }
 
-    private static func failure(_ reason: String, at position: Int) -> FlagError {
-        FlagError("parse error on line 1, column \(position + 1): \(reason)")
+    private static func failure(_ reason: String, at position: Int) -> InvalidValue {
+        InvalidValue("parse error on line 1, column \(position + 1): \(reason)")
     }
 
     /// Splits a field into key and value; the value is `nil` if there is no `=`.

@@ -1,18 +1,19 @@
+import SwarmModel
 import Basics
 
 /// Parses durations as Go does, with Go's error messages.
 ///
 /// - Source: Go's `time.ParseDuration`.
 enum DurationFlag {
-    static func read(_ text: String) throws(FlagError) -> Duration {
+    static func read(_ text: String) throws(InvalidValue) -> Duration {
         if let duration = GoDuration.parse(text) { return duration }
-        throw FlagError(complaint(text))
+        throw InvalidValue(complaint(text))
     }
 
     /// Parses a duration that must not be negative.
-    static func positive(_ text: String) throws(FlagError) -> Duration {
+    static func positive(_ text: String) throws(InvalidValue) -> Duration {
         let duration = try read(text)
-        if duration < .zero { throw FlagError("duration cannot be negative") }
+        if duration < .zero { throw InvalidValue("duration cannot be negative") }
         return duration
     }
 

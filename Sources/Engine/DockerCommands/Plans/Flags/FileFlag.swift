@@ -10,10 +10,14 @@ struct TypedFile: Hashable, Sendable {
 ///
 /// - Source: docker/cli `opts/swarmopts/config.go` and `secret.go`.
 enum FileFlag {
-    static func secret(_ text: String) throws(FlagError) -> TypedFile { try read(text, "secret") }
-    static func config(_ text: String) throws(FlagError) -> TypedFile { try read(text, "config") }
+    static func secret(_ text: String) throws(InvalidValue) -> TypedFile {
+        try read(text, "secret")
+    }
+    static func config(_ text: String) throws(InvalidValue) -> TypedFile {
+        try read(text, "config")
+    }
 
-    private static func read(_ text: String, _ kind: String) throws(FlagError) -> TypedFile {
+    private static func read(_ text: String, _ kind: String) throws(InvalidValue) -> TypedFile {
         let fields = try CommaFields.read(text)
         if fields.count == 1, !fields[0].contains("=") {
             return TypedFile(name: fields[0], target: FileTarget(name: fields[0]))
@@ -22,7 +26,7 @@ enum FileFlag {
         for field in fields {
             let (key, value) = CommaFields.pair(field)
             guard let value, !key.isEmpty else {
-                throw FlagError("invalid field '\(field)' must be a key=value pair")
+                throw InvalidValue("invalid field '\(field)' must be a key=value pair")
             }
             switch key.lowercased() {
             case "source", "src": file.name = value
@@ -30,19 +34,19 @@ enum FileFlag {
             case "uid": file.target.uid = value
             case "gid": file.target.gid = value
             case "mode": file.target.mode = try mode(value)
-            default: throw FlagError("invalid field in \(kind) request: \(key)")
+            default: throw InvalidValue("invalid field in \(kind) request: \(key)")
             }
         }
-        if file.name.isEmpty { throw FlagError("source is required") }
+        if file.name.isEmpty { throw InvalidValue("source is required") }
         if file.target.name.isEmpty { file.target.name = file.name }
         return file
     }
 
-    private static func mode(_ text: String) throws(FlagError) -> UInt32 {
-        do throws(FlagError) {
+    private static func mode(_ text: String) throws(InvalidValue) -> UInt32 {
+        do throws(InvalidValue) {
             return try NumberFlag.unsigned32(text)
         } catch {
-            throw FlagError("invalid mode specified: \(error.reason)")
+            throw InvalidValue("invalid mode specified: \(error.reason)")
         }
     }
 }

@@ -1,3 +1,4 @@
+import Basics
 import SwarmModel
 
 /// Parses generic resources such as `gpu=2`, which are defined in a node's configuration.
@@ -5,9 +6,9 @@ import SwarmModel
 /// - Source: docker/cli `cli/command/service/generic_resource_opts.go`; swarmkit
 ///   `api/genericresource/parse.go`.
 enum GenericResourceFlag {
-    static func check(_ text: String) throws(FlagError) -> String {
+    static func check(_ text: String) throws(InvalidValue) -> String {
         if text.contains("=") { return text }
-        throw FlagError("invalid generic-resource format `\(text)` expected `name=value`")
+        throw InvalidValue("invalid generic-resource format `\(text)` expected `name=value`")
     }
 
     /// Combines all values into resource requests.

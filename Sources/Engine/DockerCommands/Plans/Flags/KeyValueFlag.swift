@@ -1,11 +1,13 @@
+import SwarmModel
+
 /// Parses `KEY=VALUE` flags such as labels and variables, where the value is optional.
 enum KeyValueFlag {
     /// - Source: docker/cli `opts/opts.go`: `ValidateLabel`.
-    static func label(_ text: String) throws(FlagError) -> String {
+    static func label(_ text: String) throws(InvalidValue) -> String {
         let key = CommaFields.pair(text).key.drop { $0 == " " || $0 == "\t" }
-        if key.isEmpty { throw FlagError("invalid label '\(text)': empty name") }
+        if key.isEmpty { throw InvalidValue("invalid label '\(text)': empty name") }
         if key.contains(where: { $0 == " " || $0 == "\t" }) {
-            throw FlagError("label '\(key)' contains whitespaces")
+            throw InvalidValue("label '\(key)' contains whitespaces")
         }
         return text
     }
@@ -18,21 +20,11 @@ enum KeyValueFlag {
     static func variable(
         _ text: String,
         in caller: CallerEnvironment
-    ) throws(FlagError) -> String {
+    ) throws(InvalidValue) -> String {
         let (key, value) = CommaFields.pair(text)
-        if key.isEmpty { throw FlagError("invalid environment variable: \(text)") }
+        if key.isEmpty { throw InvalidValue("invalid environment variable: \(text)") }
         if value == nil, let known = caller.variable(key) { return "\(key)=\(known)" }
         return text
-    }
-
-    /// Returns the pairs as a map, in which the last value for a key takes precedence.
-    static func map(_ texts: [String]) -> [String: String] {
-        var map: [String: String] = [:]
-        for text in texts {
-            let (key, value) = CommaFields.pair(text)
-            map[key] = value ?? ""
-        }
-        return map
     }
 }
 

@@ -9,13 +9,13 @@ enum LimitFlag {
         "rss", "rtprio", "rttime", "sigpending", "stack",
     ]
 
-    static func read(_ text: String) throws(FlagError) -> Ulimit {
+    static func read(_ text: String) throws(InvalidValue) -> Ulimit {
         let (name, value) = CommaFields.pair(text)
-        guard let value else { throw FlagError("invalid ulimit argument: \(text)") }
-        if !names.contains(name) { throw FlagError("invalid ulimit type: \(name)") }
+        guard let value else { throw InvalidValue("invalid ulimit argument: \(text)") }
+        if !names.contains(name) { throw InvalidValue("invalid ulimit type: \(name)") }
         let parts = value.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         if parts.count > 2 {
-            throw FlagError(
+            throw InvalidValue(
                 "too many limit value arguments - \(value), can only have up to two, `soft[:hard]`"
             )
         }
@@ -24,8 +24,8 @@ enum LimitFlag {
         let hard = second ?? soft
         if hard != -1 {
             let rule = "ulimit soft limit must be less than or equal to hard limit:"
-            if soft == -1 { throw FlagError("\(rule) soft: -1 (unlimited), hard: \(hard)") }
-            if soft > hard { throw FlagError("\(rule) \(soft) > \(hard)") }
+            if soft == -1 { throw InvalidValue("\(rule) soft: -1 (unlimited), hard: \(hard)") }
+            if soft > hard { throw InvalidValue("\(rule) \(soft) > \(hard)") }
         }
         return Ulimit(name: name, soft: soft, hard: hard)
     }

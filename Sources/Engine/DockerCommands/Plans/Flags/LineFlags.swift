@@ -1,10 +1,5 @@
+import SwarmModel
 import Basics
-
-/// An invalid flag value, with Docker's message.
-struct FlagError: Error, Hashable {
-    let reason: String
-    init(_ reason: String) { self.reason = reason }
-}
 
 /// Parses the flag values of a command as the Docker CLI does.
 struct LineFlags: Sendable {
@@ -21,11 +16,11 @@ struct LineFlags: Sendable {
     /// Parses every value of a flag.
     func all<Value>(
         _ flag: String,
-        _ read: (String) throws(FlagError) -> Value
+        _ read: (String) throws(InvalidValue) -> Value
     ) throws(CommandFailure) -> [Value] {
         var found: [Value] = []
         for text in line.values(flag) {
-            do throws(FlagError) {
+            do throws(InvalidValue) {
                 found.append(try read(text))
             } catch {
                 throw DockerGrammar.rejection(
@@ -42,7 +37,7 @@ struct LineFlags: Sendable {
     /// Returns the flag's last value, or `nil` if the flag was not specified.
     func last<Value>(
         _ flag: String,
-        _ read: (String) throws(FlagError) -> Value
+        _ read: (String) throws(InvalidValue) -> Value
     ) throws(CommandFailure) -> Value? {
         try all(flag, read).last
     }

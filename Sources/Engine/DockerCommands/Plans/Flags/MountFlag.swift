@@ -22,7 +22,7 @@ enum MountFlag {
     }
 
     /// Parses one mount, resolving a relative source against `directory`.
-    static func read(_ text: String, in directory: String) throws(FlagError) -> TypedMount {
+    static func read(_ text: String, in directory: String) throws(InvalidValue) -> TypedMount {
         var reading = Reading()
         for field in try CommaFields.read(text) {
             let (word, value) = CommaFields.pair(field)
@@ -44,7 +44,7 @@ enum MountFlag {
         _ key: String,
         _ field: String,
         in reading: inout Reading
-    ) throws(FlagError) {
+    ) throws(InvalidValue) {
         switch key {
         case "readonly", "ro": reading.mount.readOnly = true
         case "volume-nocopy":
@@ -53,7 +53,7 @@ enum MountFlag {
         case "bind-nonrecursive":
             reading.mount.bindNonRecursive = true
             reading.given.insert("bind")
-        default: throw FlagError("invalid field '\(field)' must be a key=value pair")
+        default: throw InvalidValue("invalid field '\(field)' must be a key=value pair")
         }
     }
 
@@ -63,7 +63,7 @@ enum MountFlag {
         _ field: String,
         in directory: String,
         into reading: inout Reading
-    ) throws(FlagError) {
+    ) throws(InvalidValue) {
         switch key {
         case "type": reading.type = value.lowercased()
         case "source", "src":
@@ -77,19 +77,19 @@ enum MountFlag {
             try takeVolume(key, value, field, into: &reading)
         case "image-subpath": reading.given.insert("image")
         case "tmpfs-size":
-            guard let size = try? QuantityFlag.bytes(value) else {
-                throw FlagError("invalid value for \(key): \(value)")
+            guard let size = try? ByteSize.parse(value) else {
+                throw InvalidValue("invalid value for \(key): \(value)")
             }
             reading.mount.tmpfsSizeBytes = size
             noteMemory(&reading)
         case "tmpfs-mode":
             let number = try? NumberFlag.unsigned(value, radix: 8)
             guard let mode = number.flatMap({ UInt32(exactly: $0) }) else {
-                throw FlagError("invalid value for \(key): \(value)")
+                throw InvalidValue("invalid value for \(key): \(value)")
             }
             reading.mount.tmpfsMode = mode
             noteMemory(&reading)
-        default: throw FlagError("unexpected key '\(key)' in '\(field)'")
+        default: throw InvalidValue("unexpected key '\(key)' in '\(field)'")
         }
     }
 
@@ -98,7 +98,7 @@ enum MountFlag {
         _ value: String,
         _ field: String,
         into reading: inout Reading
-    ) throws(FlagError) {
+    ) throws(InvalidValue) {
         switch (key, value) {
         case ("bind-propagation", _): reading.mount.bindPropagation = value.lowercased()
         case ("bind-nonrecursive", _): reading.mount.bindNonRecursive = try flag(key, value)
@@ -107,11 +107,11 @@ enum MountFlag {
         case ("bind-recursive", "writable"), ("bind-recursive", "readonly"):
             reading.recursion = value
         case ("bind-recursive", _):
-            throw FlagError(
+            throw InvalidValue(
                 "invalid value for \(key): \(value) (must be \"enabled\", \"disabled\", "
                     + "\"writable\", or \"readonly\")"
             )
-        default: throw FlagError("unexpected key '\(key)' in '\(field)'")
+        default: throw InvalidValue("unexpected key '\(key)' in '\(field)'")
         }
         reading.given.insert("bind")
     }
@@ -121,7 +121,7 @@ enum MountFlag {
         _ value: String,
         _ field: String,
         into reading: inout Reading
-    ) throws(FlagError) {
+    ) throws(InvalidValue) {
         let (name, inner) = CommaFields.pair(value)
         switch key {
         case "volume-subpath": reading.mount.volumeSubpath = value
@@ -129,7 +129,7 @@ enum MountFlag {
         case "volume-label":
             if !name.isEmpty { reading.mount.volumeLabels[name] = inner ?? "" }
         case "volume-driver", "volume-opt": break
-        default: throw FlagError("unexpected key '\(key)' in '\(field)'")
+        default: throw InvalidValue("unexpected key '\(key)' in '\(field)'")
         }
         noteVolume(&reading)
         if key == "volume-driver" { reading.mount.volumeDriver?.name = value }
@@ -151,28 +151,28 @@ enum MountFlag {
         reading.mount.emptyBlocks.shown.insert(.tmpfsOptions)
     }
 
-    private static func check(_ reading: Reading) throws(FlagError) {
-        if reading.type.isEmpty { throw FlagError("type is required") }
-        if reading.mount.target.isEmpty { throw FlagError("target is required") }
+    private static func check(_ reading: Reading) throws(InvalidValue) {
+        if reading.type.isEmpty { throw InvalidValue("type is required") }
+        if reading.mount.target.isEmpty { throw InvalidValue("target is required") }
         for kind in ["volume", "image", "bind", "tmpfs"]
         where reading.given.contains(kind) && reading.type != kind {
-            throw FlagError("cannot mix '\(kind)-*' options with mount type '\(reading.type)'")
+            throw InvalidValue("cannot mix '\(kind)-*' options with mount type '\(reading.type)'")
         }
         if reading.recursion.isEmpty { return }
         let option = "option 'bind-recursive=\(reading.recursion)' requires"
         if !reading.mount.readOnly {
-            throw FlagError("\(option) 'readonly' to be specified in conjunction")
+            throw InvalidValue("\(option) 'readonly' to be specified in conjunction")
         }
         if reading.recursion == "readonly", reading.mount.bindPropagation != "rprivate" {
-            throw FlagError(
+            throw InvalidValue(
                 "\(option) 'bind-propagation=rprivate' to be specified in conjunction"
             )
         }
     }
 
-    private static func flag(_ key: String, _ value: String) throws(FlagError) -> Bool {
+    private static func flag(_ key: String, _ value: String) throws(InvalidValue) -> Bool {
         if let isOn = try? FlagValues.toggle(value) { return isOn }
-        throw FlagError("invalid value for \(key): \(value)")
+        throw InvalidValue("invalid value for \(key): \(value)")
     }
 
     private static func absolute(_ path: String, in directory: String) -> String {

@@ -1,3 +1,6 @@
+import Basics
+import SwarmModel
+
 /// A network attachment as specified on the command line.
 struct TypedNetwork: Hashable, Sendable {
     var name = ""
@@ -9,12 +12,12 @@ struct TypedNetwork: Hashable, Sendable {
 ///
 /// - Source: docker/cli `opts/network.go`.
 enum NetworkFlag {
-    static func read(_ text: String) throws(FlagError) -> TypedNetwork {
+    static func read(_ text: String) throws(InvalidValue) -> TypedNetwork {
         guard CommaFields.isLongForm(text) else { return TypedNetwork(name: text) }
         var network = TypedNetwork()
         for field in try CommaFields.read(text) {
             let (word, typed) = CommaFields.pair(field.lowercased())
-            guard let typed, !word.isEmpty else { throw FlagError("invalid field \(field)") }
+            guard let typed, !word.isEmpty else { throw InvalidValue("invalid field \(field)") }
             let key = word.withoutOuterSpaces
             let value = typed.withoutOuterSpaces
             switch key {
@@ -25,17 +28,17 @@ enum NetworkFlag {
             case "driver-opt":
                 let (name, option) = CommaFields.pair(value)
                 guard let option, !name.isEmpty else {
-                    throw FlagError("invalid key value pair format in driver options")
+                    throw InvalidValue("invalid key value pair format in driver options")
                 }
                 network.driverOptions[name.withoutOuterSpaces] = option.withoutOuterSpaces
             case "gw-priority":
                 if (try? NumberFlag.signedDecimal(value)) == nil {
-                    throw FlagError("invalid gw-priority (\(value)): invalid syntax")
+                    throw InvalidValue("invalid gw-priority (\(value)): invalid syntax")
                 }
-            default: throw FlagError("invalid field key \(key)")
+            default: throw InvalidValue("invalid field key \(key)")
             }
         }
-        if network.name.isEmpty { throw FlagError("network name/id is not specified") }
+        if network.name.isEmpty { throw InvalidValue("network name/id is not specified") }
         return network
     }
 }

@@ -1,3 +1,4 @@
+import SwarmModel
 import Basics
 
 /// Parses numbers as Go's `strconv` does, with Go's error messages.
@@ -14,7 +15,7 @@ enum NumberFlag {
     }
 
     /// Parses an unsigned integer, including forms such as `0x10`, `0b11`, `017` and `1_000`.
-    static func unsigned(_ text: String) throws(FlagError) -> UInt64 {
+    static func unsigned(_ text: String) throws(InvalidValue) -> UInt64 {
         do throws(Problem) {
             return try magnitude(text[...])
         } catch {
@@ -22,13 +23,13 @@ enum NumberFlag {
         }
     }
 
-    static func unsigned32(_ text: String) throws(FlagError) -> UInt32 {
+    static func unsigned32(_ text: String) throws(InvalidValue) -> UInt32 {
         if let number = UInt32(exactly: try unsigned(text)) { return number }
         throw failure("ParseUint", text, .range)
     }
 
     /// Parses a signed integer, including forms such as `0x10`, `0b11`, `017` and `1_000`.
-    static func signed(_ text: String) throws(FlagError) -> Int64 {
+    static func signed(_ text: String) throws(InvalidValue) -> Int64 {
         do throws(Problem) {
             return try withSign(text, magnitude)
         } catch {
@@ -48,7 +49,7 @@ enum NumberFlag {
     }
 
     /// Parses decimal digits only, as Docker does for the replica count in `scale`.
-    static func decimal(_ text: String) throws(FlagError) -> UInt64 {
+    static func decimal(_ text: String) throws(InvalidValue) -> UInt64 {
         do throws(Problem) {
             return try digits(text[...], radix: 10)
         } catch {
@@ -57,7 +58,7 @@ enum NumberFlag {
     }
 
     /// Parses decimal digits with an optional sign.
-    static func signedDecimal(_ text: String) throws(FlagError) -> Int64 {
+    static func signedDecimal(_ text: String) throws(InvalidValue) -> Int64 {
         do throws(Problem) {
             return try withSign(text) { digits throws(Problem) in
                 try Self.digits(digits, radix: 10)
@@ -68,7 +69,7 @@ enum NumberFlag {
     }
 
     /// Parses digits in the given base, as needed for permission bits.
-    static func unsigned(_ text: String, radix: Int) throws(FlagError) -> UInt64 {
+    static func unsigned(_ text: String, radix: Int) throws(InvalidValue) -> UInt64 {
         do throws(Problem) {
             return try digits(text[...], radix: radix)
         } catch {
@@ -76,7 +77,7 @@ enum NumberFlag {
         }
     }
 
-    static func float(_ text: String) throws(FlagError) -> Float {
+    static func float(_ text: String) throws(InvalidValue) -> Float {
         let number = Float(try double(text))
         if number.isInfinite, !text.lowercased().contains("inf") {
             throw failure("ParseFloat", text, .range)
@@ -84,7 +85,7 @@ enum NumberFlag {
         return number
     }
 
-    static func double(_ text: String) throws(FlagError) -> Double {
+    static func double(_ text: String) throws(InvalidValue) -> Double {
         guard let number = Double(text) else { throw failure("ParseFloat", text, .syntax) }
         if number.isInfinite, !text.lowercased().contains("inf") {
             throw failure("ParseFloat", text, .range)
@@ -92,8 +93,10 @@ enum NumberFlag {
         return number
     }
 
-    private static func failure(_ reader: String, _ text: String, _ problem: Problem) -> FlagError {
-        FlagError("strconv.\(reader): parsing \(goQuoted(text)): \(problem.text)")
+    private static func failure(_ reader: String, _ text: String, _ problem: Problem)
+        -> InvalidValue
+    {
+        InvalidValue("strconv.\(reader): parsing \(goQuoted(text)): \(problem.text)")
     }
 
     private static func magnitude(_ text: Substring) throws(Problem) -> UInt64 {

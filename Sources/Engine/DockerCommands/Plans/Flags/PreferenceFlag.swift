@@ -1,16 +1,17 @@
+import SwarmModel
 import Basics
 
 /// Parses a placement preference such as `spread=node.labels.zone`.
 enum PreferenceFlag {
-    static func read(_ text: String) throws(FlagError) -> String {
+    static func read(_ text: String) throws(InvalidValue) -> String {
         let (strategy, descriptor) = CommaFields.pair(text)
         guard let descriptor, !strategy.isEmpty else {
-            throw FlagError(
+            throw InvalidValue(
                 "placement preference must be of the format \"<strategy>=<arg>\""
             )
         }
         if strategy == "spread" { return descriptor }
-        throw FlagError(
+        throw InvalidValue(
             "unsupported placement preference \(strategy) (only spread is supported)"
         )
     }
@@ -29,12 +30,12 @@ enum TypedCredentials: Hashable, Sendable {
 ///
 /// An empty value means no credential spec.
 enum CredentialFlag {
-    static func read(_ text: String) throws(FlagError) -> TypedCredentials {
+    static func read(_ text: String) throws(InvalidValue) -> TypedCredentials {
         if text.isEmpty { return .none }
         for (scheme, make) in schemes where text.hasPrefix(scheme) {
             return make(String(text.dropFirst(scheme.count)))
         }
-        throw FlagError(
+        throw InvalidValue(
             "invalid credential spec: value must be prefixed with \"config://\", \"file://\", or "
                 + "\"registry://\""
         )

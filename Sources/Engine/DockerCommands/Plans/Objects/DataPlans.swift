@@ -1,3 +1,4 @@
+import SwarmStore
 import ClusterSession
 import SwarmModel
 
@@ -50,7 +51,7 @@ enum DataPlans {
     }
 
     private static func labels(_ line: Invocation) throws(CommandFailure) -> [String: String] {
-        KeyValueFlag.map(try LineFlags(line).all("label", KeyValueFlag.label))
+        FilterRules.labels(try LineFlags(line).all("label", KeyValueFlag.label))
     }
 
     private static func driver(_ line: Invocation, _ flag: String) -> DriverSpec? {

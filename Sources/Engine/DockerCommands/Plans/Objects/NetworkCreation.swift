@@ -18,7 +18,7 @@ struct NetworkCreation {
     }
 
     func plan() throws(CommandFailure) -> CommandPlan {
-        let labels = KeyValueFlag.map(try flags.all("label", KeyValueFlag.label))
+        let labels = FilterRules.labels(try flags.all("label", KeyValueFlag.label))
         let subnets = try subnets()
         try check(subnets)
         var spec = NetworkSpec(
@@ -26,7 +26,7 @@ struct NetworkCreation {
             labels: labels,
             driver: DriverSpec(
                 name: flags.text("driver") ?? "bridge",
-                options: KeyValueFlag.map(flags.texts("opt"))
+                options: FilterRules.labels(flags.texts("opt"))
             ),
             attachable: flags.isOn("attachable"),
             ingress: flags.isOn("ingress"),
@@ -44,7 +44,7 @@ struct NetworkCreation {
     /// The IPAM driver, or `nil` for the default driver.
     private var addressDriver: DriverSpec? {
         let driver = flags.text("ipam-driver") ?? "default"
-        let options = KeyValueFlag.map(flags.texts("ipam-opt"))
+        let options = FilterRules.labels(flags.texts("ipam-opt"))
         let isUsual = ["", "default"].contains(driver) && options.isEmpty
         return isUsual ? nil : DriverSpec(name: driver, options: options)
     }
@@ -91,7 +91,7 @@ struct NetworkCreation {
     // MARK: - Addresses
 
     private func list(_ flag: String) throws(CommandFailure) -> [String] {
-        try flags.all(flag) { text throws(FlagError) in
+        try flags.all(flag) { text throws(InvalidValue) in
             text.isEmpty ? [] : try CommaFields.read(text)
         }.flatMap { $0 }
     }

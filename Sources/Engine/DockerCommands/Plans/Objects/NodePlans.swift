@@ -16,7 +16,7 @@ enum NodePlans {
         var spec = node.spec
         let role = line.value("role") ?? spec.role.rawValue
         let availability = line.value("availability") ?? spec.availability.rawValue
-        spec.labels.merge(KeyValueFlag.map(line.values("label-add"))) { $1 }
+        spec.labels.merge(FilterRules.labels(line.values("label-add"))) { $1 }
         for key in line.values("label-rm") where spec.labels.removeValue(forKey: key) == nil {
             throw CommandFailure("key \(key) doesn't exist in node's labels")
         }

@@ -1,3 +1,4 @@
+import Machines
 import Basics
 import ClusterSession
 import SwarmModel
@@ -20,7 +21,7 @@ enum VolumePlans {
         _ line: Invocation,
         _ caller: CallerEnvironment
     ) throws(CommandFailure) -> CommandPlan {
-        var labels = KeyValueFlag.map(try LineFlags(line).all("label", KeyValueFlag.label))
+        var labels = FilterRules.labels(try LineFlags(line).all("label", KeyValueFlag.label))
         var name = line.value("name") ?? ""
         if let typed = line.arguments.first {
             if !name.isEmpty {
@@ -53,7 +54,7 @@ enum VolumePlans {
             name: name,
             node: node,
             labels: labels,
-            options: KeyValueFlag.map(line.values("opt"))
+            options: FilterRules.labels(line.values("opt"))
         )
         let options = volume.options.sorted { $0.key < $1.key }
             .map { SpecDifference("option \($0.key)", "", $0.value) }
@@ -116,24 +117,6 @@ enum VolumePlans {
 
     /// Validates a name with the engine's rule for local volumes, whose names become directories.
     private static func check(_ name: String) throws(CommandFailure) {
-        if name.utf8.count < 2 {
-            throw refused(
-                400,
-                "create \(name): volume name is too short, names should be at least two "
-                    + "alphanumeric characters"
-            )
-        }
-        let isFine = name.enumerated().allSatisfy { index, character in
-            character.isASCII
-                && (character.isLetter || character.isNumber
-                    || index > 0 && "_.-".contains(character))
-        }
-        if isFine { return }
-        throw refused(
-            400,
-            "create \(name): \(goQuoted(name)) includes invalid characters for a local volume "
-                + "name, only \"[a-zA-Z0-9][a-zA-Z0-9_.-]\" are allowed. If you intended to pass a "
-                + "host directory, use absolute path"
-        )
+        do { try VolumeRules.check(name: name) } catch { throw CommandFailure(fromDaemon: error) }
     }
 }

@@ -72,7 +72,7 @@ struct ServiceCreation {
         var container = editor.spec.task.container
         container.image = flags.line.arguments.first ?? ""
         container.args = Array(flags.line.arguments.dropFirst())
-        container.labels = KeyValueFlag.map(flags.texts("container-label"))
+        container.labels = FilterRules.labels(flags.texts("container-label"))
         container.groups = flags.texts("group")
         container.initProcess = flags.isOn("init")
         container.mounts = editor.take(try flags.mounts("mount", in: editor.caller))
@@ -80,7 +80,7 @@ struct ServiceCreation {
         container.dns.nameservers = try flags.all("dns", AddressFlag.address)
         container.dns.search = try flags.all("dns-search", AddressFlag.domain)
         container.dns.options = flags.texts("dns-option")
-        container.sysctls = KeyValueFlag.map(flags.texts("sysctl"))
+        container.sysctls = FilterRules.labels(flags.texts("sysctl"))
         container.ulimits = LimitFlag.merged(try flags.all("ulimit", LimitFlag.read))
         let capabilities = CapabilityNames(
             adding: flags.texts("cap-add"),
@@ -92,7 +92,7 @@ struct ServiceCreation {
         let isolation = flags.text("isolation") ?? ""
         container.isolation = isolation.isEmpty ? "default" : isolation
         editor.spec.task.container = container
-        editor.spec.labels = KeyValueFlag.map(flags.texts("label"))
+        editor.spec.labels = FilterRules.labels(flags.texts("label"))
         editor.spec.task.placement.constraints = flags.texts("constraint")
         editor.spec.task.placement.preferences = try flags.all(
             "placement-pref",

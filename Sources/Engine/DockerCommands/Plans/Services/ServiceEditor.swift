@@ -39,7 +39,7 @@ struct ServiceEditor {
         if flags.has("tty") { spec.task.container.tty = flags.isOn("tty") }
         if flags.has("read-only") { spec.task.container.readOnly = flags.isOn("read-only") }
         if flags.has("init") { spec.task.container.initProcess = flags.isOn("init") }
-        if let command = try flags.last("entrypoint", QuotedWords.read) {
+        if let command = try flags.last("entrypoint", CommandLineSplitter.split) {
             spec.task.container.command = command
         }
         if let grace = try flags.last("stop-grace-period", DurationFlag.read) {
@@ -52,7 +52,7 @@ struct ServiceEditor {
             spec.task.placement.maxReplicas = limit
         }
         if let driver = flags.text("log-driver"), !driver.isEmpty {
-            let options = KeyValueFlag.map(try flags.variables("log-opt", in: caller))
+            let options = FilterRules.labels(try flags.variables("log-opt", in: caller))
             spec.task.logDriver = DriverSpec(name: driver, options: options)
         }
         try applyResources()
@@ -60,19 +60,19 @@ struct ServiceEditor {
 
     private mutating func applyResources() throws(CommandFailure) {
         var resources = spec.task.resources
-        if let cores = try flags.last("limit-cpu", QuantityFlag.nanoCPUs) {
+        if let cores = try flags.last("limit-cpu", CPUShare.nanoCPUs) {
             resources.limits.nanoCPUs = cores
         }
-        if let bytes = try flags.last("limit-memory", QuantityFlag.bytes) {
+        if let bytes = try flags.last("limit-memory", ByteSize.parse) {
             resources.limits.memoryBytes = bytes
         }
         if let processes = try flags.last("limit-pids", NumberFlag.signed) {
             resources.limits.pids = processes
         }
-        if let cores = try flags.last("reserve-cpu", QuantityFlag.nanoCPUs) {
+        if let cores = try flags.last("reserve-cpu", CPUShare.nanoCPUs) {
             resources.reservations.nanoCPUs = cores
         }
-        if let bytes = try flags.last("reserve-memory", QuantityFlag.bytes) {
+        if let bytes = try flags.last("reserve-memory", ByteSize.parse) {
             resources.reservations.memoryBytes = bytes
         }
         spec.task.resources = resources

@@ -1,3 +1,5 @@
+import SwarmModel
+
 /// Validates the syntax of every structured flag before any other processing.
 ///
 /// Docker reports an invalid value before it contacts the cluster. The grammar has already checked
@@ -36,14 +38,14 @@ struct ServiceFlagChecks {
             _ = try flags.all(flag, AddressFlag.domain)
         }
         for flag in ["ulimit", "ulimit-add"] { _ = try flags.all(flag, LimitFlag.read) }
-        for flag in ["args", "entrypoint"] { _ = try flags.all(flag, QuotedWords.read) }
+        for flag in ["args", "entrypoint"] { _ = try flags.all(flag, CommandLineSplitter.split) }
         _ = try flags.all("credential-spec", CredentialFlag.read)
     }
 
     private func amounts() throws(CommandFailure) {
-        for flag in ["limit-cpu", "reserve-cpu"] { _ = try flags.all(flag, QuantityFlag.nanoCPUs) }
+        for flag in ["limit-cpu", "reserve-cpu"] { _ = try flags.all(flag, CPUShare.nanoCPUs) }
         for flag in ["limit-memory", "reserve-memory"] {
-            _ = try flags.all(flag, QuantityFlag.bytes)
+            _ = try flags.all(flag, ByteSize.parse)
         }
     }
 }
@@ -53,13 +55,14 @@ extension LineFlags {
         _ flag: String,
         in caller: CallerEnvironment
     ) throws(CommandFailure) -> [TypedMount] {
-        try all(flag) { text throws(FlagError) in try MountFlag.read(text, in: caller.directory) }
+        try all(flag) { text throws(InvalidValue) in try MountFlag.read(text, in: caller.directory)
+        }
     }
 
     func variables(
         _ flag: String,
         in caller: CallerEnvironment
     ) throws(CommandFailure) -> [String] {
-        try all(flag) { text throws(FlagError) in try KeyValueFlag.variable(text, in: caller) }
+        try all(flag) { text throws(InvalidValue) in try KeyValueFlag.variable(text, in: caller) }
     }
 }

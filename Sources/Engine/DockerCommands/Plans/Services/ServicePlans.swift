@@ -90,7 +90,7 @@ enum ServicePlans {
         _ caller: CallerEnvironment
     ) throws(CommandFailure) -> (CommandStep, PlannedChange) {
         let replicas: UInt64
-        do throws(FlagError) {
+        do throws(InvalidValue) {
             replicas = try NumberFlag.decimal(count)
         } catch {
             throw CommandFailure("invalid replicas value \(count): \(error.reason)")

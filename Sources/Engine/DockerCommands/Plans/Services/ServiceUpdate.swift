@@ -1,3 +1,4 @@
+import SwarmStore
 import Basics
 import ClusterSession
 import SwarmModel
@@ -49,7 +50,7 @@ struct ServiceUpdate {
 
     private mutating func spec() throws(CommandFailure) -> ServiceSpec {
         if let image = flags.text("image") { editor.spec.task.container.image = image }
-        if let args = try flags.last("args", QuotedWords.read) {
+        if let args = try flags.last("args", CommandLineSplitter.split) {
             editor.spec.task.container.args = args
         }
         changeMaps()
@@ -117,7 +118,7 @@ struct ServiceUpdate {
             // Only `--sysctl-rm` accepts a key together with its value.
             map[flag == "sysctl" ? CommaFields.pair(text).key : text] = nil
         }
-        map.merge(KeyValueFlag.map(flags.texts("\(flag)-add"))) { $1 }
+        map.merge(FilterRules.labels(flags.texts("\(flag)-add"))) { $1 }
     }
 
     /// Updates the environment.

@@ -1,0 +1,7 @@
+import Cells
+import Console
+
+func view(_ tabs: ConsoleTabs, size: Size) -> Grid {
+    var memory = DrawingMemory()
+    return view(tabs, size: size, keeping: &memory)
+}
