@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import SwarmModel
 import SwarmStore

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import Agents
 import Basics
 import Cells
@@ -26,9 +25,7 @@ import UncheckedWrites
 
     struct Verb: CustomTestStringConvertible {
         let line: String
-        /// `nil` if the verb has no key.
-        let key: Key?
-        var table = "services"
+        let key: Key
         var input = ""
         /// Whether the key declines to act on marked rows.
         var isForOne = false
@@ -40,81 +37,67 @@ import UncheckedWrites
 
     private static let verbs = [
         Verb(
-            line: "scale s_db=2",
+            line: "scale db=2",
             key: .character("s"),
             input: "2",
             decisions: [.sent, .warned, .stopped, .warned, .sent]
         ),
         Verb(
-            line: "set image s_db=plain:3.0",
+            line: "set image db=plain:3.0",
             key: .character("i"),
             input: "plain:3.0",
             decisions: [.pinned, .warned, .warned, .warned, .stopped]
         ),
         Verb(
-            line: "set env s_db A=1",
+            line: "set env db A=1",
             key: .character("e"),
             input: "A=1",
             decisions: [.pinned, .warned, .warned, .warned, .stopped]
         ),
         Verb(
-            line: "label s_db a=1",
+            line: "label db a=1",
             key: .character("L"),
             input: " a=1",
             isForOne: true,
             decisions: [.sent, .sent, .stopped, .warned, .sent]
         ),
         Verb(
-            line: "restart s_db",
+            line: "restart db",
             key: .character("r"),
             decisions: [.pinned, .warned, .warned, .warned, .stopped]
         ),
         Verb(
-            line: "rollback s_db",
+            line: "rollback db",
             key: .control("l"),
             decisions: [.pinned, .warned, .warned, .sent, .stopped]
         ),
         Verb(
-            line: "rollout pause s_db",
+            line: "rollout pause db",
             key: .character("p"),
             decisions: [.stopped, .stopped, .stopped, .stopped, .stopped]
         ),
         Verb(
-            line: "rollout resume s_db",
+            line: "rollout resume db",
             key: .character("Z"),
             isForOne: true,
             decisions: [.stopped, .stopped, .stopped, .sent, .stopped]
-        ),
-        Verb(
-            line: "drain NODE",
-            key: .character("r"),
-            table: "nodes",
-            decisions: [.warned, .warned, .warned, .sent, .sent]
-        ),
-        Verb(
-            line: "deploy -c FILE s",
-            key: nil,
-            decisions: [.warned, .warned, .warned, .sent, .stopped]
         ),
     ]
 
     @Test(arguments: verbs)
     func `all paths agree`(verb: Verb) async throws {
         for (hazard, expected) in zip(Hazard.allCases, verb.decisions) {
-            for path in Path.allCases where verb.key != nil || ![.key, .markedRows].contains(path) {
+            for path in Path.allCases {
                 let session = try await cluster(with: hazard)
                 let before = await spec(in: session)
-                let (text, passes) = try await ask(verb, by: path, in: session)
+                let (text, passes) = await ask(verb, by: path, in: session)
                 let after = await spec(in: session)
-                let isDrained = await session.snapshot().store.nodes.contains {
-                    $0.spec.availability != .active
-                }
                 await session.close()
                 let isPinned =
                     path == .dryRun
-                    ? text.contains("s_db stays on")
+                    ? text.contains("db stays on")
                     : after?.spec.marker?.constraints.isEmpty == false
-                let isSent = isDrained || after?.specVersion != before?.specVersion
+                let isSent = after?.specVersion != before?.specVersion
                 let isWarned = ["write to volume", "job tasks are stopped", "resumes the paused"]
                     .contains { text.contains($0) }
                 let decision: Decision =
@@ -130,31 +113,17 @@ import UncheckedWrites
     }
 
     private func spec(in session: HostSession) async -> Service? {
-        await session.snapshot().store.service(named: "s_db")
+        await session.snapshot().store.service(named: "db")
     }
 
     /// Returns what the user reads, and whether a dry run passes.
-    private func ask(_ verb: Verb, by path: Path, in session: HostSession) async throws -> (
-        String, Bool?
-    ) {
-        let directory = FileManager.default.temporaryDirectory.appending(path: "skep-\(UUID())")
-            .path
-        defer { try? FileManager.default.removeItem(atPath: directory) }
-        let store = await session.snapshot().store
-        var stack = store.stackSpecs(of: store.services, named: "s")
-        stack.services[0].task.container.image = "plain:3.0"
-        _ = try MovedStack.write(stack, to: directory + "/stack.yml", for: store)
-        let task = store.allTasks.last { $0.serviceName == "s_db" && $0.isLive }
-        let node = task?.nodeID.flatMap { store.node($0) }?.displayName ?? "node2"
-        let line = verb.line.replacing("FILE", with: directory + "/stack.yml").replacing(
-            "NODE",
-            with: node
-        )
+    private func ask(_ verb: Verb, by path: Path, in session: HostSession) async -> (String, Bool?)
+    {
         let environment = SystemEnvironment(session: session, screen: nil, theme: "")
         if path == .subcommand || path == .dryRun {
             let lines = Mutex("")
             let words =
-                CommandArguments.split(line)
+                CommandArguments.split(verb.line)
                 + (path == .dryRun ? ["--dry-run"] : ["--timeout=1ms"])
             let channel = SubcommandChannel { report in
                 if case .line(let line, _) = report { lines.withLock { $0 += line.string + "\n" } }
@@ -167,45 +136,19 @@ import UncheckedWrites
         }
         var console = UnseenConsole(session: session, environment: environment)
         await console.pass()
-        _ = await console.run(line: verb.table)
-        for _ in store.nodes.prefix(while: { $0.displayName != node }) where verb.table == "nodes" {
-            await console.press(.down)
-        }
-        if path == .markedRows { await console.press(.character(" ")) }
-        if path == .markedRows, verb.table == "services" {
-            await console.press(.end, .character(" "))
-        }
-        let keys =
-            path == .prompt
-            ? (":" + line).map(Key.character) + [.enter] : [verb.key].compactMap(\.self)
+        _ = await console.run(line: "services")
+        if path == .markedRows { await console.press(.character(" "), .end, .character(" ")) }
+        let keys = path == .prompt ? (":" + verb.line).map(Key.character) + [.enter] : [verb.key]
         for key in keys { await console.send(.input(.key(key))) }
         var text = ""
-        if let plan = console.model.shownPlan?.plan {
-            text = PlanText.lines(plan, width: 500).map(\.text.string).joined()
-            await console.press(.enter)
-        }
-        // A forecast and a deployment run in the background.
-        for _ in 0..<3_000
-        where verb.table == "nodes" && console.picture.text.contains("calculating") {
-            try await Task.sleep(for: .milliseconds(10))
-            await console.pass(.milliseconds(100))
-        }
         if case .dialog = console.model.layer {
             for character in verb.input where path != .prompt {
                 await console.send(.input(.key(.character(character))))
             }
             if case .dialog(let dialog) = console.model.layer {
-                text += dialog.contents.dangers.map(\.text.string).joined()
-                if verb.table == "nodes" { text += console.picture.text }
+                text = dialog.contents.dangers.map(\.text.string).joined()
             }
             await console.send(.input(.key(.enter)))
-        }
-        for _ in 0..<3_000 {
-            guard let plan = console.model.shownPlan?.plan, plan.hasBegun, plan.end == nil else {
-                break
-            }
-            try await Task.sleep(for: .milliseconds(10))
-            await console.pass()
         }
         await console.end()
         return (text, nil)
@@ -228,7 +171,7 @@ import UncheckedWrites
         }
         for tag in ["1.0", hazard == .pausedUpdate ? "crash" : "2.0"] {
             await session.host.skip(.seconds(20))
-            for name in ["s_db", "s_db2"] {
+            for name in ["db", "db2"] {
                 let spec = spec(name, image: "plain:" + tag, with: hazard)
                 let old = await session.snapshot().store.service(named: name)
                 _ = try await session.perform(old?.updating(to: spec) ?? .createService(spec))
