@@ -12,10 +12,10 @@ import Testing
 
 /// Sends keys to a console and collects the resulting effects.
 struct ConsoleDriver {
-    var model: ConsoleModel
+    @OnHeap var model: ConsoleModel
     private(set) var effects: [ConsoleEffect] = []
     /// The same console in Korean, which verifies that every text a test reaches is translated.
-    private(set) var twin: ConsoleModel
+    @OnHeap private(set) var twin: ConsoleModel
     private let gaps = MissingTranslations()
 
     init(
@@ -23,10 +23,10 @@ struct ConsoleDriver {
         size: Size = Size(columns: 120, rows: 40),
         settings: ConsoleSettings = ConsoleSettings(themeNames: ["dark", "nord"], version: "0.1")
     ) {
-        model = ConsoleModel(settings: settings)
+        _model = OnHeap(wrappedValue: ConsoleModel(settings: settings))
         var korean = settings
         korean.language = .korean
-        twin = ConsoleModel(settings: korean)
+        _twin = OnHeap(wrappedValue: ConsoleModel(settings: korean))
         send(.input(.resize(size)))
         if let builder { show(builder) }
         effects = []

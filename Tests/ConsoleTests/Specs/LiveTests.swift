@@ -180,7 +180,11 @@ struct LiveTests {
         let id = try #require(demo.builder.store.secret(named: "shop_password")?.id)
         var generator = SeededGenerator(seed: 1)
         let new = SecretID(using: &generator)
-        let moved = rotation.moved(user.spec, to: "\(new)").task.container.secrets
+        guard case .updateService(_, _, let spec) = rotation.update(of: user, to: "\(new)") else {
+            Issue.record("the service is not updated")
+            return
+        }
+        let moved = spec.task.container.secrets
         #expect(moved.map(\.name) == ["shop_password-v2"])
         #expect(moved.map(\.id) == [new])
         #expect(moved.first?.file == user.spec.task.container.secrets.first { $0.id == id }?.file)
