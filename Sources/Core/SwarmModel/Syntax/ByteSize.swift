@@ -16,7 +16,8 @@ package enum ByteSize {
         let digits = text[last] == " " ? text[..<last] : text[...last]
         let suffix = text[text.index(after: last)...].lowercased()
         guard let number = GoNumber.parse(digits) else {
-            throw InvalidValue("strconv.ParseFloat: parsing \"\(digits)\": invalid syntax")
+            let cause = Double(digits)?.isInfinite == true ? "value out of range" : "invalid syntax"
+            throw InvalidValue("strconv.ParseFloat: parsing \"\(digits)\": \(cause)")
         }
         if number < 0 { throw InvalidValue("invalid size: '\(shown)'") }
         guard let letter = suffix.first, suffix != "b" else { return whole(number) }
