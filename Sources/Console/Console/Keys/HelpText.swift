@@ -150,6 +150,8 @@ extension KeyGroup {
         case .subcommand: "operation"
         case .claims: "unfinished operations"
         case .atWork: "multi-step operations"
+        case .records: "records"
+        case .requests: "requests"
         default: rawValue
         }
     }
