@@ -336,4 +336,49 @@ struct StackUndoTests {
         )
         #expect((history.releaseBeforeBypassedCanary(now: cluster.now) != nil) == isReverted)
     }
+
+    @Test(arguments: [("3", "3"), ("crash", "1")])
+    mutating func `a service that lost its history returns to a recorded release only if it fails`(
+        tag: String,
+        expected: String
+    ) throws {
+        try deploy(web: "1")
+        let record = try #require(cluster.store.configs.first)
+        let labels = record.spec.labels.merging(["skep.deploy.outcome": "succeeded"]) { $1 }
+        try cluster.docker(.updateConfig(record.id, version: record.meta.version, labels: labels))
+        try cluster.docker(.removeService(try cluster.service("s_web").id))
+        try deploy(web: tag, api: "3")
+        try cluster.undoStack()
+        #expect(tags == [expected, "1"])
+    }
+
+    @Test mutating func `stops at a failed deployment after which a release was undone`() throws {
+        try deploy(web: "1")
+        let failing = Self.service("api", "crash", "update_config: {failure_action: rollback}")
+        try cluster.deploy(Self.service("web", "2"), failing)
+        try updateWithDocker("3")
+        try undoService()
+        try deploy(web: "4")
+        try cluster.undoStack()
+        #expect(tags == ["2", "1"])
+    }
+
+    @Test mutating func `undoes a release that docker has deployed again after its rollback`()
+        throws
+    {
+        var settings = cluster.store.cluster.spec
+        settings.taskHistoryRetentionLimit = 1
+        try cluster.docker(
+            .updateCluster(version: cluster.store.cluster.meta.version, spec: settings)
+        )
+        for tag in ["1", "2"] { try deployWithDocker(web: tag, api: "1") }
+        try undoService()
+        cluster.run(.seconds(600))
+        let time = cluster.now
+        for _ in 1...2 { try deployWithDocker(web: "2", api: "1") }
+        let service = try cluster.service("s_web")
+        let history = ReleaseHistory(of: service, in: cluster.store, now: cluster.now)
+        #expect(history.releases.map(\.restores) == [nil, nil, 1, nil])
+        #expect(try #require(history.current.startedAt) >= time)
+    }
 }

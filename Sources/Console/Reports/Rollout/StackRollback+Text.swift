@@ -39,11 +39,13 @@ extension RollbackSteps.Step {
         case .resume, .clearStatus: return "~ service \(name) continues its rollback"
         case .restore:
             let current = store.service(named: name)?.userSpec ?? spec
-            let fields = SpecDifference.between(current, spec) {
+            let all = SpecDifference.between(current, spec) {
                 store.network($0)?.name ?? $0.short
             }
-            .filter { !$0.field.hasSuffix(StackLabel.image) }.map(\.summary)
-            if fields.isEmpty { return "~ service \(name) is no longer paused" }
+            if all.isEmpty { return "~ service \(name) is no longer paused" }
+            // docker's label usually only repeats the image.
+            let fields = all.filter { all.count == 1 || !$0.field.hasSuffix(StackLabel.image) }
+                .map(\.summary)
             return "~ service \(name): \(fields.joined(separator: "; "))"
         }
     }

@@ -34,7 +34,7 @@ struct ReleaseTimeline {
         var runs = taskRuns()
         var start = runs.last?.spec == current ? runs.popLast()?.start : nil
         for run in runs { observe(run.spec, since: run.start) }
-        if let failed = forgottenFailure { observe(failed, since: nil) }
+        if let forgotten = forgottenFailure ?? forgottenRollback { observe(forgotten, since: nil) }
         if let previous,
             releases.last?.spec.isSameRelease(as: current) != true || !runs.isEmpty
                 || isRecordedUpdate(previous)
@@ -67,6 +67,17 @@ struct ReleaseTimeline {
             releases.last?.number ?? 0 < next.number, let start = service.updateStatus?.startedAt
         else { return nil }
         return start >= record.writtenAt ? next.spec : nil
+    }
+
+    /// skep's last rollback, if Swarm shows only that the undone release has been deployed again.
+    private var forgottenRollback: ServiceSpec? {
+        guard let record, let next = record.next, next.restores != nil, previous == nil,
+            let last = releases.last, last.number < next.number,
+            last.spec.isSameRelease(as: current), service.meta.updatedAt > record.writtenAt
+        else { return nil }
+        let running = store.tasks(of: service.id).filter { $0.state == .running && $0.isDesired }
+        guard let oldest = running.map(\.meta.createdAt).min() else { return nil }
+        return oldest > record.writtenAt ? next.spec : nil
     }
 
     /// Updates the newest release with the marker of a spec that Swarm reports for it.

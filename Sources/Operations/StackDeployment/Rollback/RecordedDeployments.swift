@@ -180,14 +180,25 @@ struct RecordedDeployments {
         }
     }
 
-    /// Whether no service got a new release between two deployments.
+    /// Whether no service got a new release between two deployments, even one that was undone.
     private func follows(_ state: State, from first: Deployment, until next: Deployment) -> Bool {
-        state.allSatisfy { name, spec in
+        let start = releases.time(of: first.record)
+        let hasUndoneRelease = releases.entries.contains { entry in
+            entry.history.releases.contains { release in
+                release.outcome == .succeeded && entry.start(of: release) > start
+                    && entry.start(of: release) < releases.time(of: next.record)
+                    && ![first, next].contains {
+                        releases.matches(release.spec, $0.specs[release.spec.name], of: $0.record)
+                    }
+            }
+        }
+        if hasUndoneRelease { return false }
+        return state.allSatisfy { name, spec in
             if releases.matches(spec, first.specs[name], of: first.record) { return true }
             guard let entry = releases[name],
                 let release = releases.release(of: spec, in: next.record)
             else { return false }
-            return entry.start(of: release) <= releases.time(of: first.record)
+            return entry.start(of: release) <= start
         }
     }
 
@@ -221,8 +232,9 @@ struct RecordedDeployments {
             let spec = good.specs[name],
             releases.release(of: spec, in: good.record) == nil
         else { return nil }
-        // People remove services that fail, so an unknown outcome is not good enough then.
-        return good.record.outcome == .succeeded || !releases.wasRemoved(name, since: good.record)
-            ? spec : nil
+        guard releases.wasRemoved(name, since: good.record) else { return spec }
+        // The lost history may have undone that release, so it only replaces one that fails.
+        let isFailing = releases[name]?.history.current.outcome == .failed
+        return isFailing && good.record.outcome == .succeeded ? spec : nil
     }
 }
