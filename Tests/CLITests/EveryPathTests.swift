@@ -1,3 +1,4 @@
+import FoundationEssentials
 import Agents
 import Basics
 import Cells
@@ -25,10 +26,14 @@ import UncheckedWrites
 
     struct Verb: CustomTestStringConvertible {
         let line: String
-        let key: Key
+        /// `nil` if the verb has no key.
+        let key: Key?
+        var table = "services"
         var input = ""
         /// Whether the key declines to act on marked rows.
         var isForOne = false
+        /// Whether some of the risks come from the forecast.
+        var needsForecast = false
         /// One decision for each hazard.
         let decisions: [Decision]
 
@@ -37,69 +42,88 @@ import UncheckedWrites
 
     private static let verbs = [
         Verb(
-            line: "scale db=2",
+            line: "scale s_db=2",
             key: .character("s"),
             input: "2",
             decisions: [.sent, .warned, .stopped, .warned, .sent]
         ),
         Verb(
-            line: "set image db=plain:3.0",
+            line: "set image s_db=plain:3.0",
             key: .character("i"),
             input: "plain:3.0",
             decisions: [.pinned, .warned, .warned, .warned, .stopped]
         ),
         Verb(
-            line: "set env db A=1",
+            line: "set env s_db A=1",
             key: .character("e"),
             input: "A=1",
             decisions: [.pinned, .warned, .warned, .warned, .stopped]
         ),
         Verb(
-            line: "label db a=1",
+            line: "label s_db a=1",
             key: .character("L"),
             input: " a=1",
             isForOne: true,
             decisions: [.sent, .sent, .stopped, .warned, .sent]
         ),
         Verb(
-            line: "restart db",
+            line: "restart s_db",
             key: .character("r"),
             decisions: [.pinned, .warned, .warned, .warned, .stopped]
         ),
         Verb(
-            line: "rollback db",
+            line: "rollback s_db",
             key: .control("l"),
             decisions: [.pinned, .warned, .warned, .sent, .stopped]
         ),
         Verb(
-            line: "rollout pause db",
+            line: "rollout pause s_db",
             key: .character("p"),
             decisions: [.stopped, .stopped, .stopped, .stopped, .stopped]
         ),
         Verb(
-            line: "rollout resume db",
+            line: "rollout resume s_db",
             key: .character("Z"),
             isForOne: true,
             decisions: [.stopped, .stopped, .stopped, .sent, .stopped]
         ),
+        Verb(
+            line: "drain NODE",
+            key: .character("r"),
+            table: "nodes",
+            needsForecast: true,
+            decisions: [.warned, .sent, .sent, .sent, .sent]
+        ),
+        Verb(
+            line: "deploy -c FILE s",
+            key: nil,
+            needsForecast: true,
+            decisions: [.warned, .warned, .warned, .sent, .stopped]
+        ),
+    ]
+
+    private static let warnings = [
+        "write to volume", "volume s_db stays on", "job tasks are stopped", "resumes the paused",
     ]
 
     @Test(arguments: verbs)
     func `all paths agree`(verb: Verb) async throws {
         for (hazard, expected) in zip(Hazard.allCases, verb.decisions) {
-            for path in Path.allCases {
+            for path in Path.allCases where verb.key != nil || ![.key, .markedRows].contains(path) {
                 let session = try await cluster(with: hazard)
                 let before = await spec(in: session)
-                let (text, passes) = await ask(verb, by: path, in: session)
+                let (text, passes) = try await ask(verb, by: path, in: session)
                 let after = await spec(in: session)
+                let isDrained = await session.snapshot().store.nodes.contains {
+                    $0.spec.availability != .active
+                }
                 await session.close()
                 let isPinned =
                     path == .dryRun
-                    ? text.contains("db stays on")
+                    ? text.contains("until the update ends")
                     : after?.spec.marker?.constraints.isEmpty == false
-                let isSent = after?.specVersion != before?.specVersion
-                let isWarned = ["write to volume", "job tasks are stopped", "resumes the paused"]
-                    .contains { text.contains($0) }
+                let isSent = isDrained || after?.specVersion != before?.specVersion
+                let isWarned = Self.warnings.contains { text.contains($0) }
                 let decision: Decision =
                     !(passes ?? isSent) ? .stopped : isPinned ? .pinned : isWarned ? .warned : .sent
                 let isDeclined = path == .markedRows && verb.isForOne
@@ -112,46 +136,121 @@ import UncheckedWrites
         }
     }
 
+    @Test(arguments: ["drain node3", "scale s_db=2", "rollback s_db", "rollback s"])
+    func `a command that is interrupted before its change sends nothing`(line: String) async throws
+    {
+        let session = try await cluster(with: .unpinnedVolume)
+        let version = await session.snapshot().store.version
+        let environment = SystemEnvironment(session: session, screen: nil, theme: "")
+        let call = SubcommandCall(CommandArguments.split(line), title: "")
+        let run = Task {
+            withUnsafeCurrentTask { $0?.cancel() }
+            return await environment.runSubcommand(call, on: SubcommandChannel { _ in })
+        }
+        #expect(await run.value != 0)
+        #expect(await session.snapshot().store.version == version)
+        await session.close()
+    }
+
     private func spec(in session: HostSession) async -> Service? {
-        await session.snapshot().store.service(named: "db")
+        await session.snapshot().store.service(named: "s_db")
     }
 
     /// Returns what the user reads, and whether a dry run passes.
-    private func ask(_ verb: Verb, by path: Path, in session: HostSession) async -> (String, Bool?)
-    {
+    private func ask(_ verb: Verb, by path: Path, in session: HostSession) async throws -> (
+        String, Bool?
+    ) {
+        let directory = FileManager.default.temporaryDirectory.appending(path: "skep-\(UUID())")
+            .path
+        defer { try? FileManager.default.removeItem(atPath: directory) }
+        let store = await session.snapshot().store
+        var stack = store.stackSpecs(of: store.services, named: "s")
+        stack.services[0].task.container.image = "plain:3.0"
+        _ = try MovedStack.write(stack, to: directory + "/stack.yml", for: store)
+        let task = store.allTasks.last { $0.serviceName == "s_db" && $0.isLive }
+        let node = task?.nodeID.flatMap { store.node($0) }?.displayName ?? "node2"
+        let line = verb.line.replacing("FILE", with: directory + "/stack.yml").replacing(
+            "NODE",
+            with: node
+        )
         let environment = SystemEnvironment(session: session, screen: nil, theme: "")
         if path == .subcommand || path == .dryRun {
             let lines = Mutex("")
             let words =
-                CommandArguments.split(verb.line)
-                + (path == .dryRun ? ["--dry-run"] : ["--timeout=1ms"])
+                CommandArguments.split(line)
+                + (path == .dryRun ? ["--dry-run"] : [])
             let channel = SubcommandChannel { report in
                 if case .line(let line, _) = report { lines.withLock { $0 += line.string + "\n" } }
             }
-            let code = await environment.runSubcommand(
-                SubcommandCall(words, title: ""),
-                on: channel
-            )
-            return (lines.withLock { $0 }, path == .dryRun ? code == 0 : nil)
+            let call = SubcommandCall(words, title: "")
+            let run = Task { await environment.runSubcommand(call, on: channel) }
+            // Some commands wait for the update that they start.
+            let interrupter = Task {
+                let version = store.service(named: "s_db")?.specVersion
+                while await spec(in: session)?.specVersion == version {
+                    try await Task.sleep(for: .milliseconds(10))
+                }
+                run.cancel()
+            }
+            let code = await run.value
+            interrupter.cancel()
+            // The plan of a deployment exits with 2 if it has changes.
+            return (lines.withLock { $0 }, path == .dryRun ? [0, 2].contains(code) : nil)
         }
         var console = UnseenConsole(session: session, environment: environment)
         await console.pass()
-        _ = await console.run(line: "services")
-        if path == .markedRows { await console.press(.character(" "), .end, .character(" ")) }
-        let keys = path == .prompt ? (":" + verb.line).map(Key.character) + [.enter] : [verb.key]
+        _ = await console.run(line: verb.table)
+        for _ in store.nodes.prefix(while: { $0.displayName != node }) where verb.table == "nodes" {
+            await console.press(.down)
+        }
+        if path == .markedRows { await console.press(.character(" ")) }
+        if path == .markedRows, verb.table == "services" {
+            await console.press(.end, .character(" "))
+        }
+        let keys =
+            path == .prompt
+            ? (":" + line).map(Key.character) + [.enter] : [verb.key].compactMap(\.self)
         for key in keys { await console.send(.input(.key(key))) }
         var text = ""
+        if let plan = console.model.shownPlan?.plan {
+            text = PlanText.lines(plan, width: 500).map(\.text.string).joined()
+            await console.press(.enter)
+        }
+        if verb.needsForecast { try await selectMainButton(in: &console) }
         if case .dialog = console.model.layer {
             for character in verb.input where path != .prompt {
                 await console.send(.input(.key(.character(character))))
             }
             if case .dialog(let dialog) = console.model.layer {
-                text = dialog.contents.dangers.map(\.text.string).joined()
+                text += dialog.contents.dangers.map(\.text.string).joined()
+                if verb.needsForecast { text += console.picture.text }
             }
             await console.send(.input(.key(.enter)))
         }
+        for _ in 0..<3_000 {
+            guard let plan = console.model.shownPlan?.plan, plan.hasBegun, plan.end == nil else {
+                break
+            }
+            try await Task.sleep(for: .milliseconds(10))
+            await console.pass()
+        }
         await console.end()
         return (text, nil)
+    }
+
+    /// Waits for the forecast first, which can select a safe drain instead.
+    private func selectMainButton(in console: inout UnseenConsole) async throws {
+        for _ in 0..<3_000 {
+            guard case .dialog(let dialog) = console.model.layer else { return }
+            if ["calculating", "not known yet"].contains(where: console.picture.text.contains) {
+                try await Task.sleep(for: .milliseconds(10))
+                await console.pass(.milliseconds(100))
+            } else if dialog.focus == .accept {
+                return
+            } else {
+                await console.send(.input(.key(.tab)))
+            }
+        }
     }
 
     /// Two services that have had two releases each.
@@ -171,7 +270,7 @@ import UncheckedWrites
         }
         for tag in ["1.0", hazard == .pausedUpdate ? "crash" : "2.0"] {
             await session.host.skip(.seconds(20))
-            for name in ["db", "db2"] {
+            for name in ["s_db", "s_db2"] {
                 let spec = spec(name, image: "plain:" + tag, with: hazard)
                 let old = await session.snapshot().store.service(named: name)
                 _ = try await session.perform(old?.updating(to: spec) ?? .createService(spec))

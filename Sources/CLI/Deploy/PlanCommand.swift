@@ -106,7 +106,8 @@ struct PlanResponse {
         response.remarks = warnings.uniqued().map { .init($0, .warning) } + [.init(summary)]
         if let verdict {
             let color: Ink.Color? = verdict.severity == nil ? nil : .warning
-            response.remarks.append(.init("Expected result: \(verdict.message).", color))
+            let period = verdict.message.hasSuffix(".") ? "" : "."
+            response.remarks.append(.init("Expected result: \(verdict.message)\(period)", color))
         }
         response.remarks.append(.init("Index: \(index)", .dim))
         return response

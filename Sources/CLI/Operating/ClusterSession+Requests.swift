@@ -26,6 +26,8 @@ extension ClusterSession {
         options: RequestOptions = RequestOptions(),
         _ progress: ProgressLine
     ) async throws -> [ClusterCommand] {
+        // A forecast or an image check ends without an error if the user interrupts it.
+        try Task.checkCancellation()
         let name = shown.draft.subject
         var plan = shown
         var applied: [ClusterCommand] = []

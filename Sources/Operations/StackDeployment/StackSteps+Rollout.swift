@@ -79,7 +79,7 @@ extension StackSteps {
 
     /// The notes about canaries that the steps start or end, and about data.
     func rolloutNotes(for steps: [Step]) -> [StackNote] {
-        var (notes, replaced) = ([StackNote](), [ServiceSpec]())
+        var notes: [StackNote] = []
         for step in steps {
             if let note = step.note { notes.append(.hazard(note)) }
             guard let spec = step.command?.spec else { continue }
@@ -90,10 +90,10 @@ extension StackSteps {
             {
                 notes.append(.endsCanary(service: spec.name))
             }
-            if case .change(_, .replaced) = step.item.change { replaced.append(spec) }
-            if step.item.change == .add { replaced.append(spec) }
         }
-        return notes + canaryWarnings(for: steps)
-            + replaced.compactMap(DataUse.overlapWarning).map { .hazard($0.english) }
+        let added = steps.filter { $0.item.change == .add }.compactMap { $0.command?.spec }
+        let risks =
+            steps.flatMap(\.warnings) + added.compactMap(DataUse.overlapWarning).map(\.english)
+        return notes + canaryWarnings(for: steps) + risks.map { .hazard($0) }
     }
 }

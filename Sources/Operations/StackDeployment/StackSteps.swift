@@ -15,6 +15,7 @@ struct StackSteps {
         var undo: ClusterCommand?
         /// How the step differs from the file in order to keep a pin, a pause or a canary.
         var note: String?
+        var warnings: [String] = []
     }
 
     let request: StackRequest

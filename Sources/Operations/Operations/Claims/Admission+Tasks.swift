@@ -61,13 +61,15 @@ extension Admission {
     func checkJob(_ service: Service, _ spec: ServiceSpec, _ decision: inout Decision)
         throws(Refusal)
     {
-        guard service.spec.mode.isJob, requester.operation == nil else { return }
+        guard service.spec.mode.isJob, [nil, .deployment].contains(requester.operation) else {
+            return
+        }
         if store.counts(of: service.id).running > 0 {
             decision.warnings.append(
                 "\(service.name): running job tasks are stopped, even if unfinished"
             )
         }
-        guard !requester.followsDocker, spec.task == service.spec.task,
+        guard requester.operation == nil, !requester.followsDocker, spec.task == service.spec.task,
             spec.labels != service.spec.labels
         else { return }
         let refusal = Refusal(
