@@ -32,13 +32,7 @@ struct EventsCommand: ScriptCommand {
     )
     var follow = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Stop after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @Option(help: .stopAfter) var timeout: TimeLimit?
 
     @Option(
         help: ArgumentHelp(

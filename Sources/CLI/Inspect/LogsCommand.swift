@@ -60,13 +60,7 @@ struct LogsCommand: ScriptCommand {
     @Flag(name: .shortAndLong, help: "Print the time of each line.")
     var timestamps = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Stop after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @Option(help: .stopAfter) var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions

@@ -52,13 +52,7 @@ struct TopCommand: ScriptCommand {
     @Flag(name: .shortAndLong, help: "Refresh every two seconds until you press Ctrl-C.")
     var follow = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Stop after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @Option(help: .stopAfter) var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions

@@ -108,13 +108,7 @@ struct OperationsWaitCommand: ScriptCommand {
     )
     var name: String?
 
-    @Option(
-        help: ArgumentHelp(
-            "Time out after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @Option(help: .timeout) var timeout: TimeLimit?
 
     @Flag(name: .shortAndLong, help: "Print errors only.")
     var quiet = false

@@ -13,13 +13,7 @@ struct DryRunOption: ParsableArguments {
 struct ChangeOptions: ParsableArguments {
     @OptionGroup private var dryRun: DryRunOption
 
-    @Option(
-        help: ArgumentHelp(
-            "Time out after this long, such as 90s or 5m. (default: no limit)",
-            valueName: "duration"
-        )
-    )
-    var timeout: TimeLimit?
+    @Option(help: .timeout) var timeout: TimeLimit?
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
@@ -90,4 +84,14 @@ struct YesOption: ParsableArguments {
     private var force = false
 
     var isSet: Bool { yes || force }
+}
+
+extension ArgumentHelp {
+    static var timeout: Self { timeLimit("Time out") }
+    static var stopAfter: Self { timeLimit("Stop") }
+
+    private static func timeLimit(_ verb: String) -> Self {
+        let text = "\(verb) after this long, such as 90s or 5m. (default: no limit)"
+        return Self(text, valueName: "duration")
+    }
 }

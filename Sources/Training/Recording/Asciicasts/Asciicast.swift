@@ -1,3 +1,5 @@
+import Basics
+
 /// A terminal recording in asciinema's asciicast format, version 2.
 ///
 /// The first line is a header object. Every other line is an event: `[seconds, "o", "output"]`.
@@ -61,20 +63,5 @@ package struct Asciicast: Sendable {
     }
 
     /// Quotes a string as JSON.
-    ///
-    /// Control characters are always escaped.
-    static func quoted(_ text: String) -> String {
-        var quoted = "\""
-        for scalar in text.unicodeScalars {
-            switch scalar {
-            case "\"": quoted += "\\\""
-            case "\\": quoted += "\\\\"
-            case _ where scalar.value < 0x20 || scalar.value == 0x7F:
-                let digits = String(scalar.value, radix: 16)
-                quoted += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
-            default: quoted.unicodeScalars.append(scalar)
-            }
-        }
-        return quoted + "\""
-    }
+    static func quoted(_ text: String) -> String { (try? OrderedJSON.compact(text)) ?? "\"\"" }
 }
