@@ -21,9 +21,9 @@ extension LabTests {
                 report.failures == [],
                 "To reproduce it, run: SKEP_AGREEMENT_SEED=\(seed) swift test --filter 'agree with real'"
             )
+            if chosen != nil || !report.failures.isEmpty { print(report.transcript) }
             total.merge(report)
         }
-        if chosen != nil { print(total.transcript) }
         print("Agreement, real engines: \(total.summary)")
         #expect(total.caseCount >= 50 || chosen != nil)
     }
