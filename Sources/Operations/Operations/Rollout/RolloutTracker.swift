@@ -296,7 +296,7 @@ package struct RolloutTracker: Sendable {
         var slot = slots[slotKey] ?? SlotProgress(slot: slotKey)
         if isNew(task, in: slot) {
             takeNew(task, into: &slot)
-        } else if task.meta.createdAt >= slot.old?.createdAt ?? .zero || slot.old?.id == task.id {
+        } else if slot.old.map({ $0.id == task.id || Self.supersedes(task, $0) }) ?? true {
             slot.old = TaskSummary(task)
         }
         keep(slot)
@@ -346,7 +346,7 @@ package struct RolloutTracker: Sendable {
         spans.append(running - task.milestones.created)
     }
 
-    /// Whether an up-to-date task supersedes another.
+    /// Whether a task supersedes another old or new task of its slot.
     ///
     /// A task that should keep running wins, and otherwise the newer task wins.
     private static func supersedes(_ task: SwarmTask, _ known: TaskSummary) -> Bool {
