@@ -381,4 +381,23 @@ struct StackUndoTests {
         #expect(history.releases.map(\.restores) == [nil, nil, 1, nil])
         #expect(try #require(history.current.startedAt) >= time)
     }
+
+    @Test mutating func `goes further back after a return to a forgotten release`() throws {
+        for tag in ["1", "2"] { try deploy(web: tag) }
+        for tag in ["crash", "crash", "crash", "3"] { try updateWithDocker(tag) }
+        try cluster.undoStack()
+        #expect(cluster.tags() == "2")
+        try undoService()
+        #expect(cluster.tags() == "1")
+    }
+
+    @Test mutating func `returns to a forgotten release whose first attempt was undone`() throws {
+        try deploy(web: "1")
+        try updateWithDocker("2")
+        try undoService()
+        try deploy(web: "2")
+        for _ in 1...3 { try updateWithDocker("crash") }
+        try cluster.undoStack()
+        #expect(tags == ["2", "1"])
+    }
 }

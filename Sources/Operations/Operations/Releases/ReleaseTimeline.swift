@@ -128,17 +128,16 @@ struct ReleaseTimeline {
             if spec == current || spec == previous { releases[last].spec = spec }
             return
         }
-        // Swarm can forget a rollback, and the release that it undid must not become good again.
-        if let next = record?.next, next.restores != nil,
-            next.number == (releases.last?.number ?? 0) + 1,
-            !next.spec.isSameRelease(as: spec)
-        {
-            observe(next.spec, since: nil)
+        var number = (releases.last?.number ?? 0) + 1
+        if let next = record?.next, next.number == number, !next.spec.isSameRelease(as: spec) {
+            // Swarm can forget a rollback, and the release that it undid must not become good again.
+            if next.restores != nil { observe(next.spec, since: nil) }
+            // Any other forgotten release keeps its number, because its stack can return to it.
+            if next.restores != nil || !next.spec.hasRelease(of: spec) { number += 1 }
         }
         // A deployment of another image replaces a canary, and does not continue it.
         let images = [spec, previous ?? spec].map { ImageMessages.short($0.task.container.image) }
         let replacesCanary = spec == current && service.spec.canary == nil && images[0] != images[1]
-        let number = (releases.last?.number ?? 0) + 1
         var release = Release(number: number, spec: spec, startedAt: since)
         if isRollback {
             release.restores = releases.last { $0.spec.isSameRelease(as: spec) }?.number

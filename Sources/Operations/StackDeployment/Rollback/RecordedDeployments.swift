@@ -228,10 +228,13 @@ struct RecordedDeployments {
 
     /// Finds a good release that is no longer in the service's own history.
     func lastGoodSpec(of name: String, among deployments: ArraySlice<Deployment>) -> ServiceSpec? {
-        guard let good = deployments.last(where: \.record.outcome.isGood),
-            let spec = good.specs[name],
-            releases.release(of: spec, in: good.record) == nil
-        else { return nil }
+        let good = deployments.last(where: \.record.outcome.isGood)
+        guard let good, let spec = good.specs[name] else { return nil }
+        if let known = releases.release(of: spec, in: good.record) {
+            // A release that had ended before the deployment is an earlier attempt with its spec.
+            let end = releases[name]?.history.releases.first { $0.number > known.number }?.startedAt
+            guard let end, end < releases.time(of: good.record) else { return nil }
+        }
         guard releases.wasRemoved(name, since: good.record) else { return spec }
         // The lost history may have undone that release, so it only replaces one that fails.
         let isFailing = releases[name]?.history.current.outcome == .failed
