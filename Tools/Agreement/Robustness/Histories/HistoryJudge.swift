@@ -68,10 +68,10 @@ struct HistoryJudge {
         case .lastDeployment:
             let known = seen.before.services.flatMap { releases[$0.shortName] ?? [] }
             let actions = Set(known.map(\.action)).subtracting(undone).sorted(by: >)
-            // Without its records, skep cannot tell an earlier rollback from a deployment.
-            if actions.first ?? 0 <= forgotten { return Set(0...forgotten) }
             // An undo that skips one release of a failed deployment leaves its other releases in place.
-            let remains = unfinished.filter { $0 > actions[0] }
+            let remains = unfinished.filter { $0 > actions.first ?? 0 }
+            // Without its records, skep cannot tell an earlier rollback from a deployment.
+            if actions.first ?? 0 <= forgotten { return remains.union(0...forgotten) }
             return remains.union(
                 actions.prefix(1) + actions.dropFirst().prefix(while: unfinished.contains)
             )
