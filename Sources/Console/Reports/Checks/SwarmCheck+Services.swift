@@ -140,8 +140,3 @@ extension SwarmCheck {
         }
     }
 }
-
-extension SwarmTask {
-    /// Whether the task is running and is meant to keep running.
-    package var isServing: Bool { state == .running && isDesired }
-}

@@ -118,6 +118,8 @@ package struct SwarmTask: Hashable, Sendable, Identifiable {
     ///
     /// A job's task, whose desired state is `complete`, counts until it ends.
     package var isDesired: Bool { desiredState <= .running || desiredState == .complete && isLive }
+    /// Whether the task is running and is meant to keep running.
+    package var isServing: Bool { state == .running && isDesired }
     package var image: String { spec.value.container.image }
     /// Whether the task belongs to no service (ALC-26).
     package var isServiceless: Bool { serviceID == .none }

@@ -11,7 +11,7 @@ extension Store {
     /// The newest task is not always current: Swarm may stop it and keep an older task (UPD-21).
     package func currentTask(of service: ServiceID, in slot: TaskSlot) -> SwarmTask? {
         let tasks = tasks(of: service, shownIn: slot)
-        return tasks.last { $0.state == .running && $0.isDesired }
+        return tasks.last(where: \.isServing)
             ?? tasks.last { $0.isLive && $0.isDesired } ?? tasks.last
     }
 

@@ -29,7 +29,7 @@ extension NodeEngines {
         }
         let store = await session.snapshot().store
         func isSteady(_ target: BalancerTest.Target) -> Bool {
-            store.task(target.task.id).map { $0.state == .running && $0.isDesired } == true
+            store.task(target.task.id)?.isServing == true
         }
         for (test, result) in zip(tests, results) {
             switch result {

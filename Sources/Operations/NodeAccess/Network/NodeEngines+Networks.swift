@@ -185,7 +185,7 @@ extension NodeEngines {
                 }
                 for (test, outcome) in zip(batch, (try? result.get()) ?? []) {
                     let isSteady = ([test.source] + test.targets).allSatisfy {
-                        store.task($0.id).map { $0.state == .running && $0.isDesired } == true
+                        store.task($0.id)?.isServing == true
                     }
                     if test.cause(of: outcome) == nil || isLast && isSteady {
                         report.add(test, outcome)

@@ -15,7 +15,7 @@ struct EarlierRuns {
     }
 
     /// Whether a task of an earlier release is running, and Swarm is not stopping it.
-    var areRunning: Bool { outdated.contains { $0.state == .running && $0.isDesired } }
+    var areRunning: Bool { outdated.contains(where: \.isServing) }
 
     /// Whether the last release ran until it was replaced.
     ///

@@ -87,9 +87,7 @@ package struct Maintenance: ClusterOperation {
         snapshot.store.services.filter { service in
             let slots = ServiceSlots(of: service, in: snapshot.store)
             // Tasks of the previous release also count, for example during a paused update.
-            let running = snapshot.store.tasks(of: service.id).filter {
-                $0.state == .running && $0.isDesired
-            }
+            let running = snapshot.store.tasks(of: service.id).filter(\.isServing)
             return !Workload(of: service, in: snapshot.store, now: snapshot.now).exits
                 && Set(running.map(\.slotKey)).count + slots.complete < slots.desired
         }

@@ -177,7 +177,7 @@ package struct Rebalance: ClusterOperation {
         _ store: Store,
         now: Moment
     ) -> MoveObstacle? {
-        let running = store.tasks(of: service.id).filter { $0.state == .running && $0.isDesired }
+        let running = store.tasks(of: service.id).filter(\.isServing)
         let holder = ChangePlan(
             using: [.node(source.id)],
             by: Requester(claim),

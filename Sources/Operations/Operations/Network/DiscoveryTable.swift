@@ -97,7 +97,7 @@ package struct NetworkMembership: Sendable {
         addresses = Dictionary(known.map { ($0.status.address, $0.id) }) { first, _ in first }
         for node in nodes {
             for task in store.tasks(on: node.id)
-            where task.state == .running && task.isDesired && !task.isServiceless {
+            where task.isServing && !task.isServiceless {
                 for attachment in task.networks
                 where store.network(attachment.network)?.spec.driverName == "overlay" {
                     tasks[attachment.network, default: [:]][node.id, default: []].append(task)

@@ -88,7 +88,7 @@ struct TaskEvents: Sendable {
                 )
                 life.rolledBack = store.service(task.serviceID)?.rollbackStart
                 life.wasLast = !store.tasks(of: task.serviceID).contains {
-                    $0.state == .running && $0.isDesired && $0.startTime <= task.meta.updatedAt
+                    $0.isServing && $0.startTime <= task.meta.updatedAt
                 }
             }
             if wasRunning, task.isDead { life.ended = task.status.timestamp }

@@ -73,7 +73,7 @@ package enum UpdatePause {
         if updated.isEmpty { return tasks.contains(where: \.isLive) }
         let monitor = (service.userSpec.update ?? .standard).effectiveMonitor
         return Dictionary(grouping: updated, by: store.shownSlot).values.contains { slot in
-            !slot.contains { $0.state == .running && $0.isDesired && now - $0.startTime >= monitor }
+            !slot.contains { $0.isServing && now - $0.startTime >= monitor }
         }
     }
 
