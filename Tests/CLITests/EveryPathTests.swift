@@ -195,7 +195,8 @@ import UncheckedWrites
             let code = await run.value
             interrupter.cancel()
             // The plan of a deployment exits with 2 if it has changes.
-            return (lines.withLock { $0 }, path == .dryRun ? [0, 2].contains(code) : nil)
+            let passingCode = words.first == "deploy" ? 2 : 0
+            return (lines.withLock { $0 }, path == .dryRun ? code == passingCode : nil)
         }
         var console = UnseenConsole(session: session, environment: environment)
         await console.pass()

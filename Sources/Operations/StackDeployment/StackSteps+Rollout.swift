@@ -91,9 +91,6 @@ extension StackSteps {
                 notes.append(.endsCanary(service: spec.name))
             }
         }
-        let added = steps.filter { $0.item.change == .add }.compactMap { $0.command?.spec }
-        let risks =
-            steps.flatMap(\.warnings) + added.compactMap(DataUse.overlapWarning).map(\.english)
-        return notes + canaryWarnings(for: steps) + risks.map { .hazard($0) }
+        return notes + canaryWarnings(for: steps) + steps.flatMap(\.warnings).map { .hazard($0) }
     }
 }

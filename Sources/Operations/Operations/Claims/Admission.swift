@@ -43,7 +43,8 @@ struct Admission: Sendable {
         if requester.operation != .rollout, let refusal = refusal(ofSending: command) {
             throw refusal
         }
-        return Decision(command: command)
+        let overlap = command.spec.flatMap(DataUse.overlapWarning)
+        return Decision(command: command, warnings: overlap.map { [$0] } ?? [])
     }
 
     func refusal(of resource: ClaimedResource) -> Refusal? {
