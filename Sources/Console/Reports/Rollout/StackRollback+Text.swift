@@ -71,8 +71,10 @@ extension [String: RollbackScope.KeepReason] {
 extension StackRollback {
     /// The result of a complete rollback.
     package var summary: [LocalizedText] {
+        let hasOnlyNewServices =
+            scope.recreated.isEmpty && scope.baselines.allSatisfy { $0.spec == nil }
         let result: LocalizedText =
-            scope.kept.values.contains { $0 != .job }
+            hasOnlyNewServices && !sent.isEmpty || scope.kept.values.contains { $0 != .job }
             ? "The deployment of stack \(scope.stack) has ended."
             : "Stack \(scope.stack) is back at its last good release."
         return [result] + scope.kept.sentences

@@ -296,7 +296,7 @@ package struct RolloutTracker: Sendable {
         var slot = slots[slotKey] ?? SlotProgress(slot: slotKey)
         if isNew(task, in: slot) {
             takeNew(task, into: &slot)
-        } else if slot.old.map({ $0.id == task.id || Self.supersedes(task, $0) }) ?? true {
+        } else if slot.old.map({ Self.replacesOld($0, with: task) }) ?? true {
             slot.old = TaskSummary(task)
         }
         keep(slot)
@@ -344,6 +344,13 @@ package struct RolloutTracker: Sendable {
         guard !wasRunning, !isKept(glimpse), let running = task.milestones.running else { return }
         lastRunning = max(lastRunning ?? running, running)
         spans.append(running - task.milestones.created)
+    }
+
+    /// A start-first update can leave two old tasks, and only the running one matters.
+    private static func replacesOld(_ known: TaskSummary, with task: SwarmTask) -> Bool {
+        if known.id == task.id { return true }
+        let isKnownServing = known.state == .running && known.desired <= .running
+        return task.isServing == isKnownServing ? supersedes(task, known) : task.isServing
     }
 
     /// Whether a task supersedes another old or new task of its slot.

@@ -316,7 +316,8 @@ extension ServiceWatch {
             observed: snapshot.observed,
             since: changedAt
         )
-        return readiness == .ready ? .done : .settling
+        if readiness == .ready { return .done }
+        return desired == 0 ? .turning(up: up, desired: desired, obstacle: nil) : .settling
     }
 
     private func cause(_ diagnosis: ServiceDiagnosis) -> String {
