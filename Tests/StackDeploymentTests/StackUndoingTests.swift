@@ -46,6 +46,24 @@ import UncheckedWrites
         #expect(after.networks == before.networks)
     }
 
+    @Test func `a revert does not promote the canary that the deployment replaced`() async throws {
+        let session = StubSession()
+        let canary = "deploy: {replicas: 3, labels: [\(CanaryPlan.stepsLabel)=1]}"
+        for image in ["web:1", "web:2"] {
+            _ = try await session.deploy(
+                stack("services: {a: {image: \"\(image)\", \(canary)}}"),
+                as: "s"
+            )
+        }
+        try #require(await session.store.service(named: "s_a")?.spec.canary != nil)
+        let made = try await made(
+            session,
+            stack("services: {a: {image: \"web:3\"}, b: {image: x}}")
+        )
+        try await session.rollBack("s", to: .before(made))
+        #expect(await session.store.service(named: "s_a")?.spec.task.container.image == "web:1")
+    }
+
     @Test func `the next deployment completes a partial deployment`() async throws {
         let session = StubSession()
         let desired = try stack("services: {a: {image: \"web:1\"}}")

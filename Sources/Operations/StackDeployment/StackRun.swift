@@ -207,11 +207,13 @@ struct StackRun: Sendable {
         }
         guard let line = event(for: step)?.line else { return }
         let before = step.item.kind == .service ? planned.service(named: step.item.name) : nil
+        // A revert must not give the release of a canary to every task.
+        let approved = before?.approvedRelease(in: planned, now: request.facts.now ?? planned.now)
         made.append(
             CompletedStep(
                 line: line,
                 delta: ServiceDelta(
-                    before: before?.userSpec,
+                    before: approved?.spec ?? before?.userSpec,
                     after: step.command?.spec?.withoutMarker
                 ),
                 undo: step.undo ?? step.command?.removal(of: outcome)

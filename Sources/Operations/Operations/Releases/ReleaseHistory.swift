@@ -111,11 +111,14 @@ package struct ReleaseHistory: Sendable {
         }
     }
 
-    /// Whether a return to the spec would replace a working release with one that never worked.
+    /// Whether a return to the spec would replace a working release with one that never worked, or
+    /// with a canary that was never promoted.
     func wouldBreak(with spec: ServiceSpec) -> Bool {
-        let outcomes = releases.filter { $0.spec.isSameRelease(as: spec) }.map(\.outcome)
-        return outcomes.last == .failed && !outcomes.contains(where: \.isGood)
-            && current.outcome != .failed
+        let attempts = releases.filter { $0.spec.isSameRelease(as: spec) }
+        guard let last = attempts.last, last.outcome == .failed || last.canary == .open else {
+            return false
+        }
+        return !attempts.contains(where: \.outcome.isGood) && current.outcome != .failed
     }
 
     package func lastGood(before release: Release) -> Release? {

@@ -21,6 +21,8 @@ package struct RollbackScope: Sendable {
 
     /// Whether the baselines are what ran before a deployment, even if that had never worked.
     var hasUntestedBaselines = false
+    /// Whether a baseline can be a release that was already in a canary or paused, and must stay so.
+    package var keepsHeldReleases = false
 
     package init(stack: String) { self.stack = stack }
 }
@@ -71,7 +73,9 @@ package struct RollbackSteps: Sendable {
             {
                 kept[baseline.name] = .noGoodRelease
             } else if let spec = baseline.restoredSpec(of: service) {
-                restore(service, to: spec.adapted(to: service, networks: networks, in: store))
+                let earlier = spec.adapted(to: service, networks: networks, in: store)
+                if scope.keepsHeldReleases, wouldAdvance(service, with: earlier) { continue }
+                restore(service, to: earlier)
             } else {
                 remove(service)
             }
@@ -88,6 +92,15 @@ package struct RollbackSteps: Sendable {
         all.map(\.spec).filter {
             store.service(named: $0.name)?.userSpec.isSameRelease(as: $0) != true
         }
+    }
+
+    /// Whether the spec would give the release of a canary or a paused update to every task (G3).
+    private func wouldAdvance(_ service: Service, with spec: ServiceSpec) -> Bool {
+        guard service.spec.hasUnpromotedRelease || service.spec.isPausedByOperator,
+            service.userSpec.hasRelease(of: spec)
+        else { return false }
+        let releases = ReleaseHistory(of: service, in: store, now: now).releases
+        return !releases.contains { releases.isGood($0) && $0.spec.hasRelease(of: spec) }
     }
 
     private mutating func restore(_ service: Service, to earlier: ServiceSpec) {

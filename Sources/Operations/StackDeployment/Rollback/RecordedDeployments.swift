@@ -51,6 +51,7 @@ struct RecordedDeployments {
     /// A scope without services that knows the earlier names of all networks.
     var emptyScope: RollbackScope {
         var scope = RollbackScope(stack: stack)
+        scope.keepsHeldReleases = true
         for names in records.map(\.networks) + releases.entries.map(\.history.networks) {
             scope.networks.merge(names) { $1 }
         }
