@@ -125,4 +125,17 @@ struct OverlapCommandTests {
         let result = try await swarm.skep("operations", "cancel", "drain/node2")
         #expect(result.code == 1 && result.errors.contains("no such operation: drain/node2"))
     }
+
+    @Test func `an undo finds an awaited release after docker has retried a crash`() async throws {
+        _ = try await docker("service", "create", "-q", "--name", "web", "plain:1.0")
+        try #require(try await swarm.skep("set", "image", "web=plain:2.0", "--wait").code == 0)
+        for _ in 1...2 {
+            _ = try await docker("service", "update", "-d", "--image", "plain:crash", "web")
+            try await swarm.wait(for: "the removal of the old tasks") {
+                try await !docker("service", "ps", "web").contains("plain:2.0")
+            }
+        }
+        #expect(try await swarm.skep("rollout", "undo", "web", "--wait").code == 0)
+        #expect(try await docker("service", "ls", "--format", "{{.Image}}") == "plain:2.0")
+    }
 }

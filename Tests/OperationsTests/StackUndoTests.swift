@@ -400,4 +400,56 @@ struct StackUndoTests {
         try cluster.undoStack()
         #expect(tags == ["2", "1"])
     }
+
+    @Test mutating func `a service that never worked does not return to an unpromoted canary`()
+        throws
+    {
+        for (tag, steps) in [("crash", nil), ("5", "1"), ("6", "1")] {
+            try cluster.deploy(Self.service("web", tag, "replicas: 3"), steps: steps)
+        }
+        let (service, store, now) = (try cluster.service("s_web"), cluster.store, cluster.now)
+        try #require(service.spec.canary != nil)
+        #expect(service.approvedRelease(in: store, now: now) == nil)
+        #expect(throws: Rollback.Rejection.noGoodRelease(2)) {
+            try Rollback(of: service, in: store, now: now)
+        }
+    }
+
+    @Test mutating func `does not promote a canary that Swarm's rollback has restored`() throws {
+        let config = "replicas: 3, update_config: {failure_action: rollback}"
+        try cluster.deploy(Self.service("web", "1", config), Self.service("api", "1"))
+        try cluster.deploy(Self.service("web", "2", config), steps: "1")
+        for (name, image) in [("s_web", "plain:crash"), ("s_api", "plain:2")] {
+            var spec = try cluster.service(name).userSpec
+            spec.task.container.image = image
+            try cluster.docker(try cluster.service(name).updating(to: spec))
+        }
+        cluster.run(.seconds(60))
+        try #require(try cluster.service("s_web").spec.canary != nil)
+        let plan = try StackRollbackRequest("s").plan(in: cluster.snapshot)
+        #expect(plan.steps.all.map(\.name) == ["s_api"])
+    }
+
+    @Test mutating func `a release that has left a long history does not override a newer one`()
+        throws
+    {
+        try deploy(web: "1")
+        try updateWithDocker("2")
+        try deploy(web: "2", api: "crash")
+        try cluster.docker(try cluster.update("s_api") { $0.task.container.image = "plain:2" })
+        let service = try cluster.service("s_web")
+        let history = ReleaseHistory(of: service, in: cluster.store, now: cluster.now)
+        for command in ReleaseRecord.trimming(
+            history,
+            of: service,
+            in: cluster.store,
+            now: cluster.now
+        ) {
+            try cluster.docker(command)
+        }
+        cluster.run(.seconds(600))
+        try updateWithDocker("3")
+        try cluster.undoStack()
+        #expect(tags == ["2", "2"])
+    }
 }

@@ -3,6 +3,7 @@ import ClusterSession
 import Grammar
 import Operations
 import Reports
+import StackDeployment
 import SwarmModel
 import SwarmStore
 
@@ -101,6 +102,9 @@ struct RolloutWait: Sendable {
             }
         }
         try await loop.run(&runner)
+        if runner.failure == nil, probe?.failure == nil {
+            await session.confirmReleases(of: runner.services, in: latest)
+        }
         var outcome = runner.outcome.map { RolloutResult.Outcome($0) } ?? .timeout
         if case .timedOut = runner.stopReason, runner.failure != nil { outcome = .timeout }
         var result = await result(of: runner.services, outcome, details, in: latest)

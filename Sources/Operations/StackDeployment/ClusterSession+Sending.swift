@@ -105,6 +105,17 @@ extension ClusterSession {
         return outcome
     }
 
+    /// Records the releases that a wait has seen converge.
+    ///
+    /// A failure is ignored, because Swarm's task history usually shows the same.
+    package func confirmReleases(of watches: [ServiceWatch], in snapshot: ClusterSnapshot) async {
+        guard await writeGate.rejection == nil, snapshot.lostContact == nil else { return }
+        let commands = watches.filter { $0.state == .done }.compactMap {
+            ReleaseRecord.confirming($0.id, in: snapshot.store)
+        }
+        await commands.forEachAtOnce(atMost: 8) { _ = try? await submitUnlessCanceled($0) }
+    }
+
     /// Forecasts commands together with their release record writes, because those writes affect
     /// the random IDs of later objects.
     package func forecastRecorded(_ request: ForecastRequest) async throws(EngineError) -> Forecast

@@ -11,6 +11,8 @@ package struct ReleaseRecord: Codable, Sendable {
     ///
     /// Its value is the service ID.
     static let label = "skep.releases"
+    /// The label that shows that skep has seen ``next`` run in every slot.
+    static let convergedLabel = "skep.releases.converged"
     package static let maximumReleases = 10
     /// The maximum size of a record.
     ///
@@ -47,6 +49,7 @@ package struct ReleaseRecord: Codable, Sendable {
             releases[index].startedAt = releases[index].startedAt.map { $0 + offset }
         }
         writtenAt = config.meta.createdAt
+        if config.spec.labels[Self.convergedLabel] != nil { next?.outcome = .succeeded }
     }
 
     /// The record to store before a service gets a new spec, which can have a marker.
@@ -129,6 +132,20 @@ package struct ReleaseRecord: Codable, Sendable {
         record.serviceCreatedAt = service.meta.createdAt
         return [record.creation(for: service, generation: (old.last.map(generation) ?? 0) + 1)]
             + old.map { .removeConfig($0.id) }
+    }
+
+    /// The command that records that a service has converged on the release that skep sent last.
+    ///
+    /// Once Swarm has forgotten that release, nothing else shows that it was applied and worked.
+    package static func confirming(_ id: ServiceID, in store: Store) -> ClusterCommand? {
+        guard let service = store.service(id), !service.spec.hasUnpromotedRelease,
+            let config = configs(of: id, in: store).last, config.spec.labels[convergedLabel] == nil,
+            let next = Self(of: id, in: store)?.next, next.restores == nil,
+            next.spec.hasRelease(of: service.userSpec), !store.hasOutdatedTasks(service)
+        else { return nil }
+        var labels = config.spec.labels
+        labels[convergedLabel] = "true"
+        return .updateConfig(config.id, version: config.meta.version, labels: labels)
     }
 
     /// The number to record for a restored release that has left the history.

@@ -33,12 +33,16 @@ struct ReleaseTimeline {
             || previous == nil && service.previousSpec?.marker?.kind == .rollback
         var runs = taskRuns()
         var start = runs.last?.spec == current ? runs.popLast()?.start : nil
+        let isUnchanged =
+            runs.isEmpty && record?.next?.outcome != .succeeded
+            && releases.last?.spec.isSameRelease(as: current) == true
+        // If the release is still the recorded one, the previous spec can be older than the record.
+        let newPrevious = previous.flatMap { !isUnchanged || isRecordedUpdate($0) ? $0 : nil }
+        let shown = runs.map(\.spec) + [newPrevious, current].compactMap(\.self)
+        if let forgotten = forgottenRelease(before: shown) { observe(forgotten, since: nil) }
         for run in runs { observe(run.spec, since: run.start) }
-        if let forgotten = forgottenFailure ?? forgottenRollback { observe(forgotten, since: nil) }
-        if let previous,
-            releases.last?.spec.isSameRelease(as: current) != true || !runs.isEmpty
-                || isRecordedUpdate(previous)
-        {
+        if let forgottenFailure { observe(forgottenFailure, since: nil) }
+        if let previous = newPrevious {
             if isRollback, releases.isEmpty { observe(current, since: nil) }
             observe(previous, since: nil)
             noteCanary(in: service.previousSpec)
@@ -69,13 +73,20 @@ struct ReleaseTimeline {
         return start >= record.writtenAt ? next.spec : nil
     }
 
-    /// skep's last rollback, if Swarm shows only that the undone release has been deployed again.
-    private var forgottenRollback: ServiceSpec? {
-        guard let record, let next = record.next, next.restores != nil, previous == nil,
-            let last = releases.last, last.number < next.number,
-            last.spec.isSameRelease(as: current), service.meta.updatedAt > record.writtenAt
+    /// skep's last rollback or converged release, if Swarm shows only what came after it.
+    ///
+    /// A good release must stay a rollback target, and one that was undone must not become one again.
+    private func forgottenRelease(before shown: [ServiceSpec]) -> ServiceSpec? {
+        guard let record, let next = record.next, let last = releases.last,
+            next.restores != nil || next.outcome == .succeeded
         else { return nil }
-        let running = store.tasks(of: service.id).filter { $0.state == .running && $0.isDesired }
+        if let change = shown.first(where: { !$0.isSameRelease(as: last.spec) }) {
+            return next.spec.hasRelease(of: change) ? nil : next.spec
+        }
+        if next.outcome == .succeeded { return next.spec }
+        // Only new tasks show that another client has deployed the undone release again.
+        guard previous == nil, service.meta.updatedAt > record.writtenAt else { return nil }
+        let running = store.tasks(of: service.id).filter(\.isServing)
         guard let oldest = running.map(\.meta.createdAt).min() else { return nil }
         return oldest > record.writtenAt ? next.spec : nil
     }
@@ -129,11 +140,9 @@ struct ReleaseTimeline {
             return
         }
         var number = (releases.last?.number ?? 0) + 1
-        if let next = record?.next, next.number == number, !next.spec.isSameRelease(as: spec) {
-            // Swarm can forget a rollback, and the release that it undid must not become good again.
-            if next.restores != nil { observe(next.spec, since: nil) }
-            // Any other forgotten release keeps its number, because its stack can return to it.
-            if next.restores != nil || !next.spec.hasRelease(of: spec) { number += 1 }
+        if let next = record?.next, next.number == number, !next.spec.hasRelease(of: spec) {
+            // A forgotten release keeps its number, because its stack can return to it.
+            number += 1
         }
         // A deployment of another image replaces a canary, and does not continue it.
         let images = [spec, previous ?? spec].map { ImageMessages.short($0.task.container.image) }
@@ -147,7 +156,7 @@ struct ReleaseTimeline {
             // Another client has changed the service during the canary.
             release.canary = .open
         }
-        if let next = record?.next, next.number == number, next.spec.isSameRelease(as: spec) {
+        if let next = record?.next, next.number == number {
             release.restores = next.restores ?? release.restores
             (release.initialSettings, release.startedAt) = (next.initialSettings, record?.writtenAt)
             (release.author, release.canary) = (next.author, next.canary)

@@ -72,9 +72,12 @@ struct InferredDeployment {
         var update = Update(entry: entry, time: time, author: origin.author)
         let good = history.lastGood(before: origin)
         update.earlier = good.map(history.spec(restoring:))
+        let recordedAt = recorded.effective.last(where: \.record.outcome.isGood).map {
+            releases.time(of: $0.record)
+        }
         // A service that was created again can have had other releases since the record.
-        if !isAfterHistory(entry.service.meta.createdAt),
-            good.map({ isAfterHistory(entry.start(of: $0)) }) != true,
+        if !isAfterHistory(entry.service.meta.createdAt), let recordedAt,
+            good.map({ entry.start(of: $0) > recordedAt }) != true,
             let forgotten = recorded.lastGoodSpec(of: name, among: recorded.effective[...])
         {
             update.earlier = history.current.spec.withRelease(of: forgotten)
@@ -154,8 +157,14 @@ struct InferredDeployment {
                 plan
             )
         }
-        let doubtful = related.filter { $0.earlier != nil && start - $0.time < Self.shortestBreak }
-            .map(\.name)
+        // Asking would leave a service down whose own rollback has no release to return to.
+        let retried = members.values.filter { $0.entry.history.previousGood != nil }
+            .compactMap(\.entry.startBeforeRetriedFailure)
+        let doubtful = related.filter { update in
+            let isRecent = start - update.time < Self.shortestBreak
+            let mayBeFirstAttempt = retried.contains { update.time - $0 > Self.longestGap }
+            return update.earlier != nil && (isRecent || mayBeFirstAttempt)
+        }.map(\.name)
         // The user probably means the service that fails.
         let failing = releases.entries.filter {
             $0.history.current.outcome == .failed
@@ -218,5 +227,16 @@ extension StackReleases.Entry {
     fileprivate var wasJustReleased: Bool {
         history.current.restores == nil
             && service.previousSpec?.withoutMarker.isSameRelease(as: service.userSpec) == false
+    }
+
+    /// When the release before a failing one began, if Swarm no longer shows when that one did.
+    ///
+    /// A crash loop removes the first tasks, and a retry or a scale overwrites the update's time.
+    fileprivate var startBeforeRetriedFailure: Moment? {
+        let current = history.current
+        guard current.outcome == .failed, current.author == nil, !wasJustReleased else {
+            return nil
+        }
+        return history.releases.dropLast().compactMap(\.startedAt).last ?? service.meta.createdAt
     }
 }

@@ -24,6 +24,13 @@ struct HistoryJudge {
         var awaitsPromotion = false
     }
 
+    private struct UndoTarget {
+        let releases: [String: String]
+        let isRecorded: Bool
+        /// Whether docker has repeated the deployment, which can erase all traces of the releases.
+        var isRetried = false
+    }
+
     /// The number of the current action.
     private var action = 0
     /// The releases of each service that have not been rolled back, oldest first.
@@ -38,7 +45,7 @@ struct HistoryJudge {
     /// Only Swarm's task history tells skep about the actions up to this one.
     private var forgotten = 0
     /// The releases that an undo must restore now, because the last action was a plain deployment.
-    private var undoTarget: (releases: [String: String], isRecorded: Bool)?
+    private var undoTarget: UndoTarget?
 
     mutating func noteLostRecords() { forgotten = action }
 
@@ -53,6 +60,7 @@ struct HistoryJudge {
         }
         for service in seen.after.services {
             try checkRelease(of: service, revertible, seen)
+            try checkCanary(of: service, seen)
             try checkReplicas(of: service, seen)
         }
         try checkResult(seen)
@@ -157,6 +165,21 @@ struct HistoryJudge {
         known.removeSubrange((index + 1)...)
     }
 
+    private func checkCanary(of service: ObservedCluster.Service, _ seen: Observation)
+        throws(GuaranteeViolation)
+    {
+        guard seen.step.reverts != .nothing, !seen.step.isDeployment,
+            let old = seen.before.service(named: service.name), old.isHeld,
+            old.release == service.release, seen.after.works(service)
+        else { return }
+        let known = releases[service.shortName] ?? []
+        if known.contains(where: { $0.tag == old.release && $0.isGood }) { return }
+        throw seen.violation(
+            .canaryAdvanced,
+            "the rollback promoted release \(old.release) of \(service.name)"
+        )
+    }
+
     private mutating func checkReplicas(of service: ObservedCluster.Service, _ seen: Observation)
         throws(GuaranteeViolation)
     {
@@ -197,9 +220,8 @@ struct HistoryJudge {
         guard step.reverts == .lastDeployment, let undoTarget, tags != undoTarget.releases else {
             return
         }
-        if !undoTarget.isRecorded, seen.code == 1, seen.output.contains("skep rollout undo shop_") {
-            return
-        }
+        let mayRefuse = undoTarget.isRetried || seen.output.contains("skep rollout undo shop_")
+        if !undoTarget.isRecorded, seen.code == 1, mayRefuse { return }
         throw seen.violation(
             .noProgress,
             "it exited with \(seen.code), and did not restore the releases before the last deployment"
@@ -217,7 +239,12 @@ struct HistoryJudge {
         let isPlain =
             step.isDeployment && before.isWorking && unrepaired.isEmpty
             && before.tags.keys == after.tags.keys
-        undoTarget = isPlain && before.tags != after.tags ? (before.tags, step.isSkep) : nil
+        if step.isDeployment, !step.isSkep, before.tags == after.tags {
+            undoTarget?.isRetried = true
+        } else {
+            let target = UndoTarget(releases: before.tags, isRecorded: step.isSkep)
+            undoTarget = isPlain && before.tags != after.tags ? target : nil
+        }
         if step.reverts == .lastDeployment, before.tags != after.tags {
             undone.formUnion(reverted.max().map { [$0] } ?? [])
         }

@@ -1,0 +1,97 @@
+import Basics
+import Operations
+import SwarmModel
+import SwarmStore
+import Testing
+
+/// Tests rollbacks after retries with docker, which erase the previous spec and the old tasks.
+struct ForgottenReleaseTests {
+    private var cluster: TestCluster
+
+    init() throws { cluster = try TestCluster() }
+
+    private mutating func deployWithDocker(web: String, api: String) throws {
+        for (name, tag) in [("s_web", web), ("s_api", api)] {
+            try cluster.docker(
+                try cluster.update(name) { $0.task.container.image = "plain:" + tag }
+            )
+        }
+        cluster.run(.seconds(300))
+    }
+
+    @Test(arguments: [("plain:2.0", true, "plain:2.0"), ("other:crash", false, "plain:1.0")])
+    mutating func `a service returns to skep's last release only if that was seen to converge`(
+        image: String,
+        converges: Bool,
+        expected: String
+    ) throws {
+        try cluster.create(replicas: 1)
+        try cluster.skep(try cluster.update { $0.task.container.image = image })
+        cluster.run(.seconds(60))
+        if converges {
+            let id = try cluster.service().id
+            try cluster.skep(try #require(ReleaseRecord.confirming(id, in: cluster.store)))
+        }
+        for _ in 1...2 {
+            try cluster.docker(try cluster.update { $0.task.container.image = "plain:crash" })
+            cluster.run(.seconds(120))
+        }
+        try #require(!cluster.store.allTasks.contains { $0.image == image })
+        try cluster.rollBack()
+        #expect(cluster.images() == [expected])
+    }
+
+    @Test mutating func `another client's release does not confirm skep's`() throws {
+        try cluster.create(replicas: 1)
+        try cluster.skep(try cluster.update { $0.task.container.image = "plain:crash" })
+        try cluster.docker(try cluster.update { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(60))
+        #expect(ReleaseRecord.confirming(try cluster.service().id, in: cluster.store) == nil)
+    }
+
+    @Test(arguments: [("2", "+s_web -s_api"), ("1", "")])
+    mutating func `a stack undo asks about the services that the first attempt may have changed`(
+        api: String,
+        choices: String
+    ) throws {
+        try cluster.deploy("web: {image: \"plain:1\"}", "api: {image: \"plain:1\"}")
+        try cluster.deploy("web: {image: \"plain:2\"}")
+        let id = try cluster.service("s_web").id
+        try cluster.skep(try #require(ReleaseRecord.confirming(id, in: cluster.store)))
+        for _ in 1...2 { try deployWithDocker(web: "crash", api: api) }
+        #expect(cluster.undoRejection == choices)
+    }
+
+    @Test(arguments: [false, true])
+    mutating func `skep's forgotten change comes before docker's previous spec`(isRollback: Bool)
+        throws
+    {
+        try cluster.create(replicas: 1)
+        try cluster.skep(try cluster.update { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(60))
+        let id = try cluster.service().id
+        try cluster.skep(try #require(ReleaseRecord.confirming(id, in: cluster.store)))
+        if isRollback { try cluster.rollBack() }
+        let repeated = isRollback ? "plain:2.0" : "plain:1.0"
+        for image in [repeated, "plain:crash"] {
+            try cluster.docker(try cluster.update { $0.task.container.image = image })
+            cluster.run(.seconds(120))
+        }
+        try cluster.rollBack()
+        #expect(cluster.images() == [repeated])
+    }
+
+    @Test mutating func `remembers a repair after docker has deployed the crash again`() throws {
+        try cluster.create(replicas: 1) { $0.task.container.image = "plain:crash" }
+        try cluster.skep(try cluster.update { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(60))
+        let id = try cluster.service().id
+        try cluster.skep(try #require(ReleaseRecord.confirming(id, in: cluster.store)))
+        for _ in 1...2 {
+            try cluster.docker(try cluster.update { $0.task.container.image = "plain:crash" })
+            cluster.run(.seconds(120))
+        }
+        try cluster.rollBack()
+        #expect(cluster.images() == ["plain:2.0"])
+    }
+}
