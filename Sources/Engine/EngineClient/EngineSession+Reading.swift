@@ -76,12 +76,22 @@ extension EngineSession {
                 return
             }
         }
+        let watched = hasLoaded ? schedule.polled : Set(mirror.store.services.map(\.id))
         if !hasLoaded, schedule.failures == 0 { (hasLoaded, differs) = (true, true) }
         if hasLoaded, differs, listsNodes { rememberManagers() }
-        if differs {
-            schedule.settle(restless: mirror.restless, orphans: mirror.orphans)
-            schedule.watch(quick: mirror.quick)
+        if differs || reads.contains(where: \.isAboutTasks) {
+            // A crash loop can have the same task counts in two service lists, so only its tasks show
+            // whether a restarted one has survived the monitor period.
+            let (store, observed) = (mirror.store, readTimes.oldest)
+            let restarted = watched.filter { id in
+                let monitor = (store.service(id)?.spec.update ?? .standard).effectiveMonitor
+                let tasks = store.tasks(of: id)
+                return tasks.contains { $0.state == .failed || $0.state == .complete }
+                    && tasks.contains { $0.isServing && observed - $0.meta.updatedAt < monitor }
+            }
+            schedule.settle(restless: mirror.restless.union(restarted), orphans: mirror.orphans)
         }
+        if differs { schedule.watch(quick: mirror.quick) }
         readTimes.keep(schedule.polled)
         // A canary advances only when a later read has found no change.
         if differs || listsNodes || reads.contains(where: \.isAboutTasks) {
