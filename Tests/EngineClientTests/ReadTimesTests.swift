@@ -1,6 +1,10 @@
 import Basics
+import ClusterSession
+import Hosting
 import SwarmModel
+import SwarmStore
 import Testing
+import UncheckedWrites
 
 @testable import EngineClient
 
@@ -33,5 +37,28 @@ struct ReadTimesTests {
         #expect(times.oldest == Self.second(1))
         times.keep([])
         #expect(times.oldest == Self.second(30))
+    }
+
+    @Test func `polls a restarted task until it has survived the monitor period`() async throws {
+        let served = try await ServedEngine.start()
+        var spec = ServiceSpec(name: "web")
+        spec.task.container.image = "nginx:1.27"
+        var config = UpdateConfig.standard
+        config.monitor = .seconds(3_600)
+        spec.update = config
+        _ = try await served.session.perform(.createService(spec))
+        await served.host.skip(.seconds(30))
+        let task = try #require(await served.session.snapshot().store.allTasks.first)
+        _ = try await served.session.perform(.signalContainer(task.id, signal: "KILL"))
+        for (seconds, isPolled) in [(30, true), (3_600, false)] {
+            await served.host.skip(.seconds(seconds))
+            let session = try await EngineSession.attach(to: served.target)
+            var schedule = await session.schedule
+            // Every service is polled for a moment after the first read.
+            _ = schedule.due(at: .now + ReadSchedule.warmth)
+            #expect(schedule.polled.contains(task.serviceID) == isPolled)
+            await session.close()
+        }
+        await served.stop()
     }
 }
