@@ -51,8 +51,10 @@ package struct RestartLoops: Sendable {
                 look(at: task, in: store)
             }
         }
-        for change in differences.services where change.after == nil {
-            if let before = change.before { slots[before.id] = nil }
+        // Only the tasks of the current spec count, and an engine can list them before it lists that spec.
+        for change in differences.services where change.before?.taskSpec != change.after?.taskSpec {
+            guard let id = (change.after ?? change.before)?.id else { continue }
+            slots[id] = Self(of: id, in: store).slots[id]
         }
     }
 
