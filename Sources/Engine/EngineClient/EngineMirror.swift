@@ -329,6 +329,16 @@ struct EngineMirror: Sendable {
         return found
     }
 
+    /// Whether a restarted task has yet to survive the monitor period.
+    ///
+    /// A crash loop can have the same task counts in two service lists, so its tasks must be polled.
+    func hasRecentRestart(_ id: ServiceID, at time: Moment) -> Bool {
+        let monitor = (store.service(id)?.spec.update ?? .standard).effectiveMonitor
+        let tasks = store.tasks(of: id)
+        return tasks.contains { $0.state == .failed || $0.state == .complete }
+            && tasks.contains { $0.isServing && time - $0.meta.updatedAt < monitor }
+    }
+
     /// The number of tasks of each service that restarts tasks too quickly for polling of the
     /// service list to notice.
     var quick: [ServiceID: Int] {

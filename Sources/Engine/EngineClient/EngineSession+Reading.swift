@@ -76,19 +76,11 @@ extension EngineSession {
                 return
             }
         }
-        let watched = hasLoaded ? schedule.polled : Set(mirror.store.services.map(\.id))
         if !hasLoaded, schedule.failures == 0 { (hasLoaded, differs) = (true, true) }
         if hasLoaded, differs, listsNodes { rememberManagers() }
         if differs || reads.contains(where: \.isAboutTasks) {
-            // A crash loop can have the same task counts in two service lists, so only its tasks show
-            // whether a restarted one has survived the monitor period.
-            let (store, observed) = (mirror.store, readTimes.oldest)
-            let restarted = watched.filter { id in
-                let monitor = (store.service(id)?.spec.update ?? .standard).effectiveMonitor
-                let tasks = store.tasks(of: id)
-                return tasks.contains { $0.state == .failed || $0.state == .complete }
-                    && tasks.contains { $0.isServing && observed - $0.meta.updatedAt < monitor }
-            }
+            let observed = readTimes.oldest
+            let restarted = schedule.polled.filter { mirror.hasRecentRestart($0, at: observed) }
             schedule.settle(restless: mirror.restless.union(restarted), orphans: mirror.orphans)
         }
         if differs { schedule.watch(quick: mirror.quick) }
