@@ -219,6 +219,26 @@ struct ReleaseCommandTests {
         #expect(try await status("{{.Image}}") == "myapp:v1\nmyapp:exit3\nmyapp:v1\n")
     }
 
+    @Test func `a fix that crashes in the first wave aborts the whole canary`() async throws {
+        func stack(api: String, web: String) -> String {
+            """
+              api: {image: "myapp:\(api)", deploy: {replicas: 2}}
+              web: {image: "myapp:\(web)", deploy: {replicas: 2}, depends_on: [api]}
+
+            """
+        }
+        _ = try await deploy(stack(api: "v1", web: "v1"), "--wait")
+        _ = try await deploy(stack(api: "v2", web: "v2"), "--canary", "1")
+        let result = try await deploy(stack(api: "crash", web: "v2"), "--ordered", "--atomic")
+        #expect(result.code == 1, "\(result.errors)")
+        #expect(try await status("{{.Image}}") == "myapp:v1\nmyapp:v1\n")
+    }
+
+    @Test func `the undo of a first deployment does not claim a good release`() async throws {
+        let result = try await deploy(web("crash"), "--atomic")
+        #expect(result.code == 1 && result.errors.contains("The deployment of stack s has ended."))
+    }
+
     @Test func `a second deployment is refused, and an abort undoes the first`() async throws {
         // At a high speed, the first deployment's heartbeat expires on a busy machine.
         try await Self(speed: 2).refuseSecondDeployment()

@@ -401,10 +401,11 @@ struct StackUndoTests {
         #expect(tags == ["2", "1"])
     }
 
-    @Test mutating func `a service that never worked does not return to an unpromoted canary`()
-        throws
-    {
-        for (tag, steps) in [("crash", nil), ("5", "1"), ("6", "1")] {
+    @Test(arguments: ["6", "crash"])
+    mutating func `a service that never worked does not return to an unpromoted canary`(
+        last: String
+    ) throws {
+        for (tag, steps) in [("crash", nil), ("5", "1"), (last, "1")] {
             try cluster.deploy(Self.service("web", tag, "replicas: 3"), steps: steps)
         }
         let (service, store, now) = (try cluster.service("s_web"), cluster.store, cluster.now)
@@ -451,5 +452,13 @@ struct StackUndoTests {
         try updateWithDocker("3")
         try cluster.undoStack()
         #expect(tags == ["2", "2"])
+    }
+
+    @Test mutating func `a return to the deployment of a canary does not promote it`() throws {
+        try cluster.deploy(Self.service("web", "1", "replicas: 3"), Self.service("api", "1"))
+        try cluster.deploy(Self.service("web", "2", "replicas: 3"), steps: "1")
+        try cluster.docker(try cluster.update("s_api") { $0.task.container.image = "plain:2" })
+        let plan = try StackRollbackRequest("s", to: .deployment(2)).plan(in: cluster.snapshot)
+        #expect(plan.steps.all.map(\.name) == ["s_api"])
     }
 }

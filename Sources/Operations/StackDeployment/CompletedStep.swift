@@ -15,7 +15,7 @@ package struct CompletedStep: Hashable, Sendable {
 extension [CompletedStep] {
     func scope(of stack: String, in store: Store) -> RollbackScope {
         var scope = RollbackScope(stack: stack)
-        scope.keepsHeldReleases = true
+        scope.hasUntestedBaselines = true
         for delta in compactMap(\.delta) {
             guard let after = delta.after else {
                 if let before = delta.before { scope.recreated.append(before) }

@@ -108,7 +108,7 @@ package struct ServiceCanary: Sendable {
     /// The rollback that aborts the canary.
     ///
     /// If no earlier release was good, it restores the one that the canary was replacing, unless
-    /// only the canary works.
+    /// only the canary works or that release was a canary too.
     package func rollback(in store: Store, now: Moment) throws(Rollback.Rejection) -> Rollback {
         do {
             return try Rollback(of: service, in: store, now: now)

@@ -111,14 +111,14 @@ package struct ReleaseHistory: Sendable {
         }
     }
 
-    /// Whether a return to the spec would replace a working release with one that never worked, or
-    /// with a canary that was never promoted.
+    /// Whether a return to the spec would promote a canary, or replace a working release with one
+    /// that never worked.
     func wouldBreak(with spec: ServiceSpec) -> Bool {
         let attempts = releases.filter { $0.spec.isSameRelease(as: spec) }
-        guard let last = attempts.last, last.outcome == .failed || last.canary == .open else {
+        guard let last = attempts.last, !attempts.contains(where: \.outcome.isGood) else {
             return false
         }
-        return !attempts.contains(where: \.outcome.isGood) && current.outcome != .failed
+        return last.canary == .open || last.outcome == .failed && current.outcome != .failed
     }
 
     package func lastGood(before release: Release) -> Release? {

@@ -20,11 +20,25 @@ package struct RollbackScope: Sendable {
     package var networks: [String: String] = [:]
 
     /// Whether the baselines are what ran before a deployment, even if that had never worked.
-    var hasUntestedBaselines = false
-    /// Whether a baseline can be a release that was already in a canary or paused, and must stay so.
-    package var keepsHeldReleases = false
+    package var hasUntestedBaselines = false
 
     package init(stack: String) { self.stack = stack }
+
+    /// Adds the rest of each canary that the rollback ends for one service, even across waves.
+    mutating func includeCanaries(in store: Store, now: Moment) {
+        let own = baselines
+        for service in store.services where service.stack == stack && kept[service.name] == nil {
+            guard let canary = service.spec.canary,
+                !own.contains(where: { $0.name == service.name })
+            else { continue }
+            let names = canary.members + (canary.deployment?.services ?? [])
+            if own.contains(where: {
+                names.contains($0.name) && $0.revertsCanary(in: store, now: now)
+            }) {
+                baselines.append(ServiceBaseline(before: service.userSpec, in: store, now: now))
+            }
+        }
+    }
 }
 
 /// The commands that take the live cluster to the state in a ``RollbackScope``.
@@ -74,7 +88,7 @@ package struct RollbackSteps: Sendable {
                 kept[baseline.name] = .noGoodRelease
             } else if let spec = baseline.restoredSpec(of: service) {
                 let earlier = spec.adapted(to: service, networks: networks, in: store)
-                if scope.keepsHeldReleases, wouldAdvance(service, with: earlier) { continue }
+                if wouldAdvance(service, with: earlier) { continue }
                 restore(service, to: earlier)
             } else {
                 remove(service)

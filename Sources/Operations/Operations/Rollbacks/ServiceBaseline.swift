@@ -81,6 +81,16 @@ package struct ServiceBaseline: Codable, Sendable {
         }
     }
 
+    /// Whether one of the releases to revert was a canary.
+    func revertsCanary(in store: Store, now: Moment) -> Bool {
+        guard let service = store.service(named: name), !isSuperseded(in: store) else {
+            return false
+        }
+        return ReleaseHistory(of: service, in: store, now: now).releases.contains { release in
+            release.canary != nil && releases?.contains(where: release.spec.hasRelease) == true
+        }
+    }
+
     /// The last good spec, with the settings that have changed since the deployment.
     func restoredSpec(of service: Service) -> ServiceSpec? {
         guard let spec, let sent else { return spec }

@@ -95,6 +95,9 @@ package struct StackRollback: RolloutFollowing {
     }
 
     private mutating func send(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        if lock != nil, sent.isEmpty {
+            scope.includeCanaries(in: snapshot.store, now: snapshot.now)
+        }
         let steps = RollbackSteps(scope, in: snapshot.store, now: snapshot.now)
         if let obstacle = steps.obstacle {
             fail(obstacle.english)

@@ -62,7 +62,9 @@ package struct UnfinishedDeployment: Sendable {
     }
 
     package var scope: RollbackScope {
-        record.progress.scope(of: record.stack, limitedTo: baselines)
+        var scope = record.progress.scope(of: record.stack, limitedTo: baselines)
+        scope.includeCanaries(in: store, now: now)
+        return scope
     }
 
     /// The services that an undo removes although they work.

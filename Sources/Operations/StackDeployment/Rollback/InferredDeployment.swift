@@ -72,13 +72,13 @@ struct InferredDeployment {
         var update = Update(entry: entry, time: time, author: origin.author)
         let good = history.lastGood(before: origin)
         update.earlier = good.map(history.spec(restoring:))
-        let recordedAt = recorded.effective.last(where: \.record.outcome.isGood).map {
-            releases.time(of: $0.record)
-        }
         // A service that was created again can have had other releases since the record.
-        if !isAfterHistory(entry.service.meta.createdAt), let recordedAt,
-            good.map({ entry.start(of: $0) > recordedAt }) != true,
-            let forgotten = recorded.lastGoodSpec(of: name, among: recorded.effective[...])
+        if !isAfterHistory(entry.service.meta.createdAt),
+            let forgotten = recorded.lastGoodSpec(
+                of: name,
+                among: recorded.effective[...],
+                since: good.map(entry.start)
+            )
         {
             update.earlier = history.current.spec.withRelease(of: forgotten)
         }

@@ -51,7 +51,6 @@ struct RecordedDeployments {
     /// A scope without services that knows the earlier names of all networks.
     var emptyScope: RollbackScope {
         var scope = RollbackScope(stack: stack)
-        scope.keepsHeldReleases = true
         for names in records.map(\.networks) + releases.entries.map(\.history.networks) {
             scope.networks.merge(names) { $1 }
         }
@@ -228,9 +227,16 @@ struct RecordedDeployments {
     }
 
     /// Finds a good release that is no longer in the service's own history.
-    func lastGoodSpec(of name: String, among deployments: ArraySlice<Deployment>) -> ServiceSpec? {
+    ///
+    /// `start` is when a known good release began, which makes any earlier deployment irrelevant.
+    func lastGoodSpec(
+        of name: String,
+        among deployments: ArraySlice<Deployment>,
+        since start: Moment? = nil
+    ) -> ServiceSpec? {
         let good = deployments.last(where: \.record.outcome.isGood)
         guard let good, let spec = good.specs[name] else { return nil }
+        if let start, start > releases.time(of: good.record) { return nil }
         if let known = releases.release(of: spec, in: good.record) {
             // A release that had ended before the deployment is an earlier attempt with its spec.
             let end = releases[name]?.history.releases.first { $0.number > known.number }?.startedAt
