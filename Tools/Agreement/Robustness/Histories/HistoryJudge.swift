@@ -26,6 +26,8 @@ struct HistoryJudge {
 
     private struct UndoTarget {
         let releases: [String: String]
+        /// The releases that the deployment asked for, which a retry asks for again.
+        let requested: [String: String]
         let isRecorded: Bool
         /// Whether docker has repeated the deployment, which can erase all traces of the releases.
         var isRetried = false
@@ -132,7 +134,7 @@ struct HistoryJudge {
         let hasCanary = seen.before.services.contains(where: \.isHeld)
         func mayRevert(_ release: KnownRelease) -> Bool {
             !release.isGood || revertible.contains(release.action)
-                || hasCanary && unrepaired.contains(release.action)
+                || (hasCanary || release.awaitsPromotion) && unrepaired.contains(release.action)
         }
         let isNamed = seen.step.reverts == .lastRelease(of: name)
         if let last = known.last, old != nil, !isNamed, !mayRevert(last) {
@@ -234,15 +236,24 @@ struct HistoryJudge {
         for service in after.services where after.works(service) {
             guard let last = releases[service.shortName]?.indices.last else { continue }
             releases[service.shortName]?[last].isGood = true
-            if !hasCanary { releases[service.shortName]?[last].awaitsPromotion = false }
+            // An interrupted fix can end the hold of a canary without completing it.
+            if !hasCanary, seen.code == 0 {
+                releases[service.shortName]?[last].awaitsPromotion = false
+            }
         }
         let isPlain =
             step.isDeployment && before.isWorking && unrepaired.isEmpty
             && before.tags.keys == after.tags.keys
-        if step.isDeployment, !step.isSkep, before.tags == after.tags {
+        if step.isDeployment, !step.isSkep, before.tags == after.tags,
+            undoTarget?.requested == step.releases
+        {
             undoTarget?.isRetried = true
         } else {
-            let target = UndoTarget(releases: before.tags, isRecorded: step.isSkep)
+            let target = UndoTarget(
+                releases: before.tags,
+                requested: step.releases,
+                isRecorded: step.isSkep
+            )
             undoTarget = isPlain && before.tags != after.tags ? target : nil
         }
         if step.reverts == .lastDeployment, before.tags != after.tags {
