@@ -138,4 +138,16 @@ struct OverlapCommandTests {
         #expect(try await swarm.skep("rollout", "undo", "web", "--wait").code == 0)
         #expect(try await docker("service", "ls", "--format", "{{.Image}}") == "plain:2.0")
     }
+
+    @Test func `an undo finds a first release after docker has retried a crash`() async throws {
+        try #require(try await deploy(on: "node.hostname==node1", "--wait").code == 0)
+        for _ in 1...2 {
+            _ = try await docker("service", "update", "-d", "--image", "plain:crash", "s_db")
+            try await swarm.wait(for: "the removal of the old tasks") {
+                try await !docker("service", "ps", "s_db").contains("redis:7")
+            }
+        }
+        #expect(try await swarm.skep("rollout", "undo", "s_db", "--wait").code == 0)
+        #expect(try await docker("service", "ls", "--format", "{{.Image}}") == "redis:7")
+    }
 }

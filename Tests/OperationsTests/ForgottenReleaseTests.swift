@@ -94,4 +94,26 @@ struct ForgottenReleaseTests {
         try cluster.rollBack()
         #expect(cluster.images() == ["plain:2.0"])
     }
+
+    @Test(arguments: ["1", "2"])
+    mutating func `remembers the release of a service that skep created or left unchanged`(
+        tag: String
+    ) throws {
+        try cluster.deploy("web: {image: \"plain:1\"}", "api: {image: \"plain:1\"}")
+        if tag == "2" { try deployWithDocker(web: tag, api: "1") }
+        let web = try cluster.service("s_web")
+        let record = ReleaseBookkeeping(remembering: web, in: cluster.store, now: cluster.now)
+        try cluster.skep(try #require(record.write))
+        #expect(
+            ReleaseBookkeeping(remembering: web, in: cluster.store, now: cluster.now).write == nil
+        )
+        for _ in 1...2 { try deployWithDocker(web: "crash", api: "2") }
+        #expect(cluster.undoRejection == "+s_web -s_api")
+        let rollback = try Rollback(
+            of: try cluster.service("s_web"),
+            in: cluster.store,
+            now: cluster.now
+        )
+        #expect(rollback.spec.task.container.image == "plain:" + tag)
+    }
 }

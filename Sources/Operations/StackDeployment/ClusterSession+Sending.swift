@@ -3,6 +3,7 @@ package import Basics
 package import ClusterSession
 package import Operations
 package import SwarmModel
+import SwarmStore
 import Synchronization
 
 /// The user that this process records as the author of its releases.
@@ -110,10 +111,19 @@ extension ClusterSession {
     /// A failure is ignored, because Swarm's task history usually shows the same.
     package func confirmReleases(of watches: [ServiceWatch], in snapshot: ClusterSnapshot) async {
         guard await writeGate.rejection == nil, snapshot.lostContact == nil else { return }
-        let commands = watches.filter { $0.state == .done }.compactMap {
-            ReleaseRecord.confirming($0.id, in: snapshot.store)
+        let store = snapshot.store
+        let updates = watches.filter { $0.state == .done }.map { watch -> [ClusterCommand] in
+            if let label = ReleaseRecord.confirming(watch.id, in: store) { return [label] }
+            guard let service = store.service(watch.id), watch.hasRequestedRelease(of: service)
+            else { return [] }
+            let record = ReleaseBookkeeping(remembering: service, in: store, now: snapshot.now)
+            return record.write.map { [$0] + record.removals } ?? []
         }
-        await commands.forEachAtOnce(atMost: 8) { _ = try? await submitUnlessCanceled($0) }
+        await updates.forEachAtOnce(atMost: snapshot.concurrentRequests) { commands in
+            for command in commands {
+                guard (try? await submitUnlessCanceled(command)) != nil else { return }
+            }
+        }
     }
 
     /// Forecasts commands together with their release record writes, because those writes affect

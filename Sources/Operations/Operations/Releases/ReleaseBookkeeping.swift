@@ -62,6 +62,17 @@ package struct ReleaseBookkeeping: Sendable {
         removals = obsolete.map { .removeConfig($0.id) }
     }
 
+    /// Records a working release that no update by skep has recorded, before Swarm can forget it.
+    ///
+    /// That is the release of a new service, or of one that a deployment has left unchanged.
+    package init(remembering service: Service, in store: Store, now: Moment) {
+        guard service.spec.marker == nil, !service.spec.mode.isJob,
+            store.counts(of: service.id).running > 0, !store.hasOutdatedTasks(service),
+            let record = ReleaseRecord(catchingUpWith: service, in: store, now: now)
+        else { return }
+        removals = replace(with: record, of: service, in: store).map { .removeConfig($0.id) }
+    }
+
     /// Returns the configs that the new record replaces.
     private mutating func save(_ record: ReleaseRecord, of service: Service, in store: Store)
         -> [Config]
@@ -74,6 +85,12 @@ package struct ReleaseBookkeeping: Sendable {
                 && stored?.canary == current.canary
             if isStored || record.releases.count == 1 { return [] }
         }
+        return replace(with: record, of: service, in: store)
+    }
+
+    private mutating func replace(with record: ReleaseRecord, of service: Service, in store: Store)
+        -> [Config]
+    {
         let old = ReleaseRecord.configs(of: service.id, in: store)
         if old.contains(where: ReleaseRecord.isFromNewerSkep) { return [] }
         let generation = (old.last.map(ReleaseRecord.generation) ?? 0) + 1

@@ -148,6 +148,22 @@ package struct ReleaseRecord: Codable, Sendable {
         return .updateConfig(config.id, version: config.meta.version, labels: labels)
     }
 
+    /// A record up to a service's current release, or `nil` if the stored one ends with that release.
+    init?(catchingUpWith service: Service, in store: Store, now: Moment) {
+        let newest = Self(of: service.id, in: store).flatMap { $0.next ?? $0.releases.last }
+        if newest?.spec.hasRelease(of: service.userSpec) == true { return nil }
+        self.init(
+            of: service,
+            before: service.spec,
+            isRollback: false,
+            by: nil,
+            in: store,
+            now: now
+        )
+        // The outcome stays open, because the release can still begin to crash.
+        releases[releases.count - 1].outcome = .inProgress
+    }
+
     /// The number to record for a restored release that has left the history.
     ///
     /// It is the newest missing number, so that all later releases count as rolled back.

@@ -149,6 +149,11 @@ package struct ServiceWatch: Sendable {
         return watch
     }
 
+    /// Whether the command has asked for the service's release, which a scale or a plain wait has not.
+    package func hasRequestedRelease(of service: Service) -> Bool {
+        occasion != .lastUpdate && replicas == nil && service.userSpec.task.equals(userTask)
+    }
+
     package var hasFailed: Bool { if case .failed = state { true } else { false } }
     var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
 
