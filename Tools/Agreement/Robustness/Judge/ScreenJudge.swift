@@ -19,9 +19,13 @@ final class ScreenJudge {
     /// The console is read-only, because it would otherwise supervise the updates under test.
     init(_ shell: TestShell) throws {
         self.shell = shell
+        // A parallel test's fork can still hold the new script open, which would make an exec fail.
         let program = PseudoTerminal.Program(
-            path: shell.directory + "/bin/skep",
-            arguments: ["attach", "--read-only", "unix://" + shell.testbed.cluster.engine.path],
+            path: "/bin/sh",
+            arguments: [
+                shell.directory + "/bin/skep", "attach", "--read-only",
+                "unix://" + shell.testbed.cluster.engine.path,
+            ],
             environment: shell.environment.merging(["TERM": "xterm-256color"]) { $1 },
             directory: shell.directory
         )
