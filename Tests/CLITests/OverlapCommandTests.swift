@@ -139,6 +139,21 @@ struct OverlapCommandTests {
         #expect(try await docker("service", "ls", "--format", "{{.Image}}") == "plain:2.0")
     }
 
+    @Test func `a deployment records the good release of a service that it leaves failing`()
+        async throws
+    {
+        let path = try swarm.write("services: {web: {image: \"plain:crash\"}}", to: "s.yml")
+        let good = try swarm.write("services: {web: {image: \"plain:1.0\"}}", to: "good.yml")
+        for file in [good, path] { _ = try await docker("stack", "deploy", "-d", "-c", file, "s") }
+        try await swarm.wait(for: "the removal of the old tasks") {
+            try await !docker("service", "ps", "s_web").contains("plain:1.0")
+        }
+        _ = try await swarm.skep("deploy", "-c", path, "s")
+        _ = try await docker("stack", "deploy", "-d", "-c", path, "s")
+        #expect(try await swarm.skep("rollout", "undo", "s_web", "--wait").code == 0)
+        #expect(try await docker("service", "ls", "--format", "{{.Image}}") == "plain:1.0")
+    }
+
     @Test func `an undo finds a first release after docker has retried a crash`() async throws {
         try #require(try await deploy(on: "node.hostname==node1", "--wait").code == 0)
         for _ in 1...2 {

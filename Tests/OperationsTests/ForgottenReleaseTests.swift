@@ -116,4 +116,17 @@ struct ForgottenReleaseTests {
         )
         #expect(rollback.spec.task.container.image == "plain:" + tag)
     }
+
+    @Test(arguments: [(false, "plain:1"), (true, "plain:crash")])
+    mutating func `a removed service returns to the stack's record only if that is the latest`(
+        hasLaterDeployment: Bool,
+        expected: String
+    ) throws {
+        try cluster.deploy("web: {image: \"plain:1\"}", "api: {image: \"plain:1\"}")
+        if hasLaterDeployment { try deployWithDocker(web: "2", api: "2") }
+        try cluster.docker(.removeService(try cluster.service("s_web").id))
+        try cluster.deploy("web: {image: \"plain:crash\"}", "api: {image: \"plain:3\"}")
+        try cluster.undoStack()
+        #expect(try cluster.service("s_web").spec.task.container.image == expected)
+    }
 }

@@ -112,18 +112,35 @@ extension ClusterSession {
     package func confirmReleases(of watches: [ServiceWatch], in snapshot: ClusterSnapshot) async {
         guard await writeGate.rejection == nil, snapshot.lostContact == nil else { return }
         let store = snapshot.store
-        let updates = watches.filter { $0.state == .done }.map { watch -> [ClusterCommand] in
-            if let label = ReleaseRecord.confirming(watch.id, in: store) { return [label] }
-            guard let service = store.service(watch.id), watch.hasRequestedRelease(of: service)
-            else { return [] }
-            let record = ReleaseBookkeeping(remembering: service, in: store, now: snapshot.now)
-            return record.write.map { [$0] + record.removals } ?? []
-        }
-        await updates.forEachAtOnce(atMost: snapshot.concurrentRequests) { commands in
-            for command in commands {
-                guard (try? await submitUnlessCanceled(command)) != nil else { return }
+        await watches.filter { $0.state == .done }.forEachAtOnce(
+            atMost: snapshot.concurrentRequests
+        ) { watch in
+            if let label = ReleaseRecord.confirming(watch.id, in: store) {
+                _ = try? await submitUnlessCanceled(label)
+            } else if let service = store.service(watch.id), watch.hasRequestedRelease(of: service)
+            {
+                await rememberReleases(of: service, in: snapshot)
             }
         }
+    }
+
+    /// Records the history of the services that fail, because the next update by another client
+    /// would erase their last good release.
+    func rememberFailingReleases(of names: [String]) async {
+        let snapshot = await snapshot()
+        for service in names.compactMap({ snapshot.store.service(named: $0) }) {
+            let history = ReleaseHistory(of: service, in: snapshot.store, now: snapshot.now)
+            guard history.current.outcome == .failed, history.previousGood != nil else { continue }
+            await rememberReleases(of: service, in: snapshot)
+        }
+    }
+
+    private func rememberReleases(of service: Service, in snapshot: ClusterSnapshot) async {
+        let record = ReleaseBookkeeping(remembering: service, in: snapshot.store, now: snapshot.now)
+        guard let write = record.write, (try? await submitUnlessCanceled(write)) != nil else {
+            return
+        }
+        for removal in record.removals { _ = try? await submitUnlessCanceled(removal) }
     }
 
     /// Forecasts commands together with their release record writes, because those writes affect

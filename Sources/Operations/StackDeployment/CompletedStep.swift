@@ -15,7 +15,6 @@ package struct CompletedStep: Hashable, Sendable {
 extension [CompletedStep] {
     func scope(of stack: String, in store: Store) -> RollbackScope {
         var scope = RollbackScope(stack: stack)
-        scope.hasUntestedBaselines = true
         for delta in compactMap(\.delta) {
             guard let after = delta.after else {
                 if let before = delta.before { scope.recreated.append(before) }
@@ -25,6 +24,14 @@ extension [CompletedStep] {
                 service.userSpec.hasRelease(of: after)
             else {
                 scope.kept[delta.name] = .laterRelease
+                continue
+            }
+            // Without an approved release, the earlier spec is that of the replaced canary.
+            if let before = delta.before, !after.hasRelease(of: before),
+                let previous = service.previousSpec, previous.hasUnpromotedRelease,
+                previous.withoutMarker.hasRelease(of: before)
+            {
+                scope.kept[delta.name] = .noGoodRelease
                 continue
             }
             let earlier = delta.before.map(

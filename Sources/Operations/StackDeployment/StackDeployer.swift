@@ -132,6 +132,9 @@ package struct StackDeployer: Sendable {
         if (objects + later).contains(where: { $0.command != nil }) {
             await StackHistory.storeOutcomes(of: request.name.text, in: session)
         }
+        // An update records its service's history itself, but a later wave may never start.
+        let untouched = later.filter { $0.command == nil || request.rollout.isStaged }
+        await session.rememberFailingReleases(of: untouched.map(\.item.name))
         try await run.carryOut(objects, before: later, isStopped, report)
         return (run, steps)
     }

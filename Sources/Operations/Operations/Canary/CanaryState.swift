@@ -59,7 +59,7 @@ extension ServiceSpec {
         labels[ServiceMarker.Kind.canary.label] == nil ? nil : marker?.canary
     }
 
-    var hasUnpromotedRelease: Bool { canary.map { $0.role != .settings } ?? false }
+    package var hasUnpromotedRelease: Bool { canary.map { $0.role != .settings } ?? false }
 
     /// Returns the spec that starts a canary release of this spec.
     package func startingCanary(

@@ -62,12 +62,9 @@ package struct ReleaseBookkeeping: Sendable {
         removals = obsolete.map { .removeConfig($0.id) }
     }
 
-    /// Records a working release that no update by skep has recorded, before Swarm can forget it.
-    ///
-    /// That is the release of a new service, or of one that a deployment has left unchanged.
+    /// Records the releases that no update by skep has recorded, before Swarm can forget them.
     package init(remembering service: Service, in store: Store, now: Moment) {
-        guard service.spec.marker == nil, !service.spec.mode.isJob,
-            store.counts(of: service.id).running > 0, !store.hasOutdatedTasks(service),
+        guard service.spec.marker == nil, !service.spec.mode.isJob, service.spec.mode.replicas != 0,
             let record = ReleaseRecord(catchingUpWith: service, in: store, now: now)
         else { return }
         removals = replace(with: record, of: service, in: store).map { .removeConfig($0.id) }

@@ -148,10 +148,8 @@ package struct ReleaseRecord: Codable, Sendable {
         return .updateConfig(config.id, version: config.meta.version, labels: labels)
     }
 
-    /// A record up to a service's current release, or `nil` if the stored one ends with that release.
+    /// A record up to a service's current release, or `nil` if the stored one has that release.
     init?(catchingUpWith service: Service, in store: Store, now: Moment) {
-        let newest = Self(of: service.id, in: store).flatMap { $0.next ?? $0.releases.last }
-        if newest?.spec.hasRelease(of: service.userSpec) == true { return nil }
         self.init(
             of: service,
             before: service.spec,
@@ -160,8 +158,11 @@ package struct ReleaseRecord: Codable, Sendable {
             in: store,
             now: now
         )
+        let last = releases.count - 1
+        let stored = Self(of: service.id, in: store).flatMap { $0.next ?? $0.releases.last }
+        if stored?.number ?? 0 >= releases[last].number { return nil }
         // The outcome stays open, because the release can still begin to crash.
-        releases[releases.count - 1].outcome = .inProgress
+        if releases[last].outcome == .succeeded { releases[last].outcome = .inProgress }
     }
 
     /// The number to record for a restored release that has left the history.

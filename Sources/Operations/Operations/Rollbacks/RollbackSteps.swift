@@ -20,7 +20,7 @@ package struct RollbackScope: Sendable {
     package var networks: [String: String] = [:]
 
     /// Whether the baselines are what ran before a deployment, even if that had never worked.
-    package var hasUntestedBaselines = false
+    var hasUntestedBaselines = false
 
     package init(stack: String) { self.stack = stack }
 

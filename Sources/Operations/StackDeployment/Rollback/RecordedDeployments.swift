@@ -244,7 +244,23 @@ struct RecordedDeployments {
         }
         guard releases.wasRemoved(name, since: good.record) else { return spec }
         // The lost history may have undone that release, so it only replaces one that fails.
-        let isFailing = releases[name]?.history.current.outcome == .failed
-        return isFailing && good.record.outcome == .succeeded ? spec : nil
+        guard let entry = releases[name], entry.history.current.outcome == .failed,
+            good.record.outcome == .succeeded,
+            !hasUnrecordedRelease(after: good, before: entry.service.meta.createdAt)
+        else { return nil }
+        return spec
+    }
+
+    /// Whether the stack was released without a record, possibly with a service that is now lost.
+    private func hasUnrecordedRelease(after deployment: Deployment, before end: Moment) -> Bool {
+        let (start, recorded) = (releases.time(of: deployment.record), effective + undone)
+        return releases.entries.contains { entry in
+            entry.history.releases.contains { release in
+                entry.start(of: release) > start && entry.start(of: release) < end
+                    && !recorded.contains {
+                        releases.matches(release.spec, $0.specs[release.spec.name], of: $0.record)
+                    }
+            }
+        }
     }
 }
