@@ -236,8 +236,9 @@ struct HistoryJudge {
         for service in after.services where after.works(service) {
             guard let last = releases[service.shortName]?.indices.last else { continue }
             releases[service.shortName]?[last].isGood = true
-            // An interrupted fix can end the hold of a canary without completing it.
-            if !hasCanary, seen.code == 0 {
+            // A fix of another service can end the hold of a canary without completing it.
+            let isCovered = step.releases[service.shortName] != nil || step.isAdvice
+            if !hasCanary, isCovered, seen.code == 0 {
                 releases[service.shortName]?[last].awaitsPromotion = false
             }
         }
