@@ -191,9 +191,11 @@ import Testing
             let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             ports.append(try await bootstrap.bind(host: "127.0.0.1", port: 0).get())
         }
-        let addresses = ports.map { "127.0.0.1:\($0.localAddress?.port ?? 0)" }
+        // A parallel test could reuse a closed port, so use an address that the port is not bound to.
+        let addresses = zip(ports, isOpen).map {
+            "127.0.0.\($1 ? 1 : 2):\($0.localAddress?.port ?? 0)"
+        }
         let engine = try await FakeEngine.start { Self.leaderless($0, addresses) }
-        for (port, isOpen) in zip(ports, isOpen) where !isOpen { try await port.close() }
         let report = try await report(of: engine.target)
         #expect(report.managers.sorted { $0.id < $1.id }.map(\.status.rawValue) == expected)
         #expect(report.isQuorumLost == isLost)

@@ -56,6 +56,7 @@ struct ReadTimesTests {
             var schedule = await session.schedule
             // Every service is polled for a moment after the first read.
             _ = schedule.due(at: .now + ReadSchedule.warmth)
+            schedule.wasRead(.list(.tasks), at: .now, took: .zero, differs: false)
             #expect(schedule.polled.contains(task.serviceID) == isPolled)
             await session.close()
         }
