@@ -142,7 +142,8 @@ struct OverlapCommandTests {
     @Test func `a deployment records the good release of a service that it leaves failing`()
         async throws
     {
-        let path = try swarm.write("services: {web: {image: \"plain:crash\"}}", to: "s.yml")
+        let crash = "image: \"plain:crash\", deploy: {update_config: {failure_action: continue}}"
+        let path = try swarm.write("services: {web: {\(crash)}}", to: "s.yml")
         let good = try swarm.write("services: {web: {image: \"plain:1.0\"}}", to: "good.yml")
         for file in [good, path] { _ = try await docker("stack", "deploy", "-d", "-c", file, "s") }
         try await swarm.wait(for: "the removal of the old tasks") {

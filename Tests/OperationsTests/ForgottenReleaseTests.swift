@@ -4,6 +4,8 @@ import SwarmModel
 import SwarmStore
 import Testing
 
+@testable import StackDeployment
+
 /// Tests rollbacks after retries with docker, which erase the previous spec and the old tasks.
 struct ForgottenReleaseTests {
     private var cluster: TestCluster
@@ -123,6 +125,10 @@ struct ForgottenReleaseTests {
         expected: String
     ) throws {
         try cluster.deploy("web: {image: \"plain:1\"}", "api: {image: \"plain:1\"}")
+        let record = try #require(cluster.store.config(named: StackRecord.name(1, of: "s")))
+        var labels = record.spec.labels
+        labels[StackRecord.outcomeLabel] = ReleaseOutcome.succeeded.rawValue
+        try cluster.docker(.updateConfig(record.id, version: record.meta.version, labels: labels))
         if hasLaterDeployment { try deployWithDocker(web: "2", api: "2") }
         try cluster.docker(.removeService(try cluster.service("s_web").id))
         try cluster.deploy("web: {image: \"plain:crash\"}", "api: {image: \"plain:3\"}")
