@@ -8,9 +8,10 @@ import Testing
 struct ReleasedOperationTests {
     private static let older = "6b996cd2/operations.tar.gz"
     private static let newer = "7bd9de6f/operations.tar.gz"
+    private static let newest = "f37e3135/operations.tar.gz"
 
     @Test(
-        arguments: [older, newer],
+        arguments: [older, newer, newest],
         [
             ("canary", "skep rollout abort shop", "1.1"),
             ("canary", "skep rollout promote shop --full", "1.2"),
@@ -41,21 +42,27 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    @Test(arguments: [
-        ("failed", "skep rollout abort shop", "1.1"),
-        ("deployment", "skep operations wait; skep operations resume deployment/shop", "1.2"),
-    ])
-    func `a deployment record still applies`(operation: String, command: String, tag: String) throws
+    @Test(
+        arguments: [newer, newest],
+        [
+            ("failed", "skep rollout abort shop", "1.1"),
+            ("deployment", "skep operations wait; skep operations resume deployment/shop", "1.2"),
+        ]
+    )
+    func `a deployment record still applies`(archive: String, scenario: (String, String, String))
+        throws
     {
-        let pipeline = try ReleasedHome(Self.newer, directory: operation).serve(speed: 30)
+        let (operation, command, tag) = scenario
+        let pipeline = try ReleasedHome(archive, directory: operation).serve(speed: 30)
         try pipeline.output(of: command)
         #expect(try spec(of: "shop_web", pipeline).contains("web:\(tag)"))
         #expect(try !pipeline.get("/configs").contains("skep-deploying"))
         try pipeline.end()
     }
 
-    @Test func `a volume record keeps its service away from the stale copy`() throws {
-        let pipeline = try ReleasedHome(Self.newer, directory: "moved").serve()
+    @Test(arguments: [newer, newest])
+    func `a volume record keeps its service away from the stale copy`(archive: String) throws {
+        let pipeline = try ReleasedHome(archive, directory: "moved").serve()
         let result = try pipeline.run("skep deploy -c stack.yml shop")
         #expect(result.code == 1 && result.errors.contains("node3"), "\(result.errors)")
         try pipeline.end()
@@ -76,7 +83,7 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    @Test(arguments: [older, newer])
+    @Test(arguments: [older, newer, newest])
     func `commands keep their exit codes and JSON during a canary`(archive: String) throws {
         let release = try ReleasedHome(archive, directory: "canary")
         let pipeline = try release.serve(speed: 30)
@@ -89,6 +96,7 @@ struct ReleasedOperationTests {
 
     @Test(arguments: [
         (older, "canary", "before", "1.1", ""), (newer, "drain", "during", "1.1", ""),
+        (newest, "canary", "before", "1.1", ""), (newest, "volume", "during", "1.1", ""),
         (older, "canary", "during", "1.2", "its release history"),
         (older, "drain", "during", "1.1", "its stack's last deployment"),
         (older, "volume", "during", "1.1", "its stack's last deployment"),
