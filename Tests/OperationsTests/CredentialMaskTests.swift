@@ -21,6 +21,15 @@ struct CredentialMaskTests {
         #expect(mask.text(text) == masked)
     }
 
+    @Test mutating func `a line that is cut anywhere shows no part of a password`() {
+        let line = "~ service web: environment URL: amqp://app:QQQQQQ@mq/a → amqp://app:ZZZZZZ@mq/a"
+        for length in 1..<line.count {
+            for stored in [line.prefix(length) + "…", CredentialMask.shortened(line, to: length)] {
+                #expect(!mask.change(stored).contains { "QZ".contains($0) }, "\(stored)")
+            }
+        }
+    }
+
     @Test mutating func `masks a line of the history`() {
         let line =
             "~ service a: environment DB_PASS: – → b; c; image: a:1 → a:2 (replaces all tasks)"

@@ -146,7 +146,7 @@ extension StackRecord {
     func configs(of stack: String) -> (record: ConfigSpec, parts: [ConfigSpec]) {
         var record = self
         record.changes = changes.prefix(Self.changesMaximum).map {
-            $0.count > Self.lineMaximum ? $0.prefix(Self.lineMaximum) + "…" : $0
+            CredentialMask.shortened($0, to: Self.lineMaximum)
         }
         if changes.count > Self.changesMaximum {
             record.changes.append("and \(changes.count - Self.changesMaximum) more")

@@ -86,8 +86,24 @@ package struct CredentialMask: Sendable {
         }.joined(separator: "\n")
     }
 
+    /// Shortens a line so that it can still be masked.
+    ///
+    /// A URL without its `@` no longer shows which part is the password, so it is cut at its scheme.
+    package static func shortened(_ line: String, to length: Int) -> String {
+        line.count > length ? withoutUnfinishedURL(line.prefix(length)) + "…" : line
+    }
+
+    private static func withoutUnfinishedURL(_ text: Substring) -> String {
+        let start = text.lastIndex(of: " ") ?? text.startIndex
+        guard let scheme = text[start...].firstRange(of: "://") else { return String(text) }
+        return String(text[..<scheme.upperBound])
+    }
+
     /// Masks a line of a stack's history, such as `~ service web: environment TOKEN: a → b; …`.
-    package mutating func change(_ line: String) -> String {
+    package mutating func change(_ stored: String) -> String {
+        // A stored line can have been cut inside a password.
+        let line =
+            stored.hasSuffix("…") ? Self.withoutUnfinishedURL(stored.dropLast()) + "…" : stored
         let effect = line.hasSuffix(")") ? line.ranges(of: " (").last?.lowerBound : nil
         var parts: [String] = []
         var isInCredential = false
