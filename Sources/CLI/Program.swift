@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import Glibc
 import Grammar
 import Operations
@@ -54,6 +55,13 @@ package enum Program {
 
     private static func run(_ command: any ParsableCommand) async throws {
         var command = command
+        if !(command is ConfigCheckCommand) {
+            for note in UserConfig.load().notes {
+                StandardOutput.writeError(
+                    TerminalText(SafeText(sanitizing: "skep: \(note)")) + "\n"
+                )
+            }
+        }
         do {
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()

@@ -16,6 +16,32 @@ struct ConfigReaderTests {
         return (configuration, problems.map(\.description))
     }
 
+    @Test(arguments: [
+        "read_only: true", "readOnly: true", "raed-only: true", "read only: yes", "read-only:true",
+        "read-only: ture", "read-only = true", "read-only: true\ntheme: [",
+        "\"read-only\": true\n\tx",
+        "context:\n  prod:\n    read-only: true", "contexts:\n  read-only: true",
+        "contexts:\n  prod:\n    Read-Only: true",
+        "read-only: false\ncontexts: {prod: {readonly: true}}",
+        "contexts:\n  prod:\n    nodes:\n      read-only: true",
+        "read-only: false\r\ncontexts:\r\n  prod:\r\n    read_only: true\r\n",
+    ])
+    func `an error that can concern read-only mode turns it on`(text: String) {
+        let (configuration, problems) = read(text)
+        let settings = configuration.settings(for: "prod")
+        #expect(!problems.isEmpty && settings.isReadOnly == true && settings.isReadOnlyAssumed)
+    }
+
+    @Test(arguments: [
+        "teme: nord", "teme: nord\nread-only: false", "teme: nord # read_only: true",
+        "contexts:\n  other:\n    read_only: true\n  prod:\n    theme: nord",
+        "teme: nord\nplugins:\n  a: {key: '!', in: nodes, command: skep --read-only status}",
+    ])
+    func `another error leaves a cluster writable`(text: String) {
+        let (configuration, problems) = read(text)
+        #expect(!problems.isEmpty && configuration.settings(for: "prod").isReadOnly != true)
+    }
+
     @Test func `parses every supported setting`() throws {
         let (configuration, problems) = read(
             """

@@ -1,7 +1,6 @@
 import ArgumentParser
 import ClusterSession
 import ConfigFile
-import FoundationEssentials
 import POSIX
 import Synchronization
 
@@ -35,18 +34,11 @@ struct ReadOnlyOption: ParsableArguments {
 
     private static func configuredReason(for cluster: String) -> String? {
         let user = UserConfig.load()
-        let parsed = user.configuration
-        if parsed.settings(for: cluster).isReadOnly == true {
+        let settings = user.configuration.settings(for: cluster)
+        guard settings.isReadOnly == true else { return nil }
+        guard settings.isReadOnlyAssumed, let problem = user.summary else {
             return "\(cluster) is read-only: remove `read-only: true` from config.yml to change it"
         }
-        // A syntax error must not turn a read-only cluster into a writable one.
-        guard let problem = user.summary, parsed.contexts[cluster]?.isReadOnly == nil,
-            let data = UserConfig.path.flatMap({ try? InputFile.read($0) })
-        else { return nil }
-        let written = String(decoding: data, as: UTF8.self).split(whereSeparator: \.isNewline)
-            .count { $0.prefix { $0 != "#" }.contains("read-only:") }
-        let loaded = ([parsed.defaults] + parsed.contexts.values).count { $0.isReadOnly != nil }
-        guard written > loaded else { return nil }
         return "\(cluster) is read-only because a `read-only` setting could not be loaded "
             + "(\(problem)). Run `skep config check`."
     }

@@ -35,7 +35,7 @@ struct UserConfig {
         do { bytes = try InputFile.read(path, limit: InputFile.textLimit) } catch {
             let message = "cannot read the file: \(error.reason)"
             let problem = ConfigProblem(file: path, line: 1, message: message)
-            return UserConfig(configuration: UserConfiguration(), problems: [problem])
+            return UserConfig(configuration: .unreadable, problems: [problem])
         }
         let (configuration, problems) = ConfigReader.read(
             bytes: bytes,

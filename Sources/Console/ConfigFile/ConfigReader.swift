@@ -16,6 +16,7 @@ package struct ConfigReader {
     private var problems: [ConfigProblem] = []
     /// The line of each key binding, for reporting conflicts between bindings.
     private var bindingLines: [String: Int] = [:]
+    private var readOnly = ReadOnlyMentions()
 
     /// The version of the configuration format; later formats have higher numbers.
     private static let version = "1"
@@ -45,6 +46,7 @@ package struct ConfigReader {
     ) -> (configuration: UserConfiguration, problems: [ConfigProblem]) {
         var reader = ConfigReader(file: file, themes: themes)
         reader.read(text)
+        if !reader.problems.isEmpty { reader.keepLostReadOnlySettings(in: text) }
         let ordered = reader.problems.sorted { ($0.line, $0.message) < ($1.line, $1.message) }
         return (reader.configuration, ordered)
     }
@@ -59,7 +61,7 @@ package struct ConfigReader {
             return read(try TextFile.settings(of: bytes), file: file, themes: themes)
         } catch {
             let problem = ConfigProblem(file: file, line: error.line, message: "\(error)")
-            return (UserConfiguration(), [problem])
+            return (.unreadable, [problem])
         }
     }
 
@@ -78,6 +80,7 @@ package struct ConfigReader {
             )
         }
         guard let root, !root.isNull else { return }
+        readOnly.sections = (root.members ?? []).map { ($0.key.location.line, nil) }
         for (key, value) in members(of: root, "the configuration", among: Self.topKeys) {
             switch key.name {
             case "version":
@@ -88,7 +91,7 @@ package struct ConfigReader {
                     at: key.line
                 )
             case "theme": configuration.defaults.theme = theme(value)
-            case "read-only": configuration.defaults.isReadOnly = flag(value, key.name)
+            case "read-only": configuration.defaults.isReadOnly = isReadOnly(value, key)
             case "start": configuration.start = text(value, key.name)
             case "gauges": configuration.showsGauges = flag(value, key.name)
             case "mouse": configuration.usesMouse = flag(value, key.name)
@@ -192,19 +195,43 @@ package struct ConfigReader {
 
     private mutating func readContexts(_ node: YAMLElement) {
         for (key, value) in members(of: node, "contexts", among: nil) {
+            if value.members != nil { readOnly.sections.append((key.line, key.name)) }
             var settings = UserConfiguration.ContextSettings()
             for (field, value) in members(of: value, "a context", among: Self.contextKeys) {
                 switch field.name {
                 case "theme": settings.theme = theme(value)
-                case "read-only": settings.isReadOnly = flag(value, field.name)
+                case "read-only": settings.isReadOnly = isReadOnly(value, field)
                 case "nodes":
                     for (node, value) in members(of: value, "nodes", among: nil) {
+                        if node.name == ReadOnlyMentions.key {
+                            report(
+                                "\"read-only\" belongs to the context, not to nodes",
+                                at: node.line
+                            )
+                        }
                         settings.nodes[node.name] = self.node(value, node.name)
                     }
                 default: break
                 }
             }
             configuration.contexts[key.name] = settings
+        }
+    }
+
+    private mutating func isReadOnly(_ value: YAMLElement, _ key: Name) -> Bool? {
+        let setting = flag(value, key.name)
+        if setting != nil { readOnly.loaded.append(key.line) }
+        return setting
+    }
+
+    /// An error must not turn a read-only cluster into a writable one.
+    private mutating func keepLostReadOnlySettings(in source: String) {
+        for context in readOnly.contextsWithLostSetting(in: source) {
+            if let context {
+                configuration.contexts[context]?.assumeReadOnly()
+            } else {
+                configuration.defaults.assumeReadOnly()
+            }
         }
     }
 

@@ -13,6 +13,13 @@ package struct UserConfiguration: Hashable, Sendable {
         package var isReadOnly: Bool?
         /// Connection settings by node name.
         package var nodes: [String: NodeSettings] = [:]
+        /// Whether ``isReadOnly`` is set because of an error in the file.
+        package var isReadOnlyAssumed = false
+
+        mutating func assumeReadOnly() {
+            isReadOnlyAssumed = isReadOnly != true || isReadOnlyAssumed
+            isReadOnly = true
+        }
     }
 
     package var defaults = ContextSettings()
@@ -37,13 +44,22 @@ package struct UserConfiguration: Hashable, Sendable {
 
     package init() {}
 
+    /// The settings in place of a file that cannot be read, and may have set read-only mode.
+    package static var unreadable: UserConfiguration {
+        var configuration = UserConfiguration()
+        configuration.defaults.assumeReadOnly()
+        return configuration
+    }
+
     /// Returns the settings for a context, falling back to the defaults.
     package func settings(for context: String) -> ContextSettings {
         let own = contexts[context]
+        let mode = own.flatMap { $0.isReadOnly == nil ? nil : $0 } ?? defaults
         return ContextSettings(
             theme: own?.theme ?? defaults.theme,
-            isReadOnly: own?.isReadOnly ?? defaults.isReadOnly,
-            nodes: own?.nodes ?? [:]
+            isReadOnly: mode.isReadOnly,
+            nodes: own?.nodes ?? [:],
+            isReadOnlyAssumed: mode.isReadOnlyAssumed
         )
     }
 
