@@ -2,7 +2,6 @@ import ArgumentParser
 import Basics
 import Grammar
 import Operations
-import POSIX
 import Reports
 import SwarmModel
 
@@ -34,9 +33,8 @@ struct LabelCommand: RequestCommand {
 
     func run(in console: HostingConsole?) async throws {
         try await options.run(in: console) { work, snapshot in
-            let (subject, edits) = try NameResolver(
-                cluster: ClusterState(snapshot, receivedAt: .now)
-            ).labelChange(words)
+            let resolver = NameResolver(changing: snapshot, work.progress)
+            let (subject, edits) = try resolver.labelChange(words)
             if let id = subject.service {
                 return try await work.run("Label", [ServiceRequest(.labels(edits), of: id)])
             }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Basics
 import Grammar
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -46,7 +47,8 @@ enum ServiceSelection {
         if let service = store.service(named: word), service.name == word { return service }
         // A stack name takes precedence, because it can also be the prefix of a service ID.
         if store.services.contains(where: { $0.stack == word }) { return nil }
-        let matches = store.services.filter { !word.isEmpty && "\($0.id)".hasPrefix(word) }
+        guard word.count >= NameResolver.shortestID else { return nil }
+        let matches = store.services.filter { "\($0.id)".hasPrefix(word) }
         return matches.count == 1 ? matches[0] : nil
     }
 }

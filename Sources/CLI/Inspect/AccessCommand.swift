@@ -6,6 +6,7 @@ import Grammar
 import Localization
 import NodeAccess
 import NodeCalls
+import POSIX
 import Reports
 import SwarmModel
 import SwarmStore
@@ -39,7 +40,7 @@ struct AccessCommand: ScriptCommand {
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
-            let nodes = try await nodes(session, progress)
+            let nodes = try await nodes(session)
             let engines = NodeEngines.ofUser(session)
             let responses = await withTaskGroup(of: (NodeID, AccessReport.Response).self) { group in
                 for node in nodes { group.addTask { (node.id, await engines.test(node.id)) } }
@@ -60,15 +61,10 @@ struct AccessCommand: ScriptCommand {
         }
     }
 
-    private func nodes(
-        _ session: any ClusterSession,
-        _ progress: ProgressLine
-    ) async throws -> [Node] {
+    private func nodes(_ session: any ClusterSession) async throws -> [Node] {
         guard names.isEmpty else {
-            let work = NodeWork(session: session, progress: progress)
-            var nodes: [Node] = []
-            for name in names { nodes.append(try await work.node(called: name)) }
-            return nodes
+            let cluster = ClusterState(await session.snapshot(), receivedAt: .now)
+            return try names.map(NameResolver(cluster: cluster).node)
         }
         let nodes = await session.snapshot().store.nodes
         return nodes.sorted { ($0.displayName, "\($0.id)") < ($1.displayName, "\($1.id)") }

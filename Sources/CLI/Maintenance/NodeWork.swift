@@ -14,7 +14,7 @@ struct NodeWork: Sendable {
     ///
     /// - Throws: an error if the name is unknown or ambiguous.
     func node(called name: String) async throws -> Node {
-        try await session.snapshot().node(called: name, at: .now)
+        try NameResolver(changing: await session.snapshot(), progress).node(name)
     }
 
     /// Applies a change to the node's current spec.

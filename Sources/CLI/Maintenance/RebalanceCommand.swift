@@ -48,17 +48,19 @@ struct RebalanceWork {
     let change: ChangeOptions
 
     func run(_ nodes: NodeWork) async throws -> CommandEnd {
-        let work = try await plan(in: nodes.session)
+        let work = try await plan(nodes)
         let end = try await carryOut(work, nodes)
         // If this pass restored services from an interrupted rebalance, plan again, because
         // those services can move now.
         guard work.hasLeftovers, end == .done, !change.isDryRun else { return end }
-        return try await carryOut(try await plan(in: nodes.session), nodes)
+        return try await carryOut(try await plan(nodes), nodes)
     }
 
-    private func plan(in session: any ClusterSession) async throws -> RebalancePlan {
-        let snapshot = await session.snapshot()
-        let only = try service.map { try snapshot.service(called: $0, at: .now).id }
+    private func plan(_ nodes: NodeWork) async throws -> RebalancePlan {
+        let snapshot = await nodes.session.snapshot()
+        let only = try service.map {
+            try NameResolver(changing: snapshot, nodes.progress).service($0).id
+        }
         return RebalancePlan(snapshot.store, only: only)
     }
 

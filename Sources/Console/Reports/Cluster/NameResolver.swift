@@ -4,8 +4,10 @@ package import SwarmModel
 import SwarmStore
 
 /// The reason that a command line was rejected.
-package struct CommandRejection: Error, Hashable, Sendable {
+package struct CommandRejection: Error, Hashable, Sendable, CustomStringConvertible {
     package let message: String
+    package var description: String { message }
+
     package init(_ phrase: LocalizedText) { message = localized(phrase) }
 
     @_disfavoredOverload
@@ -14,10 +16,20 @@ package struct CommandRejection: Error, Hashable, Sendable {
 
 /// Finds objects by full ID, then by name, then by a unique prefix of an ID or name.
 package struct NameResolver {
-    package let cluster: ClusterState
+    /// A shorter word, such as `db`, is more likely a name than the start of an ID.
+    package static let shortestID = 4
 
-    package init(cluster: ClusterState) {
+    package let cluster: ClusterState
+    /// Whether a name must be complete, because no dialog shows the object before it is changed.
+    private let isExact: Bool
+
+    package init(cluster: ClusterState, isExact: Bool = false) {
         self.cluster = cluster
+        self.isExact = isExact
+    }
+
+    private func isID(_ id: String, startingWith text: String) -> Bool {
+        id.hasPrefix(text) && (!isExact || text.count >= Self.shortestID)
     }
 
     private var store: Store { cluster.store }
@@ -71,7 +83,7 @@ package struct NameResolver {
     package func task(_ text: String) throws(CommandRejection) -> SwarmTask {
         if let id = TaskID(text), let task = store.task(id) { return task }
         if let task = try taskOfSlot(text) { return task }
-        let found = store.allTasks.filter { $0.id.description.hasPrefix(text) }
+        let found = store.allTasks.filter { isID($0.id.description, startingWith: text) }
         guard let first = found.first, !text.isEmpty else {
             throw CommandRejection("task \(text) not found")
         }
@@ -174,7 +186,7 @@ package struct NameResolver {
         let matchers: [(Object) -> Bool] = [
             { id($0) == text }, { name($0) == text },
             { name($0).lowercased() == text.lowercased() },
-            { !id($0).isEmpty && id($0).hasPrefix(text) }, { name($0).hasPrefix(text) },
+            { isID(id($0), startingWith: text) }, { !isExact && name($0).hasPrefix(text) },
         ]
         guard !text.isEmpty else { throw CommandRejection("missing \(word: kind) name") }
         for matcher in matchers {

@@ -27,7 +27,7 @@ package struct TaskChoice: Sendable {
             task = first.id
             return
         }
-        let found = try NameResolver(cluster: cluster).task(Self.idAlone(word))
+        let found = try NameResolver(cluster: cluster, isExact: true).task(Self.idAlone(word))
         guard found.state == .running else {
             let state = found.state.rawValue
             throw CommandRejection("task \(word) is not running (state: \(state))")

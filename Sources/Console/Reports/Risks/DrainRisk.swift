@@ -173,21 +173,4 @@ extension ClusterSnapshot {
     package func runningTasks(on node: NodeID) -> Int {
         ClusterState(self, receivedAt: epoch).runningTasks(on: node)
     }
-
-    /// Finds a node by ID, name or a unique prefix of either.
-    ///
-    /// - Throws: An error if no node or more than one node matches.
-    package func node(called word: String, at now: WallTime) throws(CommandRejection) -> Node {
-        try NameResolver(cluster: ClusterState(self, receivedAt: now)).node(word)
-    }
-
-    /// Finds a service by ID, name or a unique prefix of either.
-    package func service(called word: String, at now: WallTime) throws(CommandRejection) -> Service
-    {
-        try NameResolver(cluster: ClusterState(self, receivedAt: now)).service(word)
-    }
-}
-
-extension CommandRejection: CustomStringConvertible {
-    package var description: String { message }
 }
