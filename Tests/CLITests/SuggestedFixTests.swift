@@ -143,7 +143,7 @@ struct SuggestedFixTests {
         let notSimulated = ["ghost-tasks"]
         let tested =
             Self.problems.map(\.check) + SuggestedSkepCommandTests.checks + [
-                ReleaseCommandTests.check, OverlapCommandTests.check,
+                ReleaseCommandTests.check, OverlapCommandTests.check, DockerSocketTests.check,
             ]
         let all = SwarmCheck.all.map(\.name) + ClusterFinding.Kind.allCases.map(\.rawValue)
         #expect(Set(all) == Set(tested + withoutCommand + notSimulated))

@@ -63,6 +63,21 @@ struct RestoreTests {
         return restore
     }
 
+    @Test func `a restore asks only for the volumes that no existing service uses`() throws {
+        var cluster = try TestCluster()
+        for (name, volume) in [("lost", "a"), ("live", "b"), ("reader", "b")] {
+            try cluster.create(name, replicas: 1) {
+                $0.task.container.mounts = [Mount(source: volume, target: "/data")]
+            }
+        }
+        let saved = try SwarmBackup(cluster.store, now: cluster.now, time: WallTime(nanoseconds: 0))
+        for name in ["lost", "reader"] {
+            try cluster.docker(.removeService(cluster.service(name).id))
+        }
+        let plan = try RestorePlan(saved, .init(), in: cluster.store, now: cluster.now)
+        #expect(plan.neededVolumes == ["a"])
+    }
+
     @Test mutating func `a missing secret is named before anything changes`() throws {
         let before = target.store.cluster.meta.version
         #expect(try restore().failure == "these do not exist: secret key")

@@ -29,6 +29,15 @@ struct RetriedDeploymentTests {
         #expect(message.contains("skep rollout resume s_web"))
     }
 
+    @Test(arguments: ["replicas: 4", "replicas: 3, labels: {build: b}"])
+    mutating func `other settings do not spread a canary`(settings: String) throws {
+        try cluster.deploy(Self.web("2"), steps: "1")
+        try #require(goodReplicas == 2)
+        let request = try cluster.request([Self.web("2", settings)])
+        let message = try #require(StackPlan(request, in: cluster.store).rejection).message
+        #expect(message.contains("--accept release:s_web"))
+    }
+
     @Test mutating func `another service and a fix can be deployed`() throws {
         try cluster.deploy(Self.web("crash"))
         let before = goodReplicas

@@ -46,13 +46,37 @@ struct VolumePinTests {
     mutating func `updates and rollbacks keep each slot on its node, and leave no pin`(
         replicas: UInt64
     ) throws {
-        try create(replicas: replicas) { $0.update = UpdateConfig(order: .startFirst) }
+        try create(replicas: replicas)
         let original = try cluster.service().spec
         for kind in [ServiceRequest.Kind.image("plain:2.0"), .restart, .rollback(to: nil)] {
             try run(kind)
             #expect(nodes == homes)
         }
         #expect(try cluster.service().spec == original && cluster.mostInOneSlot["web"] == 1)
+    }
+
+    @Test(arguments: [1, 2] as [UInt64], ["plain:2.0", "plain:nope"])
+    mutating func `a start-first service keeps all its replicas, on the nodes with its data`(
+        replicas: UInt64,
+        image: String
+    ) throws {
+        try create(replicas: replicas) { $0.update = UpdateConfig(order: .startFirst) }
+        #expect(try plan(.image(image)).warnings.contains { $0.english.contains("both write") })
+        for kind in [ServiceRequest.Kind.image(image), .rollback(to: nil)] {
+            try run(kind)
+            #expect(cluster.fewestRunning["web"] == Int(replicas))
+            #expect(Set(nodes).isSubset(of: homes))
+        }
+    }
+
+    @Test mutating func `start-first is refused if the node with the data has no room`() throws {
+        try create { $0.task.placement.maxReplicas = 1 }
+        try run(.image("plain:2.0"))
+        try cluster.docker(cluster.update { $0.update = UpdateConfig(order: .startFirst) })
+        #expect(try plan(.restart).refusal?.reason.english.contains("start-first") == true)
+        #expect(try plan(.rollback(to: nil)).pins.first?.english.contains("stop-first") == true)
+        try run(.rollback(to: nil))
+        #expect(nodes == homes && cluster.images() == ["plain:1.0"])
     }
 
     @Test(arguments: [false, true])

@@ -180,11 +180,11 @@ struct RestoreCommand: ScriptCommand {
         }
         if !plan.hasChanges {
             report.remarks = [.init("No changes.")]
-        } else if !backup.volumes.isEmpty {
-            let names = backup.volumes.joined(separator: ", ")
+        } else if !plan.neededVolumes.isEmpty {
+            let names = plan.neededVolumes.joined(separator: ", ")
             report.remarks = [
                 .init(
-                    "The backup has no volume data. Restore these volumes before their services start: \(names)",
+                    "The backup has no volume data. If these volumes no longer exist, restore them before their services start: \(names)",
                     .warning
                 )
             ]

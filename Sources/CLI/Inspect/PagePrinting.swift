@@ -67,7 +67,7 @@ extension ClusterFinding {
         case .contact, .quorum, .managers: "swarm"
         case .node, .availability, .drain, .maintenance, .network: "node \(name)"
         case .subnet: "network \(name)"
-        case .replicas, .rollout, .rebalance, .marker, .volume: "service \(name)"
+        case .replicas, .rollout, .rebalance, .marker, .volume, .socket: "service \(name)"
         case .deployment: "stack \(name)"
         case .caution: name.isEmpty ? "engine" : name
         }

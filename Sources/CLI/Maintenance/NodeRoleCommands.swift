@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterSession
 import EngineClient
 import Grammar
+import Localization
 import Operations
 import Reports
 import SwarmModel
@@ -125,10 +126,9 @@ struct RoleOptions: ParsableArguments {
             }
             let snapshot = await session.snapshot()
             for node in found {
-                try NodeRequest(.role(role), of: node.id).plan(
-                    in: snapshot,
-                    accepting: risks.accept
-                ).checked()
+                let request = NodeRequest(.role(role), of: node.id)
+                let plan = try request.plan(in: snapshot, accepting: risks.accept).checked()
+                for warning in plan.warnings { progress.warn(warning.english) }
             }
             if change.isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
             for node in found {

@@ -173,7 +173,8 @@ extension HealthMemory.Problem {
         case .maintenance: "maintenance was resumed or canceled"
         case .deployment: "the deployment was resumed or undone"
         case .network: "service discovery works again"
-        case .managers, .availability, .drain, .rebalance, .marker, .volume, .subnet, .caution, nil:
+        case .managers, .availability, .drain, .rebalance, .marker, .volume, .socket, .subnet,
+            .caution, nil:
             "resolved"
         }
     }
@@ -200,7 +201,7 @@ extension ClusterFinding {
         // Replicas that are missing during an update also count if the shortage lasts.
         case .replicas: !isPlanned
         case .quorum, .node, .caution: severity == .failure
-        case .rollout, .maintenance, .deployment, .volume: severity >= .warning
+        case .rollout, .maintenance, .deployment, .volume, .socket: severity >= .warning
         case .managers, .availability, .drain, .rebalance, .marker: false
         }
     }

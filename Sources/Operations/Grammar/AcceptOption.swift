@@ -6,10 +6,10 @@ package struct AcceptOption: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Continue despite a refusal: operation, data, job, or image for a rollback. Add :NAME to limit it to one service or node. Can be repeated.",
+            "Continue despite a refusal: operation, data, job, release, or image for a rollback. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         ),
-        completion: .list([RiskKind.operation, .data, .job, .image].map(\.rawValue))
+        completion: .list([RiskKind.operation, .data, .job, .release, .image].map(\.rawValue))
     )
     package var accept: [RiskAcceptance] = []
 
@@ -20,6 +20,8 @@ extension RiskAcceptance: ExpressibleByArgument {
     package init?(argument: String) { self.init(argument) }
 
     package static var defaultCompletionKind: CompletionKind {
-        .list(RiskKind.allCases.filter { $0 != .downtime && $0 != .image }.map(\.rawValue))
+        .list(
+            RiskKind.allCases.filter { ![.downtime, .image, .release].contains($0) }.map(\.rawValue)
+        )
     }
 }

@@ -34,6 +34,8 @@ package struct ClusterFinding: Hashable, Sendable {
         case deployment
         /// A service runs away from a volume that skep has moved, or a node has a partial copy.
         case volume
+        /// A service uses the Docker socket of a worker, which does not serve the swarm.
+        case socket
         /// Service discovery is broken between a node and others.
         case network
         /// An overlay network's subnet overlaps other addresses.

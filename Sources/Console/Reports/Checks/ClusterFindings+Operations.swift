@@ -12,16 +12,36 @@ extension ClusterFinding {
     {
         let marker = aboutMarker(of: service, in: store, now: now)
         if service.spec.task.container.mounts.isEmpty { return [marker].compactMap(\.self) }
-        let displaced = MaintenanceRecord(in: store).flatMap {
-            DisplacedService(service, in: $0.plan, store)
-        }
-        let data = displaced.map {
-            Self(.volume, .failure, service, row: "without its data", $0.message, $0.fix)
-        }
-        return [data ?? aboutVolumes(of: service, in: store), marker].compactMap(\.self)
+        let data =
+            aboutData(of: service, in: store, now: now) ?? aboutPartialCopy(of: service, in: store)
+        let socket = aboutDockerSocket(of: service, in: store)
+        let all = [data, socket, marker].compactMap(\.self)
+        return all.filter { $0.severity == .failure } + all.filter { $0.severity != .failure }
     }
 
-    private init(
+    /// Reports a service that runs on a node without its data.
+    static func aboutData(of service: Service, in store: Store, now: Moment) -> ClusterFinding? {
+        let row = "without its data"
+        if let plan = MaintenanceRecord(in: store)?.plan,
+            let displaced = DisplacedService(service, in: plan, store)
+        {
+            return Self(.volume, .failure, service, row: row, displaced.message, displaced.fix)
+        }
+        if service.spec.marker?.kind == .volume { return nil }
+        if let moved = aboutMovedVolumes(of: service, in: store) { return moved }
+        return LeftData(of: service, in: store, now: now).map { left in
+            Self(
+                .volume,
+                .warning,
+                service,
+                row: row,
+                left.message,
+                left.fix(for: service, in: store)
+            )
+        }
+    }
+
+    init(
         _ kind: Kind,
         _ severity: Severity,
         _ service: Service,
@@ -139,9 +159,8 @@ extension ClusterFinding {
         )
     }
 
-    /// Reports a service that another client has started away from its moved data, or a partial copy.
-    private static func aboutVolumes(of service: Service, in store: Store) -> ClusterFinding? {
-        guard service.spec.marker?.kind != .volume else { return nil }
+    /// Reports a service that another client has started away from its moved data.
+    private static func aboutMovedVolumes(of service: Service, in store: Store) -> ClusterFinding? {
         for record in VolumeRecord.all(of: service.spec, in: store) {
             let (volume, home) = (record.volume, record.homeName)
             let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
@@ -155,7 +174,14 @@ extension ClusterFinding {
                     } else {
                         "runs on \(node) without the data of volume \(volume)"
                     }
-                let keep: QuotedCommand = "docker config rm \(record.config.name)"
+                let used = tasks.compactMap(\.nodeID).uniqued().compactMap { store.node($0) }
+                let keep = QuotedCommand.joining(
+                    [
+                        "docker config rm \(record.config.name)",
+                        LeftData.keeping(service, on: used, in: store),
+                    ],
+                    with: " && "
+                )
                 var fix = "to keep it on \(node), run \(keep.text)"
                 if let back = returning(service, to: record, in: store) {
                     fix = "to return to the data on \(home), run \(back.text); " + fix
@@ -164,13 +190,20 @@ extension ClusterFinding {
                     record.stale.contains { $0.id == id } ? "stale volume" : "without its data"
                 return Self(.volume, .failure, service, row: row, message, fix)
             }
+        }
+        return nil
+    }
+
+    private static func aboutPartialCopy(of service: Service, in store: Store) -> ClusterFinding? {
+        guard service.spec.marker?.kind != .volume else { return nil }
+        for record in VolumeRecord.all(of: service.spec, in: store) {
             if let node = record.partial.first {
                 return Self(
                     .volume,
                     .warning,
                     service,
                     row: "leftover copy",
-                    "an unfinished move may have left a partial copy of volume \(volume) on \(node.displayName)",
+                    "an unfinished move may have left a partial copy of volume \(record.volume) on \(node.displayName)",
                     "run skep cleanup to remove it"
                 )
             }

@@ -32,11 +32,13 @@ extension SwarmCheck {
             let canMove = context.nodes.contains {
                 !used.contains($0.id) && $0.status.state != .down && fit.mismatch(with: $0) == nil
             }
-            guard canMove else { return nil }
+            // A service that has already left its data has its own finding, with another node.
+            guard canMove, ClusterFinding.aboutData(of: service, in: store, now: context.now) == nil
+            else { return nil }
             return context.subject(
                 service,
                 "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))",
-                command: pin(service, to: homes, in: store)
+                command: QuotedCommand(pinning: service, to: homes, in: store)
             )
         }
     }
@@ -58,23 +60,5 @@ extension SwarmCheck {
                 command: "docker service update --update-order stop-first \(service.name)"
             )
         }
-    }
-
-    /// Returns the command that restricts a service to the nodes that run it, which moves no task.
-    private static func pin(_ service: Service, to nodes: [Node], in store: Store) -> QuotedCommand
-    {
-        func constrain(_ rule: String) -> QuotedCommand {
-            "docker service update --constraint-add \(rule) \(service.name)"
-        }
-        if nodes.count == 1, let node = nodes.first {
-            let argument = store.argument(for: node.id)
-            let key = argument == node.id.description ? "node.id" : "node.hostname"
-            return constrain("\(key)==\(argument)")
-        }
-        let label = "\(service.name).data"
-        let labeling = nodes.map { node -> QuotedCommand in
-            "docker node update --label-add \(label + "=true") \(store.argument(for: node.id))"
-        }
-        return .joining(labeling + [constrain("node.labels.\(label)==true")], with: " && ")
     }
 }

@@ -80,7 +80,7 @@ extension ClusterFinding.Kind {
         [.node, .availability, .drain, .maintenance].contains(self)
     }
     package var isAboutService: Bool {
-        [.replicas, .rollout, .rebalance, .marker, .volume].contains(self)
+        [.replicas, .rollout, .rebalance, .marker, .volume, .socket].contains(self)
     }
 }
 
@@ -104,7 +104,7 @@ extension ClusterFinding {
             let removal = QuotedCommand(removing: node, in: cluster.store).text
             return "check the machine; if it is permanently lost, remove it with \(removal)"
         case .replicas, .rollout, .availability, .drain, .rebalance, .marker, .volume, .maintenance,
-            .deployment, .network, .subnet,
+            .deployment, .socket, .network, .subnet,
             .caution:
             return ""
         }

@@ -66,7 +66,18 @@ struct ServiceWarnings {
         }
         let own =
             spec.mode.isJob ? job(spec) : [writers(spec), downtime, unreplaced(spec), exited(spec)]
-        return (own + [ineligible(spec), pending, failing, update]).compactMap(\.self)
+        return (own + [socket(spec), ineligible(spec), pending, failing, update]).compactMap(\.self)
+    }
+
+    /// Warns if a task that reads the swarm starts on a worker.
+    private func socket(_ spec: ServiceSpec) -> ForecastWarning? {
+        guard DockerSocketUse(of: spec, in: store) == .readsSwarm else { return nil }
+        let targets = replicas.filter { $0.to != $0.from }.compactMap(\.to).map { id in
+            forecast.nodes.first { $0.before.id == id }?.after ?? store.node(id)
+        }
+        return targets.compactMap(\.self).first { $0.role == .worker }.map {
+            warning(.socket, DockerSocketUse.readsSwarm.warning(for: name, on: $0.displayName))
+        }
     }
 
     private var stoppedRun: ForecastWarning? {

@@ -42,7 +42,8 @@ extension ServiceDiagnosis {
 
     /// The worst problem with the service's data or with an operation on it.
     package var operationFinding: ClusterFinding? {
-        ClusterFinding.aboutOperations(on: service, in: store, now: now).first
+        ClusterFinding.aboutOperations(on: service, in: store, now: now)
+            .first { $0.severity > .note }
     }
 
     package var hasProblem: Bool { health >= .degraded || operationFinding != nil }

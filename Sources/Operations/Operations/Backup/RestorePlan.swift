@@ -41,6 +41,8 @@ package struct RestorePlan: Sendable {
     package private(set) var missing: [String] = []
     /// One entry for each service that would start without its data.
     package private(set) var refusals: [Refusal] = []
+    /// The volumes of the services to create, unless an existing service uses them.
+    package private(set) var neededVolumes: [String] = []
 
     let backup: SwarmBackup
     let store: Store
@@ -61,6 +63,8 @@ package struct RestorePlan: Sendable {
         for config in backup.configs { add(config) }
         for service in backup.services { try add(service, now: now) }
         missing = Set(missing).sorted()
+        let inUse = store.services.flatMap(\.spec.namedVolumes)
+        neededVolumes = Set(neededVolumes).subtracting(inUse).intersection(backup.volumes).sorted()
     }
 
     package var hasChanges: Bool { items.contains { $0.action == .create || $0.action == .update } }
@@ -281,6 +285,7 @@ package struct RestorePlan: Sendable {
                 $0.action == .create && $0.kind == object.kind && $0.name == object.name
             }
         }.map { "\($0.kind) \($0.name)" }
+        neededVolumes += spec.namedVolumes
         let placement = RestoredPlacement(of: spec, self)
         refusals += [placement.refusal].compactMap(\.self)
         var notes = [placement.note].compactMap(\.self)

@@ -12,13 +12,9 @@ extension Admission {
         if requester.operation == .volumeMove { return decision }
         var spec = requested
         if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
-        // Any change during an update overwrites the spec that Swarm would roll back to.
-        if requester.operation == nil, !requester.isVerbatim, command.spec != nil,
-            service.updateStatus?.state == .updating
-        {
-            let supervised = UpdatePause.supervised(spec, of: service, in: store, now: now)
-            if supervised != spec { decision.warnings.append(ServiceRequest.supervision) }
-            spec = supervised
+        if let refusal = refusal(ofSpreadingReleaseOf: service, by: spec) { throw refusal }
+        if requester.operation == nil, !requester.isVerbatim, command.spec != nil {
+            adjustToUnfinishedUpdate(of: service, &spec, &decision)
         }
         try keepVolumes(of: service, &spec, &decision)
         try checkJob(service, spec, &decision)
@@ -32,6 +28,32 @@ extension Admission {
         default: break
         }
         return decision
+    }
+
+    private func refusal(ofSpreadingReleaseOf service: Service, by spec: ServiceSpec) -> Refusal? {
+        guard [nil, .deployment].contains(requester.operation),
+            let held = HeldRelease(of: service, in: store, now: now),
+            HeldRelease.isSpread(by: spec, replacing: service)
+        else { return nil }
+        return unlessAccepted(held.refusal(for: service.name), for: service.name)
+    }
+
+    private func adjustToUnfinishedUpdate(
+        of service: Service,
+        _ spec: inout ServiceSpec,
+        _ decision: inout Decision
+    ) {
+        let isReplaced = !requester.rollsBack && service.isPauseOrRollbackReplaced(by: spec)
+        if isReplaced {
+            var updated = service
+            updated.spec = spec
+            spec = updated.userSpec
+        }
+        // Any change during an update overwrites the spec that Swarm would roll back to.
+        guard isReplaced || service.updateStatus?.state == .updating else { return }
+        let supervised = UpdatePause.supervised(spec, of: service, in: store, now: now)
+        if supervised != spec { decision.warnings.append(ServiceRequest.supervision) }
+        spec = supervised
     }
 
     private func checkClaims(
@@ -142,5 +164,15 @@ extension Admission {
         let override = RiskAcceptance(.data, name: spec.name)
         let refusal = Refusal(risk.reason, remedy: risk.remedy, override: override)
         return unlessAccepted(refusal, for: spec.name)
+    }
+}
+
+extension Service {
+    /// Whether a spec is a new release that has inherited the update config of a pause or a rollback.
+    fileprivate func isPauseOrRollbackReplaced(by new: ServiceSpec) -> Bool {
+        guard new.marker == spec.marker, new.canary == nil,
+            new.isPausedByOperator || new.marker?.kind == .rollback
+        else { return false }
+        return !new.withoutMarker.isSameRelease(as: userSpec)
     }
 }

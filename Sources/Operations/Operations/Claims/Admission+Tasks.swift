@@ -10,19 +10,13 @@ extension Admission {
         throws(Refusal)
     {
         guard spec.hasVolumes, spec.marker?.kind.isUpdate != false else { return }
+        // Swarm's own rollback cannot add a constraint.
+        let sent = decision.command.spec == nil ? spec.withoutMarker.markedAsRollback : spec
         do throws(Refusal) {
             guard needsPin(spec, replacing: service),
-                let pin = try VolumePin(
-                    for: spec.withoutMarker,
-                    replacing: service,
-                    in: store,
-                    now: now
-                )
+                let pin = try VolumePin(for: sent, replacing: service, in: store, now: now)
             else { return spec = VolumePin.removed(from: spec) }
-            // Swarm's own rollback cannot add a constraint.
-            let pinned = pin.applied(
-                to: decision.command.spec == nil ? spec.withoutMarker.markedAsRollback : spec
-            )
+            let pinned = pin.applied(to: sent)
             if pinned != spec { decision.pin = pin.text }
             spec = pinned
         } catch {
@@ -58,17 +52,16 @@ extension Admission {
     }
 
     /// Any update reruns a job, and stops its running tasks (OBJ-15, JOB-6).
+    ///
+    /// A one-shot service runs again if its task is replaced.
     func checkJob(_ service: Service, _ spec: ServiceSpec, _ decision: inout Decision)
         throws(Refusal)
     {
-        guard service.spec.mode.isJob, [nil, .deployment].contains(requester.operation) else {
-            return
+        guard [nil, .deployment].contains(requester.operation) else { return }
+        if let warning = runWarning(for: spec, replacing: service) {
+            decision.warnings.append(warning)
         }
-        if store.counts(of: service.id).running > 0 {
-            decision.warnings.append(
-                "\(service.name): running job tasks are stopped, even if unfinished"
-            )
-        }
+        guard service.spec.mode.isJob else { return }
         guard requester.operation == nil, !requester.followsDocker, spec.task == service.spec.task,
             spec.labels != service.spec.labels
         else { return }
@@ -78,6 +71,21 @@ extension Admission {
             override: RiskAcceptance(.job, name: service.name)
         )
         if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
+    }
+
+    private func runWarning(for spec: ServiceSpec, replacing service: Service) -> LocalizedText? {
+        let isJob = service.spec.mode.isJob
+        let isRunning = store.counts(of: service.id).running > 0
+        if isJob, isRunning {
+            return "\(service.name): running job tasks are stopped, even if unfinished"
+        }
+        // A restart asks for a run, and the plan of a deployment names each one.
+        let isRestart = spec.task.forceUpdate > service.spec.task.forceUpdate
+        guard requester.operation == nil, !isRestart, spec.mode.replicas != 0,
+            service.userSpec.effect(of: spec.withoutMarker) == .replaced,
+            Workload(of: service, in: store, now: now).exits
+        else { return nil }
+        return "\(service.name) is meant to exit, and this change runs it again."
     }
 
     func writersWarning(for spec: ServiceSpec, replacing service: Service) -> LocalizedText? {

@@ -43,6 +43,12 @@ struct Admission: Sendable {
         if requester.operation != .rollout, let refusal = refusal(ofSending: command) {
             throw refusal
         }
+        if case .updateNode(let id, _, let spec) = command, let node = store.node(id),
+            node.spec.role == .manager, spec.role == .worker
+        {
+            let warnings = DockerSocketUse.warnings(forDemoting: node, in: store)
+            return Decision(command: command, warnings: warnings)
+        }
         let overlap = command.spec.flatMap(DataUse.overlapWarning)
         return Decision(command: command, warnings: overlap.map { [$0] } ?? [])
     }

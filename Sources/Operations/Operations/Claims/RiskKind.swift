@@ -18,6 +18,8 @@ package enum RiskKind: String, Hashable, Sendable, CaseIterable {
     case operation
     /// The managers would lose their quorum without this node.
     case quorum
+    /// A failed, paused or unpromoted release would reach more tasks.
+    case release
     /// The service cannot move for another reason, such as a paused update.
     case service
     /// A task stops before its replacement starts. This is announced but does not block a drain.

@@ -61,6 +61,15 @@ package struct DataUse: Hashable, Sendable {
             .map(\.source).uniqued()
     }
 
+    /// The local volumes that a replacement task uses too, unlike one with the task's ID in its name.
+    static func lastingLocalVolumes(of spec: ServiceSpec, on node: NodeID, in store: Store)
+        -> [String]
+    {
+        namedLocalVolumes(of: spec, on: node, in: store).filter {
+            !$0.contains(".Task.ID") && !$0.contains(".Task.Name")
+        }
+    }
+
     /// The local volumes that all of a service's tasks on one node write to.
     ///
     /// The list is empty if the service's label allows overlapping tasks.

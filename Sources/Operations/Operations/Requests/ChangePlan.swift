@@ -18,6 +18,8 @@ package struct Requester: Sendable {
     var accepted: [RiskAcceptance]
     /// Whether a docker command makes the same change, so that skep only warns of Swarm's behavior.
     let followsDocker: Bool
+    /// Whether the user has asked for an earlier release.
+    var rollsBack = false
     private(set) var isVerbatim = false
 
     package init(

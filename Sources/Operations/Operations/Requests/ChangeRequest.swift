@@ -24,7 +24,8 @@ extension ChangeRequest {
         -> ChangePlan
     {
         let draft = draft(in: snapshot)
-        let requester = Requester(accepting: accepted, followsDocker: draft.followsDocker)
+        var requester = Requester(accepting: accepted, followsDocker: draft.followsDocker)
+        requester.rollsBack = !draft.rollbacks.isEmpty
         return ChangePlan(draft, by: requester, in: snapshot.store, now: snapshot.now)
     }
 

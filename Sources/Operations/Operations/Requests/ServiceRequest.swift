@@ -119,7 +119,11 @@ extension ChangeDraft {
         if service.spec.canary != nil, spec.task != service.spec.task {
             rejection = ServiceRequest.canaryRejection
         }
-        if let warning = ServiceRequest.updateWarning(for: service) { warnings.append(warning) }
+        if UpdatePause.isPaused(service), !spec.isSameRelease(as: service.spec) {
+            warnings.append("This release replaces the paused update, and reaches every task.")
+        } else if let warning = ServiceRequest.updateWarning(for: service) {
+            warnings.append(warning)
+        }
         if let name = service.stack, spec.labels[StackLabel.namespace] != name {
             warnings.append("the service will no longer belong to stack \(name)")
         }

@@ -12,19 +12,18 @@ struct VolumePin {
     private let constraints: [String]
     /// The most replicas on one node, if the data is on several nodes.
     private let limit: UInt64?
+    private let order: UpdateConfig.Order
 
     /// Returns `nil` if no task can start away from its data, and throws if a pin cannot prevent that.
-    init?(for spec: ServiceSpec, replacing service: Service, in store: Store, now: Moment)
+    init?(for sent: ServiceSpec, replacing service: Service, in store: Store, now: Moment)
         throws(Refusal)
     {
+        let spec = sent.withoutMarker
         guard let replicas = spec.mode.replicas, replicas > 0,
             !Workload(of: service, in: store, now: now).exits,
             let node = store.tasks(of: service.id).lazy.compactMap(\.nodeID).first
         else { return nil }
-        // A task's ID in the name gives each task a new volume.
-        let volumes = DataUse.namedLocalVolumes(of: spec, on: node, in: store).filter {
-            !$0.contains(".Task.ID") && !$0.contains(".Task.Name")
-        }
+        let volumes = DataUse.lastingLocalVolumes(of: spec, on: node, in: store)
         if volumes.isEmpty { return nil }
         let override = RiskAcceptance(.data, name: service.name)
         let eligible = spec.eligibleNodes(as: service, in: store)
@@ -50,14 +49,58 @@ struct VolumePin {
                 override: override
             )
         }
-        text =
-            "\(service.name) stays on \(names) with volume \(Amount.list(volumes)) until the update ends."
-        let counts = Dictionary(grouping: homes) { $0 }.mapValues(\.count)
+        let volumeNames = Amount.list(volumes)
+        let stays: LocalizedText =
+            "\(service.name) stays on \(names) with volume \(volumeNames) until the update ends."
+        let ownOrder = (sent.update ?? .standard).order
+        if ownOrder == .startFirst, !Self.canStartFirst(spec, as: service, on: homes, in: store) {
+            // A rollback is urgent, and its release is known to start.
+            guard sent.marker?.kind == .rollback else {
+                throw Refusal(
+                    "\(service.name) uses start-first, but a second task cannot start next to its volume \(volumeNames) on \(names).",
+                    remedy: "Use stop-first, which keeps the data but stops each old task first.",
+                    override: override
+                )
+            }
+            order = .stopFirst
+            text = "\(stays) It uses stop-first, so each task is down while it is replaced."
+        } else {
+            order = ownOrder
+            text = stays
+        }
         constraints = PinnedService.constraints(allowing: Set(homes), in: store)
-        let most =
-            Self.isPart(of: service.spec)
-            ? service.spec.task.placement.maxReplicas : UInt64(counts.values.max() ?? 1)
-        limit = counts.count > 1 ? most : nil
+        // A limit would leave no room for a task that starts first.
+        limit = order == .stopFirst ? Self.limit(of: service, on: homes) : nil
+    }
+
+    private static func limit(of service: Service, on homes: [NodeID]) -> UInt64? {
+        let counts = Dictionary(grouping: homes) { $0 }.values.map { UInt64($0.count) }
+        guard counts.count > 1 else { return nil }
+        guard isPart(of: service.spec) else { return counts.max() }
+        let pinned = service.spec.task.placement.maxReplicas
+        let nodes = UInt64(counts.count)
+        let even = ((service.spec.mode.replicas ?? 0) + nodes - 1) / nodes
+        return pinned > 0 ? pinned : even
+    }
+
+    /// Whether each new task can start on a node that has its data, while the old task still runs.
+    private static func canStartFirst(
+        _ spec: ServiceSpec,
+        as service: Service,
+        on homes: [NodeID],
+        in store: Store
+    ) -> Bool {
+        let nodes = Set(homes)
+        // Swarm can choose any of the nodes, but only one has the volume of that slot.
+        if nodes.count > 1, spec.hasVolumePerSlot { return false }
+        let assigned = store.tasks(of: service.id).count {
+            $0.isLive && $0.isDesired && $0.nodeID != nil
+        }
+        // An unfinished update has already placed an additional task, which makes room when it ends.
+        if assigned > service.spec.mode.replicas ?? 0 { return true }
+        let others = Set(store.nodes.map(\.id)).subtracting(nodes)
+        let fit = TaskFit(Service(id: service.id, spec: spec), in: store)
+        return fit.room(for: 1, excluding: others).limit == nil
     }
 
     /// The node with the data of each slot, or `nil` if that is no longer known.
@@ -99,8 +142,7 @@ struct VolumePin {
 
     func applied(to spec: ServiceSpec) -> ServiceSpec {
         var update = spec.update ?? .standard
-        // The new task needs the old task's place, and must not share its files.
-        if limit != nil || !DataUse.exclusiveVolumes(of: spec).isEmpty { update.order = .stopFirst }
+        update.order = order
         // Two slots that are replaced together could swap their nodes.
         if limit != nil { update.parallelism = 1 }
         return Self.mark(spec, constraints, limit: limit, update)

@@ -62,5 +62,27 @@ extension KoreanTexts {
             정상으로 확인된 이전 릴리스가 없어 롤백하지 않음: %@
         the console has no stdin or stdout: name a file instead of -
             콘솔에는 stdin과 stdout이 없습니다. - 대신 파일을 지정하세요
+        The update of %@ is failing, and this change would replace another working task with the failing release.
+            %@의 업데이트가 실패하고 있으며, 이 변경은 정상 태스크를 하나 더 실패하는 릴리스로 교체합니다.
+        First deploy a fix, or roll back with skep rollout undo %@.
+            먼저 수정본을 배포하거나 skep rollout undo %@ 명령으로 롤백하세요.
+        %@ is in a canary release, and this change would give that release to more tasks.
+            %@{은} 카나리 릴리스 중이며, 이 변경은 그 릴리스를 더 많은 태스크에 적용합니다.
+        First run skep rollout promote %@ --full, or skep rollout abort %@.
+            먼저 skep rollout promote %@ --full 또는 skep rollout abort %@ 명령을 실행하세요.
+        The update of %@ is paused, and this change would give its release to more tasks.
+            %@의 업데이트가 일시 중지되어 있으며, 이 변경은 그 릴리스를 더 많은 태스크에 적용합니다.
+        First run skep rollout resume %@, or skep rollout undo %@.
+            먼저 skep rollout resume %@ 또는 skep rollout undo %@ 명령을 실행하세요.
+        This release replaces the paused update, and reaches every task.
+            이 릴리스는 일시 중지된 업데이트를 대체하며 모든 태스크에 적용됩니다.
+        %@ is meant to exit, and this change runs it again.
+            %@{은} 실행 후 종료되는 서비스이며, 이 변경으로 다시 실행됩니다.
+        %@ uses start-first, but a second task cannot start next to its volume %@ on %@.
+            %1$@{은} start-first를 사용하지만 %3$@의 볼륨 %2$@ 옆에서 두 번째 태스크를 시작할 수 없습니다.
+        Use stop-first, which keeps the data but stops each old task first.
+            stop-first를 사용하세요. 데이터는 유지되지만 이전 태스크가 먼저 중지됩니다.
+        %@ It uses stop-first, so each task is down while it is replaced.
+            %@ stop-first를 사용하므로 각 태스크는 교체되는 동안 중단됩니다.
         """#
 }

@@ -198,5 +198,17 @@ extension KoreanTexts {
             이 연결로는 다음 객체를 조회할 수 없습니다: %@
         skep works without them; to see them, allow them in the socket proxy
             skep은 이것 없이 동작합니다. 보려면 소켓 프록시에서 허용하세요
+        runs on %@ without its data, which is in volume %@ on %@
+            데이터 없이 %1$@에서 실행 중입니다. 데이터는 %3$@의 볼륨 %2$@에 있습니다
+        %@ reads the swarm through the Docker socket, and stops seeing changes on %@, which will be a worker. Keep it on a manager.
+            %@{은} Docker 소켓으로 스웜을 읽으므로, 워커가 될 %@에서는 변경 사항을 볼 수 없습니다. 매니저에서 실행하세요.
+        %@ mounts the Docker socket on %@, which will be a worker. If it reads the swarm, keep it on a manager.
+            %@{은} 워커가 될 %@의 Docker 소켓을 마운트합니다. 스웜을 읽는 서비스라면 매니저에서 실행하세요.
+        mounts the Docker socket on %@, which is not a manager
+            매니저가 아닌 %@의 Docker 소켓을 마운트합니다
+        cannot read the swarm through the Docker socket, because %@ is not a manager
+            %@{이} 매니저가 아니므로 Docker 소켓으로 스웜을 읽을 수 없습니다
+        needs a manager
+            매니저 필요
         """#
 }

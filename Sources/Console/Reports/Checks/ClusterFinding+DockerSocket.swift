@@ -1,0 +1,40 @@
+import Basics
+import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+extension ClusterFinding {
+    /// Reports a service that needs a manager's Docker socket, and runs on a worker.
+    static func aboutDockerSocket(of service: Service, in store: Store) -> ClusterFinding? {
+        guard let use = DockerSocketUse(of: service.spec, in: store) else { return nil }
+        let nodes = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID).uniqued()
+        let workers = nodes.compactMap { store.node($0) }.filter { $0.role == .worker }
+        guard !workers.isEmpty else { return nil }
+        let names = Amount.list(workers.map(\.displayName))
+        let fix = "run \(toManager(service, from: workers, in: store).text)"
+        guard use == .readsSwarm else {
+            let message: LocalizedText =
+                "mounts the Docker socket on \(names), which is not a manager"
+            return Self(.socket, .note, service, row: "", message, "if it reads the swarm, " + fix)
+        }
+        let message: LocalizedText =
+            "cannot read the swarm through the Docker socket, because \(names) is not a manager"
+        return Self(.socket, .failure, service, row: "needs a manager", message, fix)
+    }
+
+    private static func toManager(_ service: Service, from workers: [Node], in store: Store)
+        -> QuotedCommand
+    {
+        let fits = store.nodes.contains {
+            $0.role == .manager && $0.acceptsNewTasks && service.parsedConstraints.allMatch($0)
+        }
+        // A move would change the address of a host port, or leave a volume behind.
+        let hasHostPort = service.spec.endpoint?.ports.contains { $0.publishMode == .host } == true
+        let isTiedToNode = hasHostPort || service.spec.hasVolumes
+        if fits, service.isGlobal || !isTiedToNode {
+            return "docker service update --constraint-add node.role==manager \(service.name)"
+        }
+        return .joining(["docker node promote"] + workers.map { "\(store.argument(for: $0.id))" })
+    }
+}
