@@ -20,6 +20,10 @@ import UncheckedWrites
 @Suite(.serialized) struct EveryPathTests {
     enum Hazard: CaseIterable {
         case unpinnedVolume, secondWriter, job, pausedUpdate, otherOperation
+        case failedRelease, canary, operatorPause, finishedMigration
+
+        /// Whether some tasks still have the first release.
+        var holdsRelease: Bool { [.failedRelease, .canary, .operatorPause].contains(self) }
     }
     enum Path: CaseIterable { case subcommand, dryRun, prompt, key, markedRows }
     enum Decision { case sent, warned, pinned, stopped }
@@ -45,65 +49,97 @@ import UncheckedWrites
             line: "scale s_db=2",
             key: .character("s"),
             input: "2",
-            decisions: [.sent, .warned, .stopped, .warned, .sent]
+            decisions: [
+                .sent, .warned, .stopped, .warned, .sent, .stopped, .stopped, .stopped, .sent,
+            ]
         ),
         Verb(
             line: "set image s_db=plain:3.0",
             key: .character("i"),
             input: "plain:3.0",
-            decisions: [.pinned, .warned, .warned, .warned, .stopped]
+            decisions: [
+                .pinned, .warned, .warned, .warned, .stopped, .warned, .stopped, .warned, .warned,
+            ]
         ),
         Verb(
             line: "set env s_db A=1",
             key: .character("e"),
             input: "A=1",
-            decisions: [.pinned, .warned, .warned, .warned, .stopped]
+            decisions: [
+                .pinned, .warned, .warned, .warned, .stopped, .warned, .stopped, .warned, .warned,
+            ]
         ),
         Verb(
             line: "label s_db a=1",
             key: .character("L"),
             input: " a=1",
             isForOne: true,
-            decisions: [.sent, .sent, .stopped, .warned, .sent]
+            decisions: [
+                .sent, .sent, .stopped, .warned, .sent, .stopped, .stopped, .stopped, .sent,
+            ]
         ),
         Verb(
             line: "restart s_db",
             key: .character("r"),
-            decisions: [.pinned, .warned, .warned, .warned, .stopped]
+            decisions: [
+                .pinned, .warned, .warned, .warned, .stopped, .stopped, .stopped, .stopped, .sent,
+            ]
         ),
         Verb(
             line: "rollback s_db",
             key: .control("l"),
-            decisions: [.pinned, .warned, .warned, .sent, .stopped]
+            decisions: [.pinned, .warned, .warned, .sent, .stopped, .sent, .sent, .sent, .warned]
         ),
         Verb(
             line: "rollout pause s_db",
             key: .character("p"),
-            decisions: [.stopped, .stopped, .stopped, .stopped, .stopped]
+            decisions: [
+                .stopped, .stopped, .stopped, .stopped, .stopped, .stopped, .stopped, .stopped,
+                .stopped,
+            ]
         ),
         Verb(
             line: "rollout resume s_db",
             key: .character("Z"),
             isForOne: true,
-            decisions: [.stopped, .stopped, .stopped, .sent, .stopped]
+            decisions: [
+                .stopped, .stopped, .stopped, .sent, .stopped, .sent, .stopped, .sent, .stopped,
+            ]
+        ),
+        Verb(
+            line: "rollout promote s_db",
+            key: nil,
+            decisions: [
+                .stopped, .stopped, .stopped, .stopped, .stopped, .stopped, .sent, .stopped,
+                .stopped,
+            ]
+        ),
+        Verb(
+            line: "rollout abort s_db",
+            key: nil,
+            decisions: [
+                .stopped, .stopped, .stopped, .stopped, .stopped, .stopped, .sent, .stopped,
+                .stopped,
+            ]
         ),
         Verb(
             line: "drain NODE",
             key: .character("r"),
             table: "nodes",
             needsForecast: true,
-            decisions: [.warned, .sent, .sent, .sent, .sent]
+            decisions: [.warned, .sent, .sent, .sent, .sent, .sent, .sent, .sent, .sent]
         ),
         Verb(
             line: "deploy -c FILE s",
             key: nil,
             needsForecast: true,
-            decisions: [.warned, .warned, .warned, .sent, .stopped]
+            decisions: [.warned, .warned, .warned, .sent, .stopped, .sent, .sent, .sent, .sent]
         ),
     ]
 
     private static let warnings = [
         "write to volume", "volume s_db stays on", "job tasks are stopped", "resumes the paused",
+        "replaces the paused", "runs it again",
     ]
 
     @Test(arguments: verbs)
@@ -152,6 +188,140 @@ import UncheckedWrites
         await session.close()
     }
 
+    /// The arguments of every command that changes a cluster.
+    ///
+    /// `SIDE` is a node without the service's tasks, because a drain makes Swarm itself create new ones.
+    private static let bystanders = [
+        "activate SIDE", "cleanup", "demote SIDE", "drain SIDE",
+        "drain NODE --safe", "label s_db a=1", "label NODE a=1", "maintenance SIDE -- true",
+        "maintenance NODE -- true", "promote SIDE", "prune --yes", "pull plain:1.0", "rebalance",
+        "recover", "restart s", "restore BACKUP", "rollout pause s", "rollout restart s",
+        "scale s_db=1", "volume move s_db --to SIDE --yes",
+    ]
+    /// These commands ask for another release, or for the rest of this one.
+    ///
+    /// `RetriedDeploymentTests` covers a deployment of the same release.
+    private static let releasing = [
+        "deploy", "operations cancel", "operations resume", "rollback", "rollout abort",
+        "rollout promote",
+        "rollout resume", "rollout undo", "set",
+    ]
+
+    @Test func `every command that changes a cluster is covered`() {
+        let missing = Subcommands.changing.filter { name in
+            !Self.releasing.contains(name)
+                && !Self.bystanders.contains { "\($0) ".hasPrefix("\(name) ") }
+        }
+        #expect(missing == [])
+    }
+
+    @Test(arguments: bystanders)
+    func `no other command spreads a release or reruns a migration`(line: String) async throws {
+        for hazard in Hazard.allCases where hazard.holdsRelease || hazard == .finishedMigration {
+            let session = try await cluster(with: hazard)
+            _ = try await session.perform(.addNode(NewNode(hostname: "side", role: .worker)))
+            await session.host.skip(.seconds(5))
+            let before = await tasks(in: session)
+            let text = try await run(line, in: session)
+            await session.host.skip(.seconds(30))
+            let after = await tasks(in: session)
+            await session.close()
+            if hazard == .finishedMigration {
+                #expect(after.map(\.id) == before.map(\.id), "\(text)")
+                continue
+            }
+            let old = before.filter { $0.isServing && $0.image == "plain:1.0" }.map(\.id)
+            #expect(old.count > 0)
+            #expect(
+                Set(after.filter(\.isServing).map(\.id)).isSuperset(of: old),
+                "\(hazard): \(text)"
+            )
+        }
+    }
+
+    @Test(arguments: ["deploy -c FILE s --prune", "deploy -c FILE s --prune --wait"])
+    func `a plan is refused if the stack has changed since it was shown`(line: String) async throws
+    {
+        let session = try await cluster(with: .unpinnedVolume)
+        let directory = Self.newDirectory
+        defer { try? FileManager.default.removeItem(atPath: directory) }
+        let store = await session.snapshot().store
+        var stack = store.stackSpecs(of: store.services, named: "s")
+        stack.services[0].task.container.image = "plain:3.0"
+        _ = try MovedStack.write(stack, to: directory + "/stack.yml", for: store)
+        let environment = SystemEnvironment(session: session, screen: nil, theme: "")
+        var console = UnseenConsole(session: session, environment: environment)
+        await console.pass()
+        let typed = ":" + line.replacing("FILE", with: directory + "/stack.yml")
+        for key in typed.map(Key.character) + [.enter] { await console.send(.input(.key(key))) }
+        func reaches(_ text: String, pressing key: Key? = nil) async throws -> Bool {
+            for _ in 0..<3_000 {
+                if console.picture.text.contains(text) { return true }
+                try await Task.sleep(for: .milliseconds(10))
+                await console.pass(.milliseconds(100))
+                if let key { await console.send(.input(.key(key))) }
+            }
+            return false
+        }
+        try #require(try await reaches("plain:3.0"))
+        _ = try await session.perform(.createService(spec("s_fix", image: "plain:1.0", with: .job)))
+        #expect(try await reaches("has changed since", pressing: .enter), "\(console.picture.text)")
+        #expect(await session.snapshot().store.service(named: "s_fix") != nil)
+        #expect(await spec(in: session)?.spec.task.container.image == "plain:2.0")
+        await console.end()
+        await session.close()
+    }
+
+    private static var newDirectory: String {
+        FileManager.default.temporaryDirectory.appending(path: "skep-\(UUID())").path
+    }
+
+    private func tasks(in session: HostSession) async -> [SwarmTask] {
+        await session.snapshot().store.allTasks.filter { $0.serviceName == "s_db" }
+    }
+
+    /// Runs a subcommand for at most a minute of cluster time, and returns its output.
+    private func run(_ line: String, in session: HostSession) async throws -> String {
+        let directory = Self.newDirectory
+        defer { try? FileManager.default.removeItem(atPath: directory) }
+        let store = await session.snapshot().store
+        try FileManager.default.createDirectory(
+            atPath: directory,
+            withIntermediateDirectories: true
+        )
+        let task = await tasks(in: session).last {
+            $0.image == "plain:1.0" || $0.state == .complete
+        }
+        let node = try #require(task?.nodeID.flatMap { store.node($0) })
+        let values = [
+            "BACKUP": directory + "/swarm.tar", "SIDE": "side",
+            "NODE": node.displayName,
+        ]
+        let environment = SystemEnvironment(session: session, screen: nil, theme: "")
+        let lines = Mutex("")
+        let hasEnded = Mutex(false)
+        let channel = SubcommandChannel { report in
+            if case .line(let line, _) = report { lines.withLock { $0 += line.string + "\n" } }
+        }
+        let commands = (line.contains("BACKUP") ? ["backup -o BACKUP"] : []) + [line]
+        let run = Task {
+            for command in commands {
+                let words = CommandArguments.split(command).map { values[$0] ?? $0 }
+                _ = await environment.runSubcommand(SubcommandCall(words, title: ""), on: channel)
+            }
+            hasEnded.withLock { $0 = true }
+        }
+        for _ in 0..<60 where !hasEnded.withLock({ $0 }) {
+            try await Task.sleep(for: .milliseconds(20))
+            await session.host.skip(.seconds(1))
+        }
+        run.cancel()
+        await run.value
+        let text = lines.withLock { $0 }
+        #expect(!text.contains("Unknown option") && !text.contains("Missing expected"), "\(text)")
+        return text
+    }
+
     private func spec(in session: HostSession) async -> Service? {
         await session.snapshot().store.service(named: "s_db")
     }
@@ -160,8 +330,7 @@ import UncheckedWrites
     private func ask(_ verb: Verb, by path: Path, in session: HostSession) async throws -> (
         String, Bool?
     ) {
-        let directory = FileManager.default.temporaryDirectory.appending(path: "skep-\(UUID())")
-            .path
+        let directory = Self.newDirectory
         defer { try? FileManager.default.removeItem(atPath: directory) }
         let store = await session.snapshot().store
         var stack = store.stackSpecs(of: store.services, named: "s")
@@ -269,15 +438,24 @@ import UncheckedWrites
                 .addNode(NewNode(hostname: "node\(number)", role: number == 1 ? .manager : .worker))
             )
         }
-        for tag in ["1.0", hazard == .pausedUpdate ? "crash" : "2.0"] {
+        for tag in ["1.0", [.pausedUpdate, .failedRelease].contains(hazard) ? "crash" : "2.0"] {
             await session.host.skip(.seconds(20))
             for name in ["s_db", "s_db2"] {
                 let spec = spec(name, image: "plain:" + tag, with: hazard)
                 let old = await session.snapshot().store.service(named: name)
-                _ = try await session.perform(old?.updating(to: spec) ?? .createService(spec))
+                var command = old?.updating(to: spec) ?? .createService(spec)
+                if let old, hazard == .canary {
+                    command = try await canary(of: old, image: "plain:" + tag, in: session)
+                }
+                _ = try await session.perform(command)
             }
         }
         await session.host.skip(.seconds(20))
+        let snapshot = await session.snapshot()
+        for service in snapshot.store.services where hazard == .operatorPause {
+            _ = try await session.perform(UpdatePause.pause(service, in: snapshot.store))
+            await session.host.skip(.seconds(10))
+        }
         var deployment = StagedDeployment(
             of: "s",
             DeploymentPlan(waves: [[]]),
@@ -290,14 +468,37 @@ import UncheckedWrites
         return session
     }
 
+    private func canary(of service: Service, image: String, in session: HostSession) async throws
+        -> ClusterCommand
+    {
+        var options = RolloutOptions()
+        options.steps = "1"
+        let kind = ServiceRequest.Kind.image(
+            image,
+            try options.canaryPlan(labels: [:]),
+            with: [service.name]
+        )
+        let plan = ServiceRequest(kind, of: service.id).plan(in: await session.snapshot())
+        return try #require(plan.commands.first)
+    }
+
     private func spec(_ name: String, image: String, with hazard: Hazard) -> ServiceSpec {
         var spec = ServiceSpec(
             name: name,
             task: TaskSpec(container: ContainerSpec(image: image)),
-            mode: .replicated(replicas: 1)
+            mode: .replicated(replicas: hazard.holdsRelease ? 4 : 1)
         )
         spec.labels[StackLabel.namespace] = "s"
         if hazard == .job { spec.mode = .replicatedJob(maxConcurrent: 1, totalCompletions: 1) }
+        if hazard == .operatorPause {
+            spec.update = UpdateConfig(parallelism: 1, delay: .seconds(600))
+        }
+        if hazard == .finishedMigration {
+            spec.task.container.command = ["true"]
+            spec.task.restart = RestartPolicy(condition: .none)
+            spec.update = UpdateConfig(failureAction: .continue)
+            spec.labels[Workload.label] = "one-shot"
+        }
         if hazard == .unpinnedVolume || hazard == .secondWriter {
             spec.task.container.mounts = [Mount(source: name, target: "/data")]
         }

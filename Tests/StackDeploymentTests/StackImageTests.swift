@@ -30,6 +30,34 @@ import Testing
         #expect(await session.options.allSatisfy(\.replacesSpec))
     }
 
+    @Test func `a spec that docker has written in another form is unchanged`() async throws {
+        let (session, image) = (StubSession(), Self.pinned("web:1", "a"))
+        let linux = Platform(architecture: "amd64", os: "linux")
+        await session.register("web:1", as: ResolvedImage(reference: image, platforms: [linux]))
+        let file = try stack(
+            """
+            services:
+              a:
+                image: web:1
+                environment: [A=1, B=2]
+                deploy: {placement: {constraints: [node.role == worker, node.labels.a == 1]}}
+            """
+        )
+        _ = try await session.deploy(file, as: "s")
+        await session.edit { store in
+            var service = store.services[0]
+            let attestation = Platform(architecture: "unknown", os: "unknown")
+            service.spec.task.placement.platforms = [linux, attestation, linux]
+            service.spec.task.placement.constraints = ["node.labels.a==1", "node.role==worker"]
+            service.spec.task.container.environment.reverse()
+            store.put(service)
+        }
+        #expect(try await session.plan(file, as: "s") == [])
+        let platforms = [linux, Platform(architecture: "arm64", os: "linux")]
+        await session.register("web:1", as: ResolvedImage(reference: image, platforms: platforms))
+        #expect(try await session.plan(file, as: "s").joined().contains("platforms"))
+    }
+
     @Test func `a file that has the running digest changes nothing`() async throws {
         #expect(try await deployed().plan(web(Self.pinned("web:1", "a")), as: "s") == [])
     }

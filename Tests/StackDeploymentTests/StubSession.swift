@@ -23,6 +23,8 @@ actor StubSession: ClusterSession {
     /// The engine's networks other than the swarm's, by name.
     private var local: [String: FoundNetwork] = [:]
     private var lookups = 0
+    /// Whether the user's login works, or `nil` if the cluster is simulated.
+    private var hasValidLogin: Bool?
     /// An earlier state, and the number of snapshots that still show it.
     private var lag: (store: Store, snapshots: Int)?
     private var concurrentRequests = 1
@@ -52,6 +54,15 @@ actor StubSession: ClusterSession {
     func register(_ images: [String: String]) {
         registry = images.mapValues { ResolvedImage(reference: $0) }
     }
+
+    /// Makes this a live cluster on which the images of `private.example` need a login.
+    func requireLogin(isValid: Bool) { hasValidLogin = isValid }
+
+    func isDenied(_ image: ImageReference, withLogin: Bool) -> Bool {
+        image.domain == "private.example" && !(withLogin && hasValidLogin == true)
+    }
+
+    func register(_ image: String, as resolved: ResolvedImage) { registry = [image: resolved] }
 
     func add(_ network: FoundNetwork, named name: String) { local[name] = network }
 
@@ -108,7 +119,7 @@ actor StubSession: ClusterSession {
             store: lag.flatMap { $0.snapshots >= 0 ? $0.store : nil } ?? store,
             now: .zero,
             epoch: WallTime(nanoseconds: 0),
-            source: .simulated(name: "stub"),
+            source: hasValidLogin == nil ? .simulated(name: "stub") : .live(context: "stub"),
             managers: ManagersSummary(nodes: [])
         )
         snapshot.concurrentRequests = concurrentRequests

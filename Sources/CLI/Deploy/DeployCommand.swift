@@ -73,6 +73,8 @@ struct DeployCommand: ScriptCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
+    var asksFirst: Bool { true }
+
     private var stack: StackDeployOptions { arguments.stack }
 
     func validate() throws { try arguments.gates.checkURLs() }
@@ -100,7 +102,10 @@ struct DeployCommand: ScriptCommand {
             wait in
             let work = StackWork(session: session, progress: progress)
             try await work.waitForRemoval(of: stack.name)
-            let request = try await ready.lookedUp(in: session)
+            var request = try await ready.lookedUp(in: session)
+            if progress.needsConfirmation {
+                request.expected = try await confirmPlan(of: request, in: session, progress)
+            }
             if pullsFirst {
                 try request.check(in: await session.snapshot().store)
                 try await PullWork(session: session, progress: progress).pull(for: request)
@@ -114,6 +119,19 @@ struct DeployCommand: ScriptCommand {
             return try output.finish(result, of: outcome, stack: stack.name, after: progress)
         }
     }
+
+    /// Shows the plan in a console, and returns the state of the stack that the user has confirmed.
+    private func confirmPlan(
+        of request: StackRequest,
+        in session: any ClusterSession,
+        _ progress: ProgressLine
+    ) async throws -> PlanIndex {
+        let plan = await PlanResponse(of: request, hasForecast: true, in: session, progress)
+        try output.print(plan.response, after: progress)
+        if plan.rejection != nil { try CommandEnd.failed.finish() }
+        try await progress.confirm("Deploy stack \(stack.name)?")
+        return plan.index
+    }
 }
 
 extension StackWork {
@@ -123,6 +141,7 @@ extension StackWork {
     {
         var wait = wait
         wait.gates = request.rollout.gates
+        wait.sendsRegistryAuth = request.options.sendsRegistryAuth
         if request.rollout.isStaged {
             return try await deployInWaves(request, message: message, wait)
         }

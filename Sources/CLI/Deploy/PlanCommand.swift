@@ -49,22 +49,14 @@ struct PlanCommand: ScriptCommand {
         let progress = run.progress
         try await run.run { session in
             let ready = try await request.lookedUp(in: session)
-            let store = await session.snapshot().store
-            let plan = StackPlan(ready, in: store)
-            var expected: ExpectedResult?
-            if hasForecast, !plan.isEmpty, plan.rejection == nil {
-                expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
-                    try await session.rehearse(StackDryRun(checkingImagesOf: ready))
-                }
-            }
-            let response = PlanResponse(
-                plan: plan,
-                stack: request.name.text,
-                store: store,
-                expected: expected
+            let response = await PlanResponse(
+                of: ready,
+                hasForecast: hasForecast,
+                in: session,
+                progress
             )
             try output.print(response.response, after: progress)
-            return response.rejection != nil ? .failed : plan.isEmpty ? .done : .changes
+            return response.rejection != nil ? .failed : response.plan.isEmpty ? .done : .changes
         }
     }
 }
@@ -79,7 +71,7 @@ struct PlanResponse {
     /// The error that the plan or its forecast shows.
     var rejection: String? { plan.rejection?.message ?? expected?.forecast.rejections.first }
 
-    private var index: PlanIndex { PlanIndex(of: stack, in: store) }
+    var index: PlanIndex { PlanIndex(of: stack, in: store) }
     private var items: [StackPlan.Item] { plan.items.filter { $0.change != .unchanged } }
 
     var response: CommandReport {
@@ -177,5 +169,25 @@ extension TaskEffect {
         case .misplaced: "move"
         case .replaced: "replaced"
         }
+    }
+}
+
+extension PlanResponse {
+    /// Plans a request whose images and objects have been looked up.
+    init(
+        of request: StackRequest,
+        hasForecast: Bool,
+        in session: any ClusterSession,
+        _ progress: ProgressLine
+    ) async {
+        let store = await session.snapshot().store
+        let plan = StackPlan(request, in: store)
+        var expected: ExpectedResult?
+        if hasForecast, !plan.isEmpty, plan.rejection == nil {
+            expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
+                try await session.rehearse(StackDryRun(checkingImagesOf: request))
+            }
+        }
+        self.init(plan: plan, stack: request.name.text, store: store, expected: expected)
     }
 }

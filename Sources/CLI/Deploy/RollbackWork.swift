@@ -2,7 +2,6 @@ import Basics
 import ClusterSession
 import Grammar
 import Localization
-import NodeAccess
 import Operations
 import Reports
 import StackDeployment
@@ -33,7 +32,7 @@ struct RollbackWork: Sendable {
         for note in plan.steps.kept.sentences + releases.compactMap(\.unpinnedWarning).uniqued() {
             progress.note(note.english)
         }
-        try await session.checkBuilds(of: releases, accepting: request.accepted, progress)
+        try await wait.checkImages(of: releases, accepting: request.accepted)
         for warning in plan.warnings { progress.warn(warning.english) }
         guard withAllWarnings else { return plan }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
@@ -85,6 +84,7 @@ struct RollbackWork: Sendable {
         await StackHistory.storeOutcomes(of: stack, in: session)
         var loop = OperationLoop<StackRollback>(session: session, progress: progress)
         loop.interval = .milliseconds(50)
+        loop.requestOptions = { _, _ in RequestOptions(sendsRegistryAuth: wait.sendsRegistryAuth) }
         loop.concurrentRequests = before.concurrentRequests
         let rollback = try await loop.run(StackRollback(plan.scope), accepting: request.accepted)
         if let failure = rollback.failure { throw Failure(failure) }
@@ -160,26 +160,5 @@ extension RolloutResult {
                 "The deployment of stack \(stack) has ended. Still on a failed release: \(Amount.list(failing.map(\.name)))"
         }
         notes += summary
-    }
-}
-
-extension ClusterSession {
-    /// Throws if the build of an earlier release is gone, and warns if skep cannot tell.
-    func checkBuilds(
-        of specs: [ServiceSpec],
-        accepting accepted: [RiskAcceptance],
-        _ progress: ProgressLine
-    ) async throws {
-        let warnings = try await NodeEngines.using(self) { engines in
-            do throws(EngineError) {
-                return try await BuildCheck(session: self, engines: engines).warnings(
-                    for: specs,
-                    accepting: accepted
-                )
-            } catch {
-                throw Failure(error.message)
-            }
-        }
-        for warning in warnings { progress.warn(warning) }
     }
 }

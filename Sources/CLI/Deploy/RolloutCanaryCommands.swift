@@ -85,11 +85,16 @@ struct RolloutAbortCommand: RequestCommand {
     )
     var name: String
 
+    @OptionGroup var registryAuth: RegistryAuthOption
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console, probing: probe) { try await $0.abort(name, in: $1) }
+        try await options.run(in: console, probing: probe) { work, snapshot in
+            var work = work
+            work.wait.sendsRegistryAuth = registryAuth.isSet
+            return try await work.abort(name, in: snapshot)
+        }
     }
 }
 

@@ -24,6 +24,7 @@ struct RolloutUndoCommand: RequestCommand {
             Examples:
               skep rollout undo web --wait
               skep rollout undo shop --to 3
+              skep rollout undo shop --with-registry-auth
             """
     )
 
@@ -48,10 +49,13 @@ struct RolloutUndoCommand: RequestCommand {
     @Flag(name: .customLong("stack"), help: .private)
     var isStack = false
 
+    @OptionGroup var registryAuth: RegistryAuthOption
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
         try await options.run(in: console) { work, snapshot in
+            var work = work
+            work.wait.sendsRegistryAuth = registryAuth.isSet
             guard let service = try service(in: snapshot) else {
                 return try await work.rollBack(
                     stack: name,

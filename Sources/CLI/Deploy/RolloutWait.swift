@@ -27,8 +27,8 @@ struct RolloutWait: Sendable {
     var probe: ProbeRun?
     /// The risks that the user has accepted for an automatic rollback.
     var accepted: [RiskAcceptance] = []
-    /// The options for requests that carry specs from a stack file.
-    var stackOptions = RequestOptions()
+    /// Whether the user's registry login goes with a stack's specs and with rollbacks.
+    var sendsRegistryAuth = false
 
     var automaticGates: [String] { gates.filter { $0 != RolloutOptions.manualGate } }
 
@@ -73,9 +73,10 @@ struct RolloutWait: Sendable {
         var isOverLimit = false
         // A rollback can remove the failed services, so their details are loaded first.
         var details: [ServiceID: [FailureDetails]]?
+        var restored: [ServiceID: ServiceSpec] = [:]
         var loop = OperationLoop<Rollout>(session: session, progress: progress)
         loop.interval = Self.interval
-        loop.requestOptions = { $0.sendsStackSpecs ? stackOptions : RequestOptions() }
+        loop.requestOptions = { requestOptions(for: $1, isStackSpec: $0.sendsStackSpecs) }
         loop.perform = { effect, _ in await perform(effect) }
         addConditions(to: &runner.operation.watch)
         loop.report = { runner, snapshot in
@@ -95,6 +96,8 @@ struct RolloutWait: Sendable {
                 let events = runner.events.filter { !$0.isReason }.map(\.line)
                 progress.show("\(runner.status)  \(Self.clock(.now - start))", changes: events)
             }
+            for service in runner.services.compactMap({ snapshot.store.service($0.id) })
+            where service.isRolledBackBySwarm { restored[service.id] = service.spec }
             isLost = snapshot.lostContact != nil
             latest = snapshot
             if details == nil, runner.failure != nil, !Task.isCancelled {
@@ -102,6 +105,7 @@ struct RolloutWait: Sendable {
             }
         }
         try await loop.run(&runner)
+        await warnOfCredentials(restoredWith: restored.values.sorted { $0.name < $1.name })
         if runner.failure == nil, probe?.failure == nil {
             await session.confirmReleases(of: runner.services, in: latest)
         }
@@ -123,7 +127,7 @@ struct RolloutWait: Sendable {
     private func perform(_ effect: OperationEffect) async -> OperationEffect.Result? {
         guard case .checkImages(let specs) = effect else { return await runGates(effect) }
         do {
-            try await session.checkBuilds(of: specs, accepting: accepted, progress)
+            try await checkImages(of: specs, accepting: accepted)
             return .succeeded
         } catch {
             return .failed("\(error)")

@@ -37,8 +37,7 @@ struct SetImageCommand: RequestCommand {
 
     @OptionGroup var arguments: SetImageArguments
 
-    @Flag(help: "Send registry credentials to the nodes.")
-    var withRegistryAuth = false
+    @OptionGroup var registryAuth: RegistryAuthOption
 
     @Flag(help: "Do not query the registry to resolve the image's digest.")
     var noResolveImage = false
@@ -52,7 +51,7 @@ struct SetImageCommand: RequestCommand {
     func run(in console: HostingConsole?) async throws {
         try await options.run(in: console, probing: probe) { work, snapshot in
             var work = work
-            work.options.sendsRegistryAuth = withRegistryAuth
+            work.wait.sendsRegistryAuth = registryAuth.isSet
             work.wait.gates = gates.gates
             return try await work.run("Update", requests(work, in: snapshot.store)) {
                 watch,

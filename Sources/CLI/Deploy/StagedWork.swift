@@ -54,10 +54,7 @@ extension StackWork {
         )
         deployment.checksImages = true
         var wait = wait
-        wait.stackOptions = RequestOptions(
-            sendsRegistryAuth: plan.sendsRegistryAuth,
-            replacesSpec: true
-        )
+        wait.sendsRegistryAuth = plan.sendsRegistryAuth
         wait.accepted = plan.accepted.compactMap { RiskAcceptance($0) }
         var runner = OperationRunner(
             deployment,

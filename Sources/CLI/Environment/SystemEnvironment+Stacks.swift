@@ -26,7 +26,9 @@ extension SystemEnvironment {
             request.rollout = call.rollout
             request.rollout.owner = .current()
             request = try await request.lookedUp(in: session)
-            let plan = StackPlan(request, in: await session.snapshot().store)
+            let store = await session.snapshot().store
+            let plan = StackPlan(request, in: store)
+            request.expected = PlanIndex(of: request.name.text, in: store)
             if let rejection = plan.rejection, !rejection.hasReplacement { throw rejection }
             if plan.successors.isEmpty { remember(request, for: operation) }
             return .success(

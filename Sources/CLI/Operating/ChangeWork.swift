@@ -14,8 +14,8 @@ struct ChangeWork: Sendable {
     var accepted: [RiskAcceptance] = []
     var isDryRun = false
     var waits = false
-    var options = RequestOptions()
 
+    var options: RequestOptions { RequestOptions(sendsRegistryAuth: wait.sendsRegistryAuth) }
     var session: any ClusterSession { wait.session }
     var progress: ProgressLine { wait.progress }
 
@@ -36,7 +36,7 @@ struct ChangeWork: Sendable {
         let plans = try requests.map { try $0.plan(in: before, accepting: accepted).checked() }
         let rollbacks = plans.flatMap(\.draft.rollbacks)
         if !rollbacks.isEmpty {
-            try await session.checkBuilds(of: rollbacks.map(\.spec), accepting: accepted, progress)
+            try await wait.checkImages(of: rollbacks.map(\.spec), accepting: accepted)
         }
         let end = await preview(plans, in: before.store)
         if isDryRun { return end }

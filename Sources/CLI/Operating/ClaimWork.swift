@@ -15,7 +15,7 @@ struct ClaimWork: Sendable {
     let claim: Claim
     let snapshot: ClusterSnapshot
     let options: ChangeOptions
-    let work: ChangeWork
+    var work: ChangeWork
 
     private var nodes: NodeWork { NodeWork(session: work.session, progress: progress) }
 

@@ -40,7 +40,9 @@ extension ClusterSession {
                         options: options,
                         isRollback: !plan.draft.rollbacks.isEmpty
                     )
-                    for warning in outcome.warnings { progress.warn("\(name): \(warning)") }
+                    for warning in outcome.warnings {
+                        progress.warnOnce(warning.hasPrefix(name) ? warning : "\(name): \(warning)")
+                    }
                     applied.append(admitted.command)
                 } catch {
                     // Another skep has removed the service.

@@ -19,7 +19,7 @@ struct OperationLoop<Work: ClusterOperation> {
     /// Performs an effect, or returns `nil` if this process cannot.
     var perform: @Sendable (OperationEffect, Work) async -> OperationEffect.Result? = { _, _ in nil
     }
-    var requestOptions: (Work) -> RequestOptions = { _ in RequestOptions() }
+    var requestOptions: (Work, ClusterCommand) -> RequestOptions = { _, _ in RequestOptions() }
     /// Runs before the commands and effects of each step.
     var save: (Work) throws -> Void = { _ in }
     /// Runs after each step, instead of showing the operation's status.
@@ -58,7 +58,8 @@ struct OperationLoop<Work: ClusterOperation> {
                 interruption = interruption ?? error
                 runner.stop(.interrupted)
             }
-            for result in await send(commands, options: requestOptions(runner.operation)) {
+            let options = commands.map { requestOptions(runner.operation, $0.command) }
+            for result in await send(commands, options: options) {
                 runner.receive(result, now: await session.snapshot().now)
             }
             if let error = runner.lastError, error != lastError, runner.rejection == nil {
@@ -82,21 +83,23 @@ struct OperationLoop<Work: ClusterOperation> {
     }
 
     /// An unstructured task is not canceled, so an interrupted operation can still clean up.
-    private func send(_ commands: [AdmittedCommand], options: RequestOptions) async -> [Result<
+    private func send(_ commands: [AdmittedCommand], options: [RequestOptions]) async -> [Result<
         CommandOutcome, EngineError
     >] {
         if commands.isEmpty { return [] }
-        return await Task { [session, concurrentRequests] in
+        return await Task { [session, progress, concurrentRequests] in
             await Array(commands.indices).mapAtOnce(atMost: concurrentRequests) {
                 index -> Result<CommandOutcome, EngineError> in
                 do throws(EngineError) {
-                    return .success(
-                        try await session.send(
-                            commands[index],
-                            options: options,
-                            removesOrphans: index == 0
-                        )
+                    let outcome = try await session.send(
+                        commands[index],
+                        options: options[index],
+                        removesOrphans: index == 0
                     )
+                    if commands[index].command.startsRollback {
+                        outcome.warnings.forEach(progress.warnOnce)
+                    }
+                    return .success(outcome)
                 } catch {
                     return .failure(error)
                 }

@@ -51,9 +51,14 @@ struct OperationsCancelCommand: ScriptCommand {
     )
 
     @OptionGroup var operation: OperationSelection
+    @OptionGroup var registryAuth: RegistryAuthOption
 
     func run(in console: HostingConsole?) async throws {
-        try await operation.run("cancel", in: console) { try await $0.cancel() }
+        try await operation.run("cancel", in: console) { claim in
+            var claim = claim
+            claim.work.wait.sendsRegistryAuth = registryAuth.isSet
+            return try await claim.cancel()
+        }
     }
 }
 

@@ -15,6 +15,7 @@ final class ProgressLine: Sendable {
         /// The permanent lines, for a command that has no report of its own.
         var messages: [SafeText] = []
         var hasReport = false
+        var singleWarnings: Set<String> = []
     }
 
     private static let maximumMessages = 1_000
@@ -116,6 +117,11 @@ final class ProgressLine: Sendable {
             clear(&state)
             write(SafeText(sanitizing: text), &state, isWarning: true)
         }
+    }
+
+    /// Prints a warning that both a preview and the change itself can report.
+    func warnOnce(_ text: String) {
+        if state.withLock({ $0.singleWarnings.insert(text).inserted }) { warn(text) }
     }
 
     /// Clears the progress line.

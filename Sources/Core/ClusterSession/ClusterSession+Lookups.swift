@@ -20,4 +20,6 @@ extension ClusterSession {
     package func network(called name: String) async throws(EngineError) -> FoundNetwork? { nil }
 
     package func holds(_ data: [UInt8], in secret: Secret) async -> Bool? { nil }
+
+    package func isDenied(_ image: ImageReference, withLogin: Bool) async -> Bool { false }
 }

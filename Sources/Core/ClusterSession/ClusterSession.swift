@@ -28,6 +28,9 @@ package protocol ClusterSession: ClusterWriter {
         options: RequestOptions
     ) async throws(EngineError) -> ResolvedImage?
 
+    /// Whether an image's registry is known to deny access, with the user's login or without any.
+    func isDenied(_ image: ImageReference, withLogin: Bool) async -> Bool
+
     /// Looks up a network that snapshots do not list, such as `host` or an engine's local network.
     ///
     /// - Returns: `nil` if no network has that name.

@@ -21,7 +21,7 @@ extension EngineSession {
         let credentials =
             options.sendsRegistryAuth
             ? try await logins.credentials(for: reference).credentials : nil
-        return try await resolve(reference, as: credentials)
+        return try await resolve(reference, as: credentials, through: connection)
     }
 
     var logins: RegistryLogins { RegistryLogins(environment: attached.environment) }
@@ -31,9 +31,10 @@ extension EngineSession {
     ///
     /// - Throws: the engine's error, with advice if the registry requires a login.
     /// - Source: moby/client `service_create.go`: `imageDigestAndPlatforms`.
-    private func resolve(
+    func resolve(
         _ image: ImageReference,
-        as credentials: RegistryCredentials?
+        as credentials: RegistryCredentials?,
+        through connection: EngineConnection
     ) async throws(EngineError) -> ResolvedImage {
         let name = image.familiar
         let path = name.replacing("[", with: "%5B").replacing("]", with: "%5D")
@@ -55,22 +56,10 @@ extension EngineSession {
         }
     }
 
-    /// Returns an image's unique platforms, in the form that nodes report.
-    ///
-    /// ARM nodes report their variant as the architecture, which would not match `arm`.
     private static func platforms(_ listed: [JSONValue]) -> [Platform] {
-        var platforms: [Platform] = []
-        for entry in listed {
-            let (machine, system) = (entry["architecture"]?.text ?? "", entry["os"]?.text ?? "")
-            // These entries are attestations, not images.
-            guard machine != "unknown", system != "unknown" else { continue }
-            let platform = Platform(
-                architecture: machine.lowercased() == "arm" ? "" : machine,
-                os: system
-            )
-            if !platforms.contains(platform) { platforms.append(platform) }
-        }
-        return platforms
+        listed.map {
+            Platform(architecture: $0["architecture"]?.text ?? "", os: $0["os"]?.text ?? "")
+        }.normalized
     }
 
     /// Adds the digest and credentials that the Docker CLI sends with a service spec.
@@ -101,7 +90,7 @@ extension EngineSession {
         var resolved: ResolvedImage?
         if options.resolvesImage {
             do throws(EngineError) {
-                resolved = try await resolve(image, as: credentials)
+                resolved = try await resolve(image, as: credentials, through: connection)
             } catch {
                 // A node that pulled an image by digest has no tag for it, and needs the registry to get one.
                 let service = await snapshot().store.service(named: spec["Name"]?.text ?? "")
@@ -128,7 +117,7 @@ extension EngineSession {
 
 extension JSONValue {
     /// Returns this service spec with another image, keeping the platforms if the new image lists
-    /// none.
+    /// none or the same ones.
     ///
     /// - Source: moby/client `service_create.go`: `resolveContainerSpecImage`.
     fileprivate func running(_ image: ResolvedImage) -> JSONValue {
@@ -136,7 +125,8 @@ extension JSONValue {
         var container = task["ContainerSpec"] ?? .object([])
         container["Image"] = .string(image.reference)
         task["ContainerSpec"] = container
-        if !image.platforms.isEmpty {
+        let current = try? task["Placement"]?["Platforms"]?.decoded([Platform].self)
+        if !image.platforms.isEmpty, current?.allowsSameNodes(as: image.platforms) != true {
             var placement = task["Placement"] ?? .object([])
             placement["Platforms"] = .array(
                 image.platforms.map {

@@ -61,6 +61,7 @@ package actor EngineSession: ClusterSession {
     var storageFailure: String?
     /// The lists that a socket proxy denies.
     var deniedLists: Set<EngineList> = []
+    var registryChecks: [RegistryCheck.Key: RegistryCheck] = [:]
     var isClosed = false
     /// The number of requests sent, for measurements.
     package internal(set) var requestCount = 0

@@ -28,13 +28,36 @@ extension ClusterSession {
         isRollback: Bool = false,
         removesOrphans: Bool = true
     ) async throws(EngineError) -> CommandOutcome {
-        try await recordingReleases(
-            around: admitted.command,
-            isRollback: isRollback,
+        let (command, options, warning) = await withLogin(admitted.command, options)
+        var outcome = try await recordingReleases(
+            around: command,
+            isRollback: isRollback || admitted.command.startsRollback,
             removesOrphans: removesOrphans
         ) { () async throws(EngineError) in
-            try await perform(admitted.command, options: options)
+            try await perform(command, options: options)
         }
+        if let warning { outcome.warnings.append(warning) }
+        return outcome
+    }
+
+    /// Gives a rollback the best registry credentials that skep may use.
+    private func withLogin(_ command: ClusterCommand, _ options: RequestOptions) async
+        -> (command: ClusterCommand, options: RequestOptions, warning: String?)
+    {
+        // A login that goes with a stack file's spec is sent as docker sends it.
+        let mayRenew = options.sendsRegistryAuth && !options.replacesSpec
+        guard command.startsRollback || mayRenew else { return (command, options, nil) }
+        let store = await snapshot().store
+        let followsSwarm =
+            command.service.flatMap { store.service($0) }?.isRolledBackBySwarm == true
+        guard command.startsRollback || followsSwarm, let spec = command.resultingSpec(in: store)
+        else { return (command, options, nil) }
+        let login = await RollbackLogin(for: spec, sendsLogin: options.sendsRegistryAuth, in: self)
+        var options = options
+        options.sendsRegistryAuth = login == .sent
+        return (
+            login.keepingCredentials(in: command, store: store), options, login.warning(for: spec)
+        )
     }
 
     /// Admits a command in the current state, and sends it.

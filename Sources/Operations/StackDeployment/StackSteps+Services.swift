@@ -84,6 +84,7 @@ extension StackSteps {
             note =
                 "\(spec.name) keeps the constraint '\(pin)', because skep moved its volumes there."
         }
+        if let stored { spec = spec.spelled(like: stored.userSpec) }
         if let stored, workload.exits { note = protectRuns(of: stored, in: &spec) ?? note }
         let plan: CanaryPlan?
         do { plan = workload.exits ? nil : try request.canaryPlan(for: spec) } catch {
@@ -142,6 +143,10 @@ extension StackSteps {
         let hidden = markers.union([StackLabel.image]).map { "deploy.labels \($0)" }
         let reported = differences.filter { !hidden.contains($0.field) }
         let effect = spec.mode.isJob ? .replaced : current.effect(of: spec)
+        if effect == .misplaced, options.sendsRegistryAuth, note == nil {
+            note =
+                "\(spec.name): if the registry credentials have changed too, the new placement replaces every task."
+        }
         return step(.change(reported.isEmpty ? differences : reported, effect), update)
     }
 
@@ -215,7 +220,7 @@ extension StackSteps {
     /// `deployServices`).
     private func pinned(_ desired: ServiceSpec, stored service: Service?) -> ServiceSpec {
         let stored = service?.userSpec
-        var spec = stored.map(desired.spelled(like:)) ?? desired
+        var spec = desired
         if let stored { spec.task.forceUpdate = stored.task.forceUpdate }
         // An export has the digest where the original file had only the tag.
         if let stored, Self.image(of: stored) == Self.image(of: desired),

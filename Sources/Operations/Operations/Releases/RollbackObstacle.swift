@@ -92,8 +92,7 @@ extension Service {
         if hasPreviousSpec(earlier, in: store) {
             return .rollbackService(id, version: meta.version)
         }
-        // Swarm rejects a job that has an update config.
-        return updating(to: earlier.mode.isJob ? earlier : earlier.markedAsRollback)
+        return updating(to: earlier.asRollbackUpdate)
     }
 
     /// Whether Swarm's own rollback restores exactly this spec, with networks that are known to exist.

@@ -142,6 +142,9 @@ extension ServiceSpec {
         }
     }
 
+    /// Swarm rejects a job that has an update config.
+    package var asRollbackUpdate: ServiceSpec { mode.isJob ? self : markedAsRollback }
+
     /// Returns the spec of an earlier release as a forced update, if the service would stay down.
     ///
     /// A rollback keeps that release's pending tasks, which Swarm no longer schedules (NSN-3).
