@@ -202,8 +202,8 @@ let console = layer(
         library(
             "Reports",
             session + [
-                "Cells", "DockerCommands", "Localization", "NodeCalls", "Operations", "Scheduling",
-                "StackDeployment",
+                "Cells", "DockerCommands", "EmbeddedFiles", "Localization", "NodeCalls",
+                "Operations", "Scheduling", "StackDeployment", "YAMLText",
             ]
         ),
         library(

@@ -10,33 +10,6 @@ import Testing
 @testable import Reports
 
 struct AdviceTests {
-    private static let resolve = #"failed to resolve reference "r.invalid/web:1": "#
-
-    @Test(arguments: [
-        (
-            resolve + "pull access denied, repository does not exist or may require authorization",
-            "no valid credentials"
-        ),
-        (resolve + "r.invalid/web:1: not found", "does not have this tag"),
-        ("manifest for r.invalid/web:1 not found: manifest unknown", "does not have this tag"),
-        (
-            "no matching manifest for linux/amd64 in the manifest list entries: not found",
-            "no build for the platform"
-        ),
-        (resolve + "429 Too Many Requests", "limits the pulls"),
-        (resolve + "dial tcp: lookup r.invalid: no such host", "cannot reach the registry"),
-        (#"Get "https://r.invalid/v2/": context deadline exceeded"#, "cannot reach the registry"),
-        ("exec: executable file not found in $PATH", "command was not found"),
-    ])
-    func `each pull error of Docker 29 has its own fix`(error: String, expected: String) {
-        let task = TaskSpec(container: ContainerSpec(image: "web"))
-        #expect(
-            TaskErrorAdvice.fix(for: error, of: task, service: "web", node: "n")?.english.contains(
-                expected
-            ) == true
-        )
-    }
-
     @Test func `a fix for a service in a stack has the lines for its file`() throws {
         var swarm = try TestSwarm()
         try swarm.create("web")

@@ -1,7 +1,9 @@
 import Basics
 import ClusterSession
 import EngineClient
+import Localization
 import Operations
+import Reports
 import SwarmModel
 
 /// Diagnostics for a failed task: its error, last log lines and health check output.
@@ -79,8 +81,11 @@ struct FailureDetails: Sendable {
     }
 
     /// The details as human-readable lines.
-    var text: [String] {
+    func text(service: String) -> [String] {
         var text = ["  \(failure.message)"]
+        let advice = TaskErrorAdvice(failure, log: log, service: service)
+        if let cause = advice.cause { text.append("    cause: \(cause.english)") }
+        if let fix = advice.fix { text.append("    fix: \(fix.english)") }
         if !health.isEmpty { text += ["    health check output:"] + health.map { "      \($0)" } }
         if !log.isEmpty { text += ["    last log lines:"] + log.map { "      \($0)" } }
         return text

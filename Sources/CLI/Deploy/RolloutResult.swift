@@ -68,7 +68,7 @@ struct RolloutResult: Sendable {
             }
             if outcome == .superseded, !service.state.isOver { continue }
             lines.append("\(service.name): \(service.state.message)")
-            lines += (details[service.id] ?? []).flatMap(\.text)
+            lines += (details[service.id] ?? []).flatMap { $0.text(service: service.name) }
         }
         return lines
     }

@@ -1,4 +1,4 @@
-/// The files in `images`, `lessons`, `stacks`, `themes` and `upgrades`.
+/// The files in `failures`, `images`, `lessons`, `stacks`, `themes` and `upgrades`.
 ///
 /// The plugin in `Tools/EmbedFiles` generates `all`, which has each text by its path.
 package enum EmbeddedFiles {

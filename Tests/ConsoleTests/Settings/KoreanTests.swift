@@ -7,6 +7,7 @@ import SwarmModel
 import Testing
 
 @testable import Console
+@testable import Reports
 
 /// Tests the console in Korean.
 ///
@@ -179,7 +180,7 @@ struct KoreanTests {
     }
 
     @Test func `the catalog has no unused entries`() throws {
-        var used: Set<String> = []
+        var used = Set(KnownTaskError.all.flatMap(\.translationKeys))
         for layer in ["Console", "Operations", "Training/Lessons", "CLI"] {
             let directory = Golden.root.appending(path: "Sources/\(layer)")
             let walk = FileManager.default.enumerator(

@@ -64,8 +64,8 @@ extension ClusterFinding {
         if kind == .deployment || operation != nil { return true }
         guard kind == .replicas, let service = ServiceID(id).flatMap({ cluster.store.service($0) })
         else { return false }
-        let willStall =
-            cluster.diagnosis(of: service, now: now + .seconds(3_600)).stalledTask != nil
+        let later = cluster.diagnosis(of: service, now: now + .seconds(3_600))
+        let willStall = later.stalledTask != nil || later.stuckTask != nil
         return willStall || cluster.restarts.count(of: service.id, at: now) > 0
     }
 }

@@ -63,11 +63,16 @@ extension Painter {
             // Tasks are expected to be missing during an update, and counting them is not free.
             let diagnosis =
                 progress.isActive ? nil : model.cluster?.diagnosis(of: service, now: progress.now)
-            return RolloutSummary(
+            var summary = RolloutSummary(
                 progress,
                 diagnosis: diagnosis,
                 message: model.cluster?.updateText(of: service)
             )
+            if model.findings.problems.contains(where: { $0.id == service.id.description }) {
+                summary.startProblem =
+                    model.cluster?.diagnosis(of: service, now: progress.now).startProblem
+            }
+            return summary
         }
         guard view.isStack else { return summaries.flatMap { $0.lines(width: area.columns) } }
         let names = view.services.map(\.tracker.service.name.safe)

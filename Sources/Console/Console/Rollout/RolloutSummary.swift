@@ -12,6 +12,8 @@ struct RolloutSummary {
     private let diagnosis: ServiceDiagnosis?
 
     private let message: String
+    /// Why a node does not start a task, and the fix.
+    var startProblem: (reason: LocalizedText, fix: LocalizedText)?
 
     init(_ reading: RolloutProgress, diagnosis: ServiceDiagnosis? = nil, message: String? = nil) {
         self.message = message ?? reading.tracker.service.updateStatus?.message ?? ""
@@ -23,9 +25,9 @@ struct RolloutSummary {
 
     /// Returns the lines in order of importance.
     func lines(width: Int) -> [Line] {
-        [headline(width: width), aftermath, watch, fixes, images, summary, configuration].filter {
-            !$0.isEmpty
-        }
+        let problem = startProblem.map { [Line($0.reason, .bad), Line($0.fix, .accent)] } ?? []
+        let details = [watch, fixes, images, summary, configuration]
+        return ([headline(width: width), aftermath] + problem + details).filter { !$0.isEmpty }
     }
 
     /// Returns the status and the progress bar.

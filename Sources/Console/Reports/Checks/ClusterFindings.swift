@@ -273,7 +273,9 @@ extension ClusterFindings {
         let isProblem =
             diagnosis.taskHealth >= .degraded || counts.isMissing && !diagnosis.workload.exits
         guard isProblem || diagnosis.mayHaveFailedHealthCheck else { return }
-        let word = diagnosis.tasks == .missing ? diagnosis.statusWord : diagnosis.taskWord
+        let isHeldUpdate = diagnosis.tasks == .running && diagnosis.update == .updating
+        let showsUpdate = diagnosis.tasks == .missing || isHeldUpdate
+        let word = showsUpdate ? diagnosis.statusWord : diagnosis.taskWord
         let fix = diagnosis.text(of: needsReasons ? diagnosis.taskFix : nil)
         all.append(
             ClusterFinding(

@@ -23,13 +23,20 @@ package struct RolloutDescriber: RolloutDescribing {
         -> String
     {
         switch failure {
-        case .stalled(let task): "a task is stalled: \(task.message)"
+        case .stalled(let task): stallMessage(task, service: diagnosis.service.name)
         case .updatePaused: "\(diagnosis.statusWord): \(diagnosis.updateCause)"
         case .noEligibleNode: "\(diagnosis.taskWord): \(diagnosis.reasonText)"
         case .exited(let task): "\(task.location) has ended: \(diagnosis.reasonText)"
         case .notRestarted(let task, let end):
             "\(task.location) has ended (\(task.error)), and \(end.text.english)"
         }
+    }
+
+    /// Includes the fix, because a stalled task is not among the failed tasks that a wait lists.
+    private func stallMessage(_ task: TaskFailure, service: String) -> String {
+        let advice = TaskErrorAdvice(task, service: service)
+        let parts = [task.message, advice.cause?.english, advice.fix?.english].compactMap(\.self)
+        return "a task is stalled: " + parts.joined(separator: "; ")
     }
 }
 

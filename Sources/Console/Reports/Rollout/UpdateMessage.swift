@@ -1,4 +1,5 @@
 import Basics
+import Localization
 import Operations
 package import SwarmModel
 import SwarmStore
@@ -11,8 +12,10 @@ extension Store {
             return nil
         }
         let node = task.nodeID.map { self.node($0)?.displayName ?? $0.short }
-        return task.slotName + (node.map { " on \($0)" } ?? "")
-            + (task.errorText.map { ": \($0)" } ?? "")
+        let error =
+            task.status.error.isEmpty
+            ? task.errorText : TaskErrorAdvice(task, in: self).explanation.localized
+        return task.slotName + (node.map { " on \($0)" } ?? "") + (error.map { ": \($0)" } ?? "")
     }
 }
 

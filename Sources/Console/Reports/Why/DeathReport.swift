@@ -54,6 +54,8 @@ package struct DeathReport {
         case .rejected: return .notStarted
         default: break
         }
+        // The engine gives a container that fails to start an exit code.
+        if task.status.error.hasPrefix("starting container failed") { return .notStarted }
         // A container that was created but never ran has no start time.
         if let remains, remains.start == nil { return .notStarted }
         return exitCode == nil ? .notStarted : .exit
@@ -201,30 +203,30 @@ extension DeathReport {
             let period = "\(max(60, current.components.seconds * 2))s"
             return
                 "see the health check output below; if the task starts slowly, run docker service update --health-start-period \(period) \(service)"
-        case .notStarted: return startHelp(service)
-        case .exit: return exitHelp(service)
+        case .notStarted:
+            return advice.fix ?? "read Docker's log on \(nodeName): journalctl -u docker"
+        case .exit: return advice.fix ?? exitHelp
         }
     }
 
-    private func startHelp(_ service: String) -> LocalizedText {
-        let error = task.status.error + (remains?.error ?? "")
-        return TaskErrorAdvice.fix(
-            for: error,
-            of: task.spec.value,
-            service: service,
+    /// The catalog's advice for the task's error, its container's error or its last log lines.
+    var advice: TaskErrorAdvice {
+        var error = task.status.error
+        if error.isEmpty { error = remains?.error ?? "" }
+        let log = cause == .exit ? try? postMortem?.log.get() : nil
+        // The report shows whether the task ran out of memory, so the fix ignores the limit.
+        return TaskErrorAdvice(
+            error: error,
+            log: log ?? [],
+            service: task.serviceName,
             node: nodeName.string
         )
-            ?? "see the error from \(nodeName) below"
     }
 
-    private func exitHelp(_ service: String) -> LocalizedText {
+    private var exitHelp: LocalizedText {
         switch exitCode {
         case 0: "a failed health check can cause this; only the container on \(nodeName) shows it"
-        case 126, 127: "check the task's command: --entrypoint and --args"
-        case 137:
-            "usually caused by docker kill or the kernel's OOM killer: check dmesg on \(nodeName)"
-        case 132: "the image may be built for a different CPU"
-        case 255: "check whether \(nodeName) rebooted at that time"
+        case 255: "check the last log lines, and whether \(nodeName) rebooted at that time"
         default: "check the last log lines for the cause"
         }
     }

@@ -36,6 +36,12 @@ package struct PostMortemText {
     /// Returns the cause, the health check's last output and as many log lines as fit in `rows`.
     package func summary(rows: Int) -> [Line] {
         var lines = [Line("  " + report.headline.safe, .bad)]
+        if report.cause == .notStarted {
+            lines.append(Line("  " + report.advice.reason.safe, .bad))
+            lines.append(Line("  " + report.help.safe, .accent))
+        } else if let cause = knownCause {
+            lines.append(Line("  " + cause.safe, .bad))
+        }
         if let probe = report.remains?.probes.last(where: \.hasFailed) {
             let output = probe.output.split(whereSeparator: \.isNewline).last.map(String.init) ?? ""
             lines.append(
@@ -52,6 +58,11 @@ package struct PostMortemText {
         return Array(lines.prefix(rows))
     }
 
+    /// The catalog's cause, unless the headline already has a more exact one.
+    private var knownCause: LocalizedText? {
+        [.notStarted, .exit].contains(report.cause) ? report.advice.cause : nil
+    }
+
     private func reportEvidence(into text: inout Description) {
         reportHealth(into: &text)
         reportLog(into: &text)
@@ -62,6 +73,7 @@ package struct PostMortemText {
             let meaning = ExitMeaning.text(code).map { ": \(localized($0))" } ?? ""
             text.field("Exit code", "\(code)\(meaning)", code == 0 ? .text : .bad)
         }
+        if let cause = knownCause { text.field("Cause", cause, .bad) }
         text.field("Error", task.status.error, .bad)
         if let remains = report.remains {
             if !remains.error.isEmpty, !task.status.error.contains(remains.error) {
@@ -126,6 +138,8 @@ package struct PostMortemText {
 
     private func reportLog(into text: inout Description) {
         guard let log = report.postMortem?.log else { return }
+        let isEmpty = (try? log.get())?.isEmpty ?? true
+        if report.cause == .notStarted, isEmpty { return }
         text.section("Last log lines")
         switch log {
         case .failure(let error): text.line(Line("  \(error.message)", .warn))

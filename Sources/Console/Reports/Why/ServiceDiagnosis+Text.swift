@@ -112,7 +112,7 @@ extension ServiceDiagnosis {
     package var reasonText: String { text(of: reasons) }
 
     package func text(of reasons: [Reason]) -> String {
-        var texts = reasons.map(\.text.localized)
+        var texts = reasons.map { explanation(of: $0).localized }
         let others = texts.isEmpty ? 0 : taskReasons.count - 1
         if others > 0 { texts[0] += " (and \(others) more)" }
         if reasons.contains(where: \.isAboutPlacement),
@@ -122,6 +122,10 @@ extension ServiceDiagnosis {
             texts.append(advice.reason.localized)
         }
         return texts.joined(separator: "; ")
+    }
+
+    private func explanation(of reason: Reason) -> LocalizedText {
+        if case .taskError(let error) = reason { advice(for: error).reason } else { reason.text }
     }
 
     /// The step of the service's canary and its true share, or `nil` if there is no canary.
@@ -155,8 +159,8 @@ extension ServiceDiagnosis {
             "run skep rollout resume \(name) to continue it, or skep rollout undo \(name) to roll it back"
         case .promote:
             "run skep rollout promote \(name) to continue it, or skep rollout abort \(name) to roll it back"
-        case .forceUpdate: "replace the tasks: docker service update --force \(name)"
-        case .readLogs: "find the cause in the logs: docker service logs \(name)"
+        case .forceUpdate: forceUpdateFix
+        case .readLogs: engineErrorFix ?? logsFix
         case .readHealthCheck: "see the result of the health check: skep why \(name)"
         case .checkPlacement:
             PlacementAdvice(service, in: store)?.fix
@@ -166,18 +170,23 @@ extension ServiceDiagnosis {
                 to:
                     "restart it after every exit: docker service update --restart-condition any \(name)"
             )
-        case .handleError(let error):
-            TaskErrorAdvice.fix(
-                for: error,
-                of: service.spec.task,
-                service: name,
-                node: localized("the node")
-            )
-                ?? text(of: .readLogs)
+        case .handleError(let error): advice(for: error).fix ?? logsFix
+        case .inspect(let task): task.fix(service: name)
         case .restoreNode:
             "restore the node, or rerun the job: docker service update --force \(name)"
         case nil: ""
         }
+    }
+
+    private var logsFix: LocalizedText {
+        "find the cause in the logs: docker service logs \(service.name)"
+    }
+
+    /// New tasks would fail in the same way, so the fix for a node's problem comes first.
+    private var forceUpdateFix: LocalizedText {
+        let replace: LocalizedText =
+            "replace the tasks: docker service update --force \(service.name)"
+        return startProblem.map { "\($0.fix); then \(replace)" } ?? replace
     }
 }
 
@@ -194,6 +203,7 @@ extension ServiceDiagnosis.Reason {
             "the last task exited with code 0, possibly after a failed health check"
         case .inProgress(.preparing): "the node is pulling the image and preparing the container"
         case .inProgress(let state): "a task is being started (state: \(state.word))"
+        case .stuck(let task): task.text
         case .healthCheck(nil):
             "the container is starting, or is not healthy yet if its image has a health check"
         case .healthCheck(.zero?): "waiting for the first successful health check"

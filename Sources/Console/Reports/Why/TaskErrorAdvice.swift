@@ -1,67 +1,80 @@
 import Basics
-import Localization
+package import Localization
+package import Operations
 import SwarmModel
+import SwarmStore
 
-/// The fixes that follow from the error of a task, for which its logs have nothing to add.
-enum TaskErrorAdvice {
-    static func fix(for error: String, of task: TaskSpec, service: String, node: String)
-        -> LocalizedText?
-    {
-        if let fix = pullFix(for: error.lowercased(), service: service, node: node) { return fix }
-        if error.contains("No such image") {
-            return
-                "\(node) cannot pull the image: check the image name, or run docker service update --with-registry-auth \(service)"
-        }
-        if error.contains("bind source path does not exist") {
-            return "create the directory on \(node), or use a volume"
-        }
-        if error.contains("address already in use") || error.contains("port is already allocated") {
-            return "stop the process that uses the port on \(node), or publish another port"
-        }
-        if error.contains("executable file not found") || error.contains("no such file") {
-            return "the command was not found in the image: check --entrypoint and --args"
-        }
-        if error.hasSuffix("unhealthy container") {
-            return "see the result of the health check: skep why \(service)"
-        }
-        // Managers report a kill for memory like any other SIGKILL.
-        let limit = task.resources.limits.memoryBytes
-        guard error.contains("non-zero exit (137)"), limit > 0 else { return nil }
-        return
-            "the task probably exceeded its memory limit of \(Amount.bytes(limit)); confirm that with skep why \(service)"
+/// The cause and the fix of a task's error, from the catalog of known errors.
+package struct TaskErrorAdvice {
+    private let error: String
+    private let known: KnownTaskError?
+    private let service: String
+    /// The name of the task's node, or an empty string if it is unknown.
+    private let node: String
+    private let memoryLimit: Int64
+
+    /// Looks up the container's last log lines, and then the error.
+    ///
+    /// The log comes first, because it is more specific than an exit code.
+    init(error: String, log: [String] = [], service: String, node: String, memoryLimit: Int64 = 0) {
+        self.error = error
+        self.service = service
+        self.node = node
+        self.memoryLimit = memoryLimit
+        known = KnownTaskError.matching(log: log) ?? KnownTaskError.matching(error)
     }
 
-    /// Docker 29 reports the registry's error, where earlier versions report `No such image`.
-    private static func pullFix(for error: String, service: String, node: String) -> LocalizedText?
-    {
-        func has(_ phrases: String...) -> Bool { phrases.contains { error.contains($0) } }
-        guard
-            has(
-                "failed to resolve reference",
-                "failed to copy",
-                "/v2/",
-                "manifest",
-                "pull access",
-                "toomanyrequests",
-                "unauthorized:"
-            )
-        else { return nil }
-        if has("toomanyrequests", "too many requests", "rate limit") {
-            return
-                "the registry limits the pulls of \(node): wait, or log in and run docker service update --with-registry-auth \(service)"
-        }
-        if has("no matching manifest", "no match for platform") {
-            return
-                "the image has no build for the platform of \(node): build it, or add a constraint on node.platform.arch"
-        }
-        if has("denied", "unauthorized", "no basic auth", "forbidden") {
-            return
-                "\(node) has no valid credentials for the registry: log in, and run docker service update --with-registry-auth \(service)"
-        }
-        if has("not found", "manifest unknown") {
-            return "the registry does not have this tag: check the image name, or push the image"
-        }
+    init(_ task: SwarmTask, in store: Store) {
+        self.init(
+            error: task.status.error,
+            service: task.serviceName,
+            node: task.nodeID.map { store.node($0)?.displayName ?? $0.short } ?? "",
+            memoryLimit: task.spec.value.resources.limits.memoryBytes
+        )
+    }
+
+    package init(_ failure: TaskFailure, log: [String] = [], service: String) {
+        let error = failure.hasEngineText ? failure.error : ""
+        self.init(error: error, log: log, service: service, node: failure.node)
+    }
+
+    /// Whether the engine failed, as opposed to the task's process, so that the logs have no cause.
+    var isEngineError: Bool { !error.isEmpty && !error.hasPrefix("task: non-zero exit") }
+
+    /// The cause, or `nil` if the error is unknown.
+    package var cause: LocalizedText? { known.map { text(of: $0.cause) } }
+
+    /// The cause, if it is known, and the engine's text.
+    var explanation: LocalizedText {
+        cause.map { "\($0) (\(error))" } ?? LocalizedText(named: error)
+    }
+
+    /// The explanation, with the node if its engine failed.
+    var reason: LocalizedText {
+        isEngineError && !node.isEmpty ? "\(node): \(explanation)" : explanation
+    }
+
+    /// The fix or where to look, or `nil` if only the task's logs can show the cause.
+    package var fix: LocalizedText? {
+        if memoryLimit > 0, let fix = known?.fixWithMemoryLimit { return text(of: fix) }
+        if let known { return text(of: known.fix) }
+        guard isEngineError else { return nil }
         return
-            "\(node) cannot reach the registry: check its DNS, proxy and firewall, and then run skep restart \(service)"
+            "skep does not recognize this error; read Docker's log on \(nodeName): journalctl -u docker"
+    }
+
+    private var nodeName: String { node.isEmpty ? localized("the node") : node }
+
+    private static let placeholders = ["NODE", "SERVICE", "LIMIT"]
+
+    /// Returns the key under which a text of the catalog is translated.
+    static func translationKey(of template: String) -> String {
+        placeholders.reduce(template.filter { $0 != "`" }) { $0.replacing($1, with: "%@") }
+    }
+
+    private func text(of template: String) -> LocalizedText {
+        let values = ["NODE": nodeName, "SERVICE": service, "LIMIT": Amount.bytes(memoryLimit)]
+        let names = template.split { !$0.isLetter }.compactMap { values[String($0)] }
+        return LocalizedText(text: Self.translationKey(of: template), word: nil, names: names)
     }
 }

@@ -17,6 +17,7 @@ extension ServiceDiagnosis {
         case exited(hasHealthCheck: Bool)
         /// A task is being started, and no error is known.
         case inProgress(TaskState)
+        case stuck(StuckTask)
         /// The container is running, but Swarm waits for its first successful health check.
         ///
         /// The start period is `nil` if only the image may have a health check.
@@ -42,6 +43,7 @@ extension ServiceDiagnosis {
             restoreNode, restartAlways
         /// The error of a task can show the fix. Otherwise the logs do.
         case handleError(String)
+        case inspect(StuckTask)
     }
 
     /// How long every new task may wait for its addresses or its container.
@@ -52,7 +54,9 @@ extension ServiceDiagnosis {
     package var reasons: [Reason] {
         if let stalledTask { return [.taskError(stalledTask.error)] }
         let exited: Reason? = mayHaveFailedHealthCheck ? .exited(hasHealthCheck: true) : nil
-        let first = (tasks == .complete ? nil : taskReasons.first) ?? exited
+        var first = (tasks == .complete ? nil : taskReasons.first) ?? exited
+        // With start-first, the slot of a stuck task still has its running task.
+        if first?.isProgress ?? true, let stuckTask { first = .stuck(stuckTask) }
         return [first, standstill == first ? nil : standstill].compactMap(\.self)
     }
 
@@ -124,12 +128,17 @@ extension ServiceDiagnosis {
         case .pausedByOperator: .resume
         case .canary: .promote
         case .paused where runs?.needsResume == true: .resume
-        case .paused: service.updateStatus?.state == .paused ? .rollBack : .readLogs
+        case .paused: service.updateStatus?.state == .paused ? .rollBack : failedUpdateFix
         case .stalled(.blocked): rollout?.stranded.isEmpty == false ? .forceUpdate : .checkPlacement
         case .stalled: .forceUpdate
-        case .rollingBack, .rolledBack: service.isRolledBackBySwarm ? .readLogs : nil
+        case .rollingBack, .rolledBack: service.isRolledBackBySwarm ? failedUpdateFix : nil
         case .updating, nil: nil
         }
+    }
+
+    private var failedUpdateFix: Fix {
+        Self.failedTask(ofUpdate: service, in: store).map { .handleError($0.status.error) }
+            ?? .readLogs
     }
 
     /// The fix for the tasks, or `nil` if they need none.
@@ -154,6 +163,7 @@ extension ServiceDiagnosis {
         if task.isRefused { return .unschedulable(task.status.error) }
         if !task.status.error.isEmpty { return .taskError(task.status.error) }
         guard task.isLive, task.isDesired else { return nil }
+        if let stuck = StuckTask(task, in: store, now: now) { return .stuck(stuck) }
         let check = task.spec.value.container.healthCheck
         let previous = store.tasks(of: service.id, shownIn: store.shownSlot(of: task))
             .last { $0.isDead && $0.spec == task.spec }
@@ -217,6 +227,7 @@ extension ServiceDiagnosis.Reason {
         case .inProgress, .healthCheck, .noTasks, .notRestarted(.complete), .awaitsExit: nil
         case .serverExited(let workload): workload.exits ? nil : .restartAlways
         case .taskError(let error): .handleError(error)
+        case .stuck(let task): .inspect(task)
         case .unschedulable, .portInUse, .noAddress, .noEligibleNode: .checkPlacement
         case .passedOver, .jobNotRetried, .notRestarted, .lostWithNode: .forceUpdate
         case .jobTaskOnDownNode: .restoreNode

@@ -186,6 +186,11 @@ package struct ServiceDiagnosis: Sendable {
 
     package var taskHealth: Health {
         if stalledTask != nil { return .failing }
+        let health = replicaHealth
+        return health < .degraded && isHeldByStuckTask ? .degraded : health
+    }
+
+    private var replicaHealth: Health {
         let isDown = counts.present == 0
         switch tasks {
         case .complete where mayBeStoppedServer: return .degraded

@@ -16,6 +16,8 @@ package struct TaskFailure: Hashable, Sendable {
     package let node: String
     /// The task's error, or its state if it has no error.
     package let error: String
+    /// Whether ``error`` comes from the engine.
+    package let hasEngineText: Bool
     package let exitCode: Int32?
     package let moment: Moment
 
@@ -25,6 +27,7 @@ package struct TaskFailure: Hashable, Sendable {
         location = task.slotName
         node = task.nodeID.flatMap { store.node($0) }?.displayName ?? ""
         error = task.errorText ?? task.state.word
+        hasEngineText = !task.status.error.isEmpty
         exitCode = task.status.container.flatMap { $0.exitCode == 0 ? nil : $0.exitCode }
         moment = task.status.timestamp
     }

@@ -44,22 +44,6 @@ extension KoreanTexts {
             docker service update --limit-memory %@ %@, 또는 메모리를 덜 쓰게 합니다
         set a memory limit to protect the node: docker service update --limit-memory %@ %@
             제한을 두면 메모리를 다 쓰지 못합니다: docker service update --limit-memory %@ %@
-        %@ cannot pull the image: check the image name, or run docker service update --with-registry-auth %@
-            %@에서 이미지를 받을 수 없습니다. 이름을 확인하고 docker service update --with-registry-auth %@{을} 실행합니다
-        create the directory on %@, or use a volume
-            %@에 그 폴더를 만들거나 볼륨을 씁니다
-        the command was not found in the image: check --entrypoint and --args
-            명령이 이미지에 없습니다. --entrypoint와 --args를 확인합니다
-        see the error from %@ below
-            %@에서 무엇이 막는지는 오류에 나옵니다
-        check the task's command: --entrypoint and --args
-            시작 명령을 확인합니다: --entrypoint, --args
-        usually caused by docker kill or the kernel's OOM killer: check dmesg on %@
-            docker kill이나 메모리가 없는 커널이 이렇게 합니다. %@의 dmesg에서 확인합니다
-        the image may be built for a different CPU
-            다른 프로세서용 이미지일 수 있습니다
-        check whether %@ rebooted at that time
-            그때 %@{이} 다시 시작되었는지 확인합니다
         check the last log lines for the cause
             이유는 대개 마지막 줄에 있습니다
         the terminal closed, or a configuration reload was requested
@@ -142,15 +126,5 @@ extension KoreanTexts {
             계속하려면 skep rollout resume %@ 실행
         task stalled
             태스크 멈춤
-        the registry limits the pulls of %@: wait, or log in and run docker service update --with-registry-auth %@
-            레지스트리가 %@의 풀 횟수를 제한합니다. 기다리거나 로그인 후 실행: docker service update --with-registry-auth %@
-        the image has no build for the platform of %@: build it, or add a constraint on node.platform.arch
-            %@의 플랫폼용 이미지가 없습니다. 빌드하거나 node.platform.arch 제약 조건을 추가하세요
-        %@ has no valid credentials for the registry: log in, and run docker service update --with-registry-auth %@
-            %@에 유효한 레지스트리 자격 증명이 없습니다. 로그인 후 실행: docker service update --with-registry-auth %@
-        the registry does not have this tag: check the image name, or push the image
-            레지스트리에 이 태그가 없습니다. 이미지 이름을 확인하거나 이미지를 푸시하세요
-        %@ cannot reach the registry: check its DNS, proxy and firewall, and then run skep restart %@
-            %@에서 레지스트리에 연결할 수 없습니다. DNS, 프록시, 방화벽을 확인한 후 실행: skep restart %@
         """#
 }

@@ -250,9 +250,5 @@ extension KoreanTexts {
             종료될 때마다 재시작: docker service update --restart-condition any %@
         the node
             노드
-        stop the process that uses the port on %@, or publish another port
-            %@에서 그 포트를 쓰는 프로세스를 멈추거나 다른 포트를 공개합니다
-        the task probably exceeded its memory limit of %@; confirm that with skep why %@
-            태스크가 메모리 한도 %@{을} 넘은 것으로 보입니다. 확인: skep why %@
         """#
 }

@@ -35,6 +35,7 @@ enum KoreanTexts {
         swarm,
         tables,
         tabs,
+        taskErrors,
         tasks,
         text,
         textPages,

@@ -1,0 +1,100 @@
+import EmbeddedFiles
+import YAMLText
+
+/// An entry of `failures/task-errors.yml`, which describes the fields.
+struct KnownTaskError: Sendable {
+    struct Sample: Sendable {
+        let text: String
+        let source: String
+    }
+
+    let group: String
+    let title: String
+    let cause: String
+    let fix: String
+    let fixWithMemoryLimit: String?
+    let isInLog: Bool
+    let samples: [Sample]
+    private let phrases: [ErrorPhrase]
+    private let required: [ErrorPhrase]
+    private let excluded: [ErrorPhrase]
+
+    static let all: [KnownTaskError] = {
+        let text = EmbeddedFiles.all["failures/task-errors.yml"] ?? ""
+        let groups = (try? YAMLElement.settings(in: text))?.members ?? []
+        return groups.flatMap { group in
+            (group.value.items ?? []).map { KnownTaskError($0, group: group.key.text ?? "") }
+        }
+    }()
+
+    /// Returns the only entry that matches, because a choice between two entries would be a guess.
+    static func matching(_ error: String) -> KnownTaskError? {
+        let found = all.filter { $0.matches(error) }
+        return found.count == 1 ? found.first : nil
+    }
+
+    /// Returns the entry for a container's last log lines.
+    ///
+    /// Earlier lines are ignored, because the process survived whatever they report.
+    static func matching(log: [String]) -> KnownTaskError? {
+        let lastLines = log.suffix(3).reversed()
+        return lastLines.compactMap(matching).first(where: \.isInLog)
+    }
+
+    func matches(_ error: String) -> Bool {
+        let bytes = Array(error.utf8)
+        func hasAny(_ phrases: [ErrorPhrase]) -> Bool { phrases.contains { $0.occurs(in: bytes) } }
+        return hasAny(phrases) && (required.isEmpty || hasAny(required)) && !hasAny(excluded)
+    }
+
+    private init(_ entry: YAMLElement, group: String) {
+        func phrases(_ key: String) -> [ErrorPhrase] {
+            (entry[key]?.items ?? []).compactMap(\.text).map(ErrorPhrase.init)
+        }
+        self.group = group
+        title = entry["error"]?.text ?? ""
+        cause = entry["cause"]?.text ?? ""
+        fix = entry["fix"]?.text ?? ""
+        fixWithMemoryLimit = entry["fixWithMemoryLimit"]?.text
+        isInLog = entry["inLog"]?.text == "true"
+        samples = (entry["samples"]?.items ?? []).map {
+            Sample(text: $0["text"]?.text ?? "", source: $0["source"]?.text ?? "")
+        }
+        self.phrases = phrases("match")
+        required = phrases("with")
+        excluded = phrases("unless")
+    }
+}
+
+/// A phrase in which `*` stands for any text.
+///
+/// It compares bytes, because a regular expression is too slow to try every entry for every service.
+private struct ErrorPhrase: Sendable {
+    private let parts: [[UInt8]]
+
+    init(_ text: String) { parts = text.split(separator: "*").map { Array($0.utf8) } }
+
+    func occurs(in text: [UInt8]) -> Bool {
+        var position = 0
+        for part in parts {
+            guard let start = Self.index(of: part, in: text, from: position) else { return false }
+            position = start + part.count
+        }
+        return true
+    }
+
+    private static func index(of part: [UInt8], in text: [UInt8], from position: Int) -> Int? {
+        var start = position
+        while start + part.count <= text.count {
+            if text[start] == part[0], text[start...].starts(with: part) { return start }
+            start += 1
+        }
+        return nil
+    }
+}
+
+extension YAMLElement {
+    fileprivate subscript(key: String) -> YAMLElement? {
+        members?.first { $0.key.text == key }?.value
+    }
+}

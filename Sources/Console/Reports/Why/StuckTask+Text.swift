@@ -1,0 +1,27 @@
+import Localization
+import Operations
+import SwarmModel
+
+extension StuckTask {
+    var text: LocalizedText {
+        let time = Age.text(age)
+        guard let node else {
+            return "\(name) has been stuck in the state \(state.word) for \(time)"
+        }
+        return "\(name) has been stuck in the state \(state.word) on \(node) for \(time)"
+    }
+
+    /// Returns where to look, because Swarm reports no cause.
+    func fix(service: String) -> LocalizedText {
+        guard let node, state >= .assigned else {
+            return "read Docker's log on the leader: journalctl -u docker"
+        }
+        return switch state {
+        case .preparing:
+            "look for a slow pull or a hanging mount in Docker's log on \(node): journalctl -u docker"
+        case .starting:
+            "check the task's health check with skep why \(service), and Docker's log on \(node) with journalctl -u docker"
+        default: "read Docker's log on \(node): journalctl -u docker"
+        }
+    }
+}

@@ -1,0 +1,250 @@
+extension KoreanTexts {
+    static let taskErrors = ##"""
+        Cause
+            원인
+        skep does not recognize this error; read Docker's log on %@: journalctl -u docker
+            skep이 알지 못하는 오류입니다. %@에서 Docker 로그를 확인하세요: journalctl -u docker
+        %@; then %@
+            %@. 그다음 %@
+        %@ has been stuck in the state %@ for %@
+            %@{이} %@ 상태에 %@ 동안 멈춰 있습니다
+        %@ has been stuck in the state %@ on %@ for %@
+            %1$@{이} %3$@에서 %2$@ 상태에 %4$@ 동안 멈춰 있습니다
+        read Docker's log on the leader: journalctl -u docker
+            리더에서 Docker 로그를 확인하세요: journalctl -u docker
+        read Docker's log on %@: journalctl -u docker
+            %@에서 Docker 로그를 확인하세요: journalctl -u docker
+        look for a slow pull or a hanging mount in Docker's log on %@: journalctl -u docker
+            %@의 Docker 로그에서 느린 풀이나 멈춘 마운트를 찾으세요: journalctl -u docker
+        check the task's health check with skep why %@, and Docker's log on %@ with journalctl -u docker
+            skep why %@ 명령으로 태스크의 헬스 체크를, %@에서 journalctl -u docker로 Docker 로그를 확인하세요
+        check the last log lines, and whether %@ rebooted at that time
+            마지막 로그 줄과 그때 %@{이} 재부팅되었는지 확인하세요
+        the node could not pull the image
+            노드가 이미지를 받지 못했습니다
+        check the image name, and find the pull error on %@ with journalctl -u docker; for a private image, run docker service update --with-registry-auth %@
+            이미지 이름을 확인하고 %@에서 journalctl -u docker로 풀 오류를 찾으세요. 비공개 이미지라면 실행: docker service update --with-registry-auth %@
+        the node has no valid credentials for the registry, or the repository does not exist
+            노드에 유효한 레지스트리 자격 증명이 없거나 저장소가 없습니다
+        check the image name, log in to the registry, and run docker service update --with-registry-auth %@
+            이미지 이름을 확인하고 레지스트리에 로그인한 후 실행: docker service update --with-registry-auth %@
+        the registry does not have this tag or digest
+            레지스트리에 이 태그나 다이제스트가 없습니다
+        check the image name, or push the image
+            이미지 이름을 확인하거나 이미지를 푸시하세요
+        the image has no build for the node's platform
+            노드의 플랫폼용 이미지가 없습니다
+        build the image for the platform of %@, or add a constraint on node.platform.arch
+            %@의 플랫폼용 이미지를 빌드하거나 node.platform.arch 제약 조건을 추가하세요
+        the registry's pull rate limit was reached
+            레지스트리의 풀 횟수 제한에 도달했습니다
+        wait, or log in to the registry and run docker service update --with-registry-auth %@
+            기다리거나 레지스트리에 로그인한 후 실행: docker service update --with-registry-auth %@
+        the node does not trust the registry's certificate
+            노드가 레지스트리의 인증서를 신뢰하지 않습니다
+        copy the registry's CA certificate to /etc/docker/certs.d/REGISTRY/ca.crt on %@
+            레지스트리의 CA 인증서를 %@의 /etc/docker/certs.d/REGISTRY/ca.crt에 복사하세요
+        the registry's certificate has expired, or the node's clock is wrong
+            레지스트리의 인증서가 만료되었거나 노드의 시계가 틀렸습니다
+        check the clock of %@; if it is correct, renew the registry's certificate
+            %@의 시계를 확인하세요. 시계가 맞다면 레지스트리의 인증서를 갱신하세요
+        the registry's certificate does not match its host name
+            레지스트리의 인증서가 호스트 이름과 맞지 않습니다
+        issue a certificate that has the registry's host name as a subject alternative name
+            레지스트리의 호스트 이름을 주체 대체 이름(SAN)에 넣은 인증서를 발급하세요
+        the registry does not use TLS
+            레지스트리가 TLS를 사용하지 않습니다
+        enable TLS on the registry, or add it to insecure-registries in /etc/docker/daemon.json on %@ and reload Docker
+            레지스트리에 TLS를 켜거나, %@의 /etc/docker/daemon.json에서 insecure-registries에 추가하고 Docker를 다시 로드하세요
+        the node cannot resolve the registry's host name
+            노드가 레지스트리의 호스트 이름을 찾지 못합니다
+        check the image name and the DNS settings of %@, and then run skep restart %@
+            이미지 이름과 %@의 DNS 설정을 확인한 후 실행: skep restart %@
+        the node cannot reach the registry
+            노드가 레지스트리에 연결할 수 없습니다
+        check that the registry is running, check the proxy and firewall of %@, and then run skep restart %@
+            레지스트리가 실행 중인지, %@의 프록시와 방화벽이 맞는지 확인한 후 실행: skep restart %@
+        the node's disk is full
+            노드의 디스크가 가득 찼습니다
+        check df -h and df -i on %@, and free disk space, for example with skep prune
+            %@에서 df -h와 df -i를 확인하고 skep prune 등으로 디스크 공간을 확보하세요
+        Docker cannot write to /var/lib/docker
+            Docker가 /var/lib/docker에 쓸 수 없습니다
+        if Docker on %@ is the snap package, replace it with Docker's own package; otherwise check dmesg for disk errors
+            %@의 Docker가 snap 패키지라면 Docker 공식 패키지로 바꾸세요. 아니라면 dmesg에서 디스크 오류를 확인하세요
+        the source of a bind mount does not exist on the node
+            바인드 마운트의 원본이 노드에 없습니다
+        create the path on %@, or add a constraint for the nodes that have it
+            %@에 그 경로를 만들거나, 경로가 있는 노드로 제약 조건을 추가하세요
+        a mount has a relative path
+            마운트에 상대 경로가 있습니다
+        use an absolute path in the mount
+            마운트에 절대 경로를 사용하세요
+        the volume's device does not exist on the node
+            볼륨의 device 경로가 노드에 없습니다
+        create the path in the volume's device option on %@; if you change driver_opts, also remove the old volume from %@
+            볼륨의 device 옵션에 있는 경로를 %@에 만드세요. driver_opts를 바꾸면 %@에서 기존 볼륨도 제거하세요
+        the NFS or CIFS server does not export the volume's path
+            NFS 또는 CIFS 서버가 볼륨의 경로를 내보내지 않습니다
+        create and export the path on the file server; if you change driver_opts, also remove the old volume from %@
+            파일 서버에 그 경로를 만들고 내보내세요. driver_opts를 바꾸면 %@에서 기존 볼륨도 제거하세요
+        the node cannot connect to the volume's NFS or CIFS server
+            노드가 볼륨의 NFS 또는 CIFS 서버에 연결할 수 없습니다
+        check that the file server is running, that %@ can reach it, and that it supports the protocol version in the volume's options
+            파일 서버가 실행 중인지, %@에서 연결되는지, 볼륨 옵션의 프로토콜 버전을 지원하는지 확인하세요
+        access to the volume's NFS or CIFS share was denied
+            볼륨의 NFS 또는 CIFS 공유에 대한 접근이 거부되었습니다
+        allow %@ in the server's exports, or correct the CIFS credentials; if you change driver_opts, also remove the old volume from %@
+            서버의 exports에 %@{을} 허용하거나 CIFS 자격 증명을 고치세요. driver_opts를 바꾸면 %@에서 기존 볼륨도 제거하세요
+        the volume's file system type or mount options are not supported
+            볼륨의 파일 시스템 유형이나 마운트 옵션이 지원되지 않습니다
+        find the rejected option with dmesg on %@, correct driver_opts, and remove the old volume from that node
+            %@에서 dmesg로 거부된 옵션을 찾아 driver_opts를 고치고, 그 노드에서 기존 볼륨을 제거하세요
+        the node cannot resolve the host name of the volume's server
+            노드가 볼륨 서버의 호스트 이름을 찾지 못합니다
+        check the server's name in driver_opts and the DNS settings of %@
+            driver_opts의 서버 이름과 %@의 DNS 설정을 확인하세요
+        Docker cannot set the owner or permissions of the files that it copies from the image into the volume
+            Docker가 이미지에서 볼륨으로 복사하는 파일의 소유자나 권한을 설정할 수 없습니다
+        set nocopy: true on the volume mount, or export the NFS share with no_root_squash
+            볼륨 마운트에 nocopy: true를 설정하거나 NFS 공유를 no_root_squash로 내보내세요
+        a mount puts a directory onto a file, or a file onto a directory
+            마운트가 디렉터리를 파일 위에, 또는 파일을 디렉터리 위에 연결합니다
+        make the mount's source on %@ the same type as its target in the image
+            %@에 있는 마운트 원본의 유형을 이미지 안의 대상과 같게 하세요
+        a mount's target is inside a read-only mount
+            마운트 대상이 읽기 전용 마운트 안에 있습니다
+        create the target in the read-only mount's source, or choose another target
+            읽기 전용 마운트의 원본에 대상을 만들거나 다른 대상을 선택하세요
+        the volume plugin is missing or disabled on the node
+            노드에 볼륨 플러그인이 없거나 꺼져 있습니다
+        check docker plugin ls on %@, and install or enable the plugin
+            %@에서 docker plugin ls를 확인하고 플러그인을 설치하거나 켜세요
+        the volume plugin could not provide the volume
+            볼륨 플러그인이 볼륨을 제공하지 못했습니다
+        read the plugin's messages on %@: journalctl -u docker
+            %@에서 플러그인의 메시지를 확인하세요: journalctl -u docker
+        the subnet of one of the service's networks overlaps another network on the node
+            서비스 네트워크의 서브넷이 노드의 다른 네트워크와 겹칩니다
+        compare the subnets with docker network inspect on %@; remove the other network if it is unused, or recreate one of them with another subnet
+            %@에서 docker network inspect로 서브넷을 비교하세요. 다른 네트워크를 쓰지 않으면 제거하고, 아니면 둘 중 하나를 다른 서브넷으로 다시 만드세요
+        a leftover VXLAN interface on the node blocks the overlay network
+            노드에 남은 VXLAN 인터페이스가 오버레이 네트워크를 막고 있습니다
+        find the interface with ip -d link show type vxlan on %@ and remove it with ip link delete, or drain and reboot the node
+            %@에서 ip -d link show type vxlan으로 인터페이스를 찾아 ip link delete로 제거하거나, 노드를 드레인하고 재부팅하세요
+        the node's kernel has no VXLAN support
+            노드의 커널이 VXLAN을 지원하지 않습니다
+        run modprobe vxlan on %@, or install a kernel that has this module
+            %@에서 modprobe vxlan을 실행하거나 이 모듈이 있는 커널을 설치하세요
+        another process or container uses the published port on the node
+            노드의 다른 프로세스나 컨테이너가 공개 포트를 사용하고 있습니다
+        find the process with ss -tulpn on %@ and stop it, or publish another port
+            %@에서 ss -tulpn으로 프로세스를 찾아 중지하거나 다른 포트를 공개하세요
+        an IP address on one of the task's networks is still allocated on the node
+            태스크 네트워크의 IP 주소가 노드에 아직 할당되어 있습니다
+        run skep restart %@; if the error returns, drain %@ and restart Docker on it
+            skep restart %@ 명령을 실행하세요. 오류가 다시 나면 %@{을} 드레인하고 Docker를 다시 시작하세요
+        the node got no address on one of the task's overlay networks, which may be full
+            노드가 태스크의 오버레이 네트워크에서 주소를 받지 못했습니다. 네트워크가 가득 찼을 수 있습니다
+        if skep status --checks reports a full network, use a larger subnet; otherwise read journalctl -u docker on the leader
+            skep status --checks가 가득 찬 네트워크를 보고하면 더 큰 서브넷을 사용하세요. 아니라면 리더에서 journalctl -u docker를 확인하세요
+        the node has a stale endpoint on the network
+            노드에 그 네트워크의 오래된 엔드포인트가 남아 있습니다
+        remove the endpoint with docker network disconnect --force NETWORK ENDPOINT on %@
+            %@에서 docker network disconnect --force NETWORK ENDPOINT로 엔드포인트를 제거하세요
+        the node has no free subnet for a local network
+            노드에 로컬 네트워크용으로 남은 서브넷이 없습니다
+        remove unused networks on %@, or extend default-address-pools in its /etc/docker/daemon.json
+            %@에서 쓰지 않는 네트워크를 제거하거나 /etc/docker/daemon.json의 default-address-pools를 늘리세요
+        an iptables chain or module that Docker needs is missing on the node, often after a firewall reload
+            Docker에 필요한 iptables 체인이나 모듈이 노드에 없습니다. 방화벽을 다시 로드한 뒤에 자주 생깁니다
+        drain %@ and restart Docker on it, which recreates the chains
+            %@{을} 드레인하고 Docker를 다시 시작해 체인을 다시 만드세요
+        the command was not found in the image
+            이미지에 명령이 없습니다
+        check the service's --entrypoint and --args, and that no mount hides the command
+            서비스의 --entrypoint와 --args를 확인하고, 마운트가 명령을 가리지 않는지 확인하세요
+        check the command's path, and make the file executable for the container's user with chmod +x
+            명령의 경로를 확인하고 chmod +x로 컨테이너 사용자가 실행할 수 있게 하세요
+        the command is built for another CPU architecture, or is a script without a #! line
+            명령이 다른 CPU 아키텍처용이거나 #! 줄이 없는 스크립트입니다
+        build the image for the platform of %@, or add a #! line to the script
+            %@의 플랫폼용 이미지를 빌드하거나 스크립트에 #! 줄을 추가하세요
+        the command's interpreter or dynamic loader is not in the image
+            명령의 인터프리터나 동적 로더가 이미지에 없습니다
+        check the script's #! line and remove Windows line endings, or build the program for the image's C library
+            스크립트의 #! 줄을 확인하고 Windows 줄 바꿈을 제거하거나, 이미지의 C 라이브러리에 맞게 프로그램을 빌드하세요
+        neither the image nor the service has a command
+            이미지와 서비스 어디에도 명령이 없습니다
+        set a command in the service, or add CMD to the image
+            서비스에 명령을 설정하거나 이미지에 CMD를 추가하세요
+        the container's user or group does not exist in the image
+            컨테이너의 사용자나 그룹이 이미지에 없습니다
+        use a numeric ID for the user or group, or add the name to the image
+            사용자나 그룹에 숫자 ID를 사용하거나 그 이름을 이미지에 추가하세요
+        the container's user cannot enter the working directory
+            컨테이너 사용자가 작업 디렉터리에 들어갈 수 없습니다
+        check the service's --workdir, and the permissions of that directory
+            서비스의 --workdir와 그 디렉터리의 권한을 확인하세요
+        the memory limit is too low to start a container
+            메모리 제한이 너무 낮아 컨테이너를 시작할 수 없습니다
+        raise the service's --limit-memory, and check that the value has a unit
+            서비스의 --limit-memory를 늘리고 값에 단위가 있는지 확인하세요
+        the CPU limit is outside the range that the node allows
+            CPU 제한이 노드가 허용하는 범위를 벗어납니다
+        set the service's --limit-cpu to at most the number of CPUs of %@
+            서비스의 --limit-cpu를 %@의 CPU 수 이하로 설정하세요
+        the logging driver could not start
+            로깅 드라이버를 시작하지 못했습니다
+        check the logging options, that %@ has the driver, and that the node can reach the log server
+            로깅 옵션이 맞는지, %@에 드라이버가 있는지, 노드가 로그 서버에 연결되는지 확인하세요
+        a secret or config of the task is not available on the node
+            태스크의 시크릿이나 컨피그를 노드에서 사용할 수 없습니다
+        check that the service's secrets and configs exist, and then run skep restart %@
+            서비스의 시크릿과 컨피그가 있는지 확인한 후 실행: skep restart %@
+        the template in a config or secret is invalid
+            컨피그나 시크릿의 템플릿이 잘못되었습니다
+        correct the template, and give the service every secret and config that the template uses
+            템플릿을 고치고, 템플릿이 사용하는 모든 시크릿과 컨피그를 서비스에 추가하세요
+        the node's labels or role changed after the task was scheduled
+            태스크가 배치된 뒤 노드의 레이블이나 역할이 바뀌었습니다
+        restore the labels or role of %@, or change the service's constraints
+            %@의 레이블이나 역할을 되돌리거나 서비스의 제약 조건을 바꾸세요
+        the node is an LXC container whose AppArmor profile blocks runc
+            노드가 LXC 컨테이너이고 그 AppArmor 프로필이 runc를 막고 있습니다
+        update LXC, Incus or Proxmox on the host of %@, or change the LXC container's AppArmor profile
+            %@의 호스트에서 LXC, Incus 또는 Proxmox를 업데이트하거나 LXC 컨테이너의 AppArmor 프로필을 바꾸세요
+        the task's container disappeared, which happens when the node restarts
+            태스크의 컨테이너가 사라졌습니다. 노드가 다시 시작되면 생기는 일입니다
+        if %@ did not restart, find out what removed the container with journalctl -u docker
+            %@{이} 다시 시작되지 않았다면 journalctl -u docker로 무엇이 컨테이너를 제거했는지 확인하세요
+        the health check failed
+            헬스 체크가 실패했습니다
+        a command in the container is not executable
+            컨테이너의 명령을 실행할 수 없습니다
+        find the command with docker service logs %@, and make it executable with chmod +x
+            docker service logs %@ 명령으로 해당 명령을 찾아 chmod +x로 실행할 수 있게 하세요
+        a command or shared library was not found in the container
+            컨테이너에 명령이나 공유 라이브러리가 없습니다
+        find its name with docker service logs %@, and correct the command or the image
+            docker service logs %@ 명령으로 이름을 찾아 명령이나 이미지를 고치세요
+        the program used an instruction that the node's CPU does not have
+            프로그램이 노드의 CPU에 없는 명령어를 사용했습니다
+        use an image that supports the CPU of %@, or enable CPU features such as AVX in its virtual machine
+            %@의 CPU를 지원하는 이미지를 사용하거나 가상 머신에서 AVX 같은 CPU 기능을 켜세요
+        the process was killed
+            프로세스가 강제 종료되었습니다
+        the process crashed with a segmentation fault
+            프로세스가 세그멘테이션 오류로 종료되었습니다
+        find the crash with docker service logs %@ and with dmesg on %@, or use another version of the image
+            docker service logs %@ 명령과 %@의 dmesg로 충돌 원인을 찾거나 다른 버전의 이미지를 사용하세요
+        the container's user has no permission for a file or directory
+            컨테이너 사용자에게 파일이나 디렉터리에 대한 권한이 없습니다
+        make the container's user the owner of that path; for a mount, change the owner on %@ or on the file server
+            컨테이너 사용자를 그 경로의 소유자로 지정하세요. 마운트라면 %@ 또는 파일 서버에서 소유자를 바꾸세요
+        usually caused by docker kill or the kernel's OOM killer: check dmesg on %@
+            대개 docker kill이나 커널의 OOM 킬러가 원인입니다. %@에서 dmesg를 확인하세요
+        the task probably exceeded its memory limit of %@; confirm that with skep why %@
+            태스크가 메모리 한도 %@{을} 넘은 것으로 보입니다. 확인: skep why %@
+        """##
+}

@@ -1,0 +1,581 @@
+# The task errors that skep recognizes, with their causes and fixes.
+#
+#   error    The text that people search for, as docs/troubleshooting.md lists it.
+#   match    The error contains one of these phrases. Case matters, and * stands for any text.
+#   with     The error also contains one of these phrases.
+#   unless   The error contains none of these phrases.
+#   inLog    The text can also be one of the container's last log lines.
+#   cause    What went wrong.
+#   fix      What to do. skep replaces NODE and SERVICE, and drops the backticks.
+#   fixWithMemoryLimit   The fix if the service has a memory limit, which replaces LIMIT.
+#   samples  A text from a public report or a real engine, or a message from the linked source code with
+#            example values. Each sample must match its own entry and no other.
+#
+# Keep the phrases narrow, because no fix is better than a wrong fix. An error that matches two entries is unknown.
+# After a change, translate the cause and fix in KoreanTexts+TaskErrors.swift, and run `make golden`.
+
+Images and registries:
+  - error: No such image
+    match: ['No such image: ']
+    cause: the node could not pull the image
+    fix: check the image name, and find the pull error on NODE with `journalctl -u docker`; for a private image, run `docker service update --with-registry-auth SERVICE`
+    samples:
+      - text: 'No such image: web:1.0'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/images/image.go
+
+  - error: pull access denied
+    match:
+      - 'pull access denied'
+      - 'no basic auth credentials'
+      - 'unauthorized: '
+      - 'denied: requested access'
+      - 'denied: access forbidden'
+      - 'unexpected status*401 Unauthorized'
+      - 'unexpected status*403 Forbidden'
+    unless: ['rate limit']
+    cause: the node has no valid credentials for the registry, or the repository does not exist
+    fix: check the image name, log in to the registry, and run `docker service update --with-registry-auth SERVICE`
+    samples:
+      - text: 'failed to resolve reference "registry.example/web:1": pull access denied, repository does not exist or may require authorization: authorization failed: no basic auth credentials'
+        source: https://github.com/moby/moby/blob/b985e2313a86/vendor/github.com/containerd/containerd/v2/core/remotes/docker/resolver.go
+      - text: pull access denied for web, repository does not exist or may require 'docker login'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/containerd/image_pull.go
+
+  - error: manifest unknown
+    match: ['manifest unknown', 'manifest for * not found', 'failed to resolve reference*: not found']
+    unless: ['no matching manifest', 'no match for platform', 'pull access denied']
+    cause: the registry does not have this tag or digest
+    fix: check the image name, or push the image
+    samples:
+      - text: 'manifest for registry.example/web:1 not found: manifest unknown'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/internal/distribution/errors.go
+      - text: 'failed to resolve reference "registry.example/web:1": registry.example/web:1: not found'
+        source: https://github.com/moby/moby/blob/b985e2313a86/vendor/github.com/containerd/containerd/v2/client/pull.go
+
+  - error: no matching manifest
+    match:
+      - 'no matching manifest for'
+      - 'no match for platform in manifest'
+      - 'image operating system*cannot be used on this platform'
+    cause: the image has no build for the node's platform
+    fix: build the image for the platform of NODE, or add a constraint on `node.platform.arch`
+    samples:
+      - text: 'no matching manifest for linux/arm64 in the manifest list entries: no match for platform in manifest: not found'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/containerd/image_pull.go
+
+  - error: toomanyrequests
+    match: ['toomanyrequests', '429 Too Many Requests', 'pull rate limit']
+    cause: the registry's pull rate limit was reached
+    fix: wait, or log in to the registry and run `docker service update --with-registry-auth SERVICE`
+    samples:
+      - text: 'toomanyrequests: You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit'
+        source: https://github.com/docker/hub-feedback/issues/2464
+
+  - error: 'x509: certificate signed by unknown authority'
+    match: ['x509: certificate signed by unknown authority']
+    with: ['/v2/', 'failed to resolve reference', 'failed to do request', 'error pulling image configuration']
+    cause: the node does not trust the registry's certificate
+    fix: copy the registry's CA certificate to `/etc/docker/certs.d/REGISTRY/ca.crt` on NODE
+    samples:
+      - text: 'Get https://private_registry/v2/: x509: certificate signed by unknown authority'
+        source: https://github.com/docker/for-mac/issues/5618
+
+  - error: 'x509: certificate has expired or is not yet valid'
+    match: ['x509: certificate has expired or is not yet valid']
+    with:
+      - '/v2/'
+      - 'failed to resolve reference'
+      - 'failed to do request'
+      - 'error pulling image configuration'
+      - '/v1/_ping'
+    cause: the registry's certificate has expired, or the node's clock is wrong
+    fix: check the clock of NODE; if it is correct, renew the registry's certificate
+    samples:
+      - text: 'Get https:// myregistry.com:6000/v1/_ping: x509: certificate has expired or is not yet valid'
+        source: https://github.com/moby/moby/issues/37591
+
+  - error: 'x509: certificate is not valid for any names'
+    match:
+      - 'x509: certificate is valid for'
+      - 'x509: certificate is not valid for any names'
+      - 'x509: cannot validate certificate for'
+      - 'x509: certificate relies on legacy Common Name'
+    with: ['/v2/', 'failed to resolve reference', 'failed to do request', 'error pulling image configuration']
+    cause: the registry's certificate does not match its host name
+    fix: issue a certificate that has the registry's host name as a subject alternative name
+    samples:
+      - text: 'Get https://registryHost:registryPort/v2/: x509: certificate is not valid for any names, but wanted to match registryHost'
+        source: https://github.com/moby/moby/issues/25682
+
+  - error: server gave HTTP response to HTTPS client
+    match: ['server gave HTTP response to HTTPS client']
+    with: ['/v2/', 'failed to resolve reference', 'failed to do request', 'error pulling image configuration']
+    cause: the registry does not use TLS
+    fix: enable TLS on the registry, or add it to `insecure-registries` in `/etc/docker/daemon.json` on NODE and reload Docker
+    samples:
+      - text: 'Get https://192.168.6.131:8090/v2/: http: server gave HTTP response to HTTPS client'
+        source: https://github.com/goharbor/harbor/issues/3624
+
+  - error: 'dial tcp: lookup'
+    match: ['dial tcp: lookup ']
+    with: ['/v2/', 'failed to resolve reference', 'failed to do request', 'error pulling image configuration']
+    cause: the node cannot resolve the registry's host name
+    fix: check the image name and the DNS settings of NODE, and then run `skep restart SERVICE`
+    samples:
+      - text: 'Get "https://gcr.io/v2/": dial tcp: lookup gcr.io on 192.168.15.1:53: no such host'
+        source: https://github.com/docker/for-win/issues/4884
+      - text: 'Get "https://registry-1.docker.io/v2/": dial tcp: lookup registry-1.docker.io on 8.8.8.8:53: read udp 10.0.2.15:36190->8.8.8.8:53: i/o timeout'
+        source: https://github.com/cyberkernelofficial/docker-in-termux/issues/14
+
+  - error: Client.Timeout exceeded while awaiting headers
+    match:
+      - 'context deadline exceeded'
+      - 'Client.Timeout exceeded'
+      - 'i/o timeout'
+      - 'TLS handshake timeout'
+      - 'connection refused'
+      - 'connection reset by peer'
+      - 'connection timed out'
+      - 'no route to host'
+      - 'network is unreachable'
+    with: ['/v2/', 'failed to resolve reference', 'failed to do request', 'error pulling image configuration']
+    unless: ['dial tcp: lookup ']
+    cause: the node cannot reach the registry
+    fix: check that the registry is running, check the proxy and firewall of NODE, and then run `skep restart SERVICE`
+    samples:
+      - text: 'Get "https://registry.invalid/v2/": context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+        source: Docker Engine 29.7.2
+
+Disks and mounts:
+  - error: no space left on device
+    match: ['no space left on device']
+    unless: ['/sys/fs/cgroup', 'inotify']
+    cause: the node's disk is full
+    fix: check `df -h` and `df -i` on NODE, and free disk space, for example with `skep prune`
+    samples:
+      - text: 'failed to register layer: Error processing tar file(exit status 1): write /usr/share/vim/vim74/syntax/sisu.vim: no space left on device'
+        source: https://github.com/NVIDIA/nvidia-docker/issues/792
+      - text: 'write /var/lib/docker/tmp/GetImageBlob872957069: no space left on device'
+        source: https://github.com/docker-archive-public/docker.kitematic/issues/2295
+
+  - error: 'mkdir /var/lib/docker: read-only file system'
+    match: ['mkdir /var/lib/docker*: read-only file system']
+    unless: ['OCI runtime']
+    cause: Docker cannot write to `/var/lib/docker`
+    fix: if Docker on NODE is the snap package, replace it with Docker's own package; otherwise check `dmesg` for disk errors
+    samples:
+      - text: 'mkdir /var/lib/docker: read-only file system'
+        source: https://github.com/swarmpit/swarmpit/issues/624
+
+  - error: bind source path does not exist
+    match: ['bind source path does not exist', 'invalid bind mount source, source path not found']
+    cause: the source of a bind mount does not exist on the node
+    fix: create the path on NODE, or add a constraint for the nodes that have it
+    samples:
+      - text: 'invalid mount config for type "bind": bind source path does not exist: /srv/data'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/volume/mounts/validate.go
+
+  - error: invalid mount target, must be an absolute path
+    match:
+      - 'invalid mount target, must be an absolute path'
+      - 'invalid bind mount source, must be an absolute path'
+    cause: a mount has a relative path
+    fix: use an absolute path in the mount
+    samples:
+      - text: 'invalid mount target, must be an absolute path: data'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/validate.go
+
+  - error: 'failed to mount local volume: … no such file or directory'
+    match: ['failed to mount local volume*: no such file or directory']
+    unless: ['addr=', 'mount //']
+    cause: the volume's device does not exist on the node
+    fix: create the path in the volume's `device` option on NODE; if you change `driver_opts`, also remove the old volume from NODE
+    samples:
+      - text: 'error while mounting volume ''/var/lib/docker/volumes/certbot-etc/_data'': failed to mount local volume: mount /certbot:/var/lib/docker/volumes/certbot-etc/_data, flags: 0x1000: no such file or directory'
+        source: https://github.com/damalis/full-stack-nginx-wordpress-for-everyone-with-docker-compose/issues/2
+
+  - error: 'failed to mount local volume: … addr=…: no such file or directory'
+    match: ['failed to mount local volume*: no such file or directory']
+    with: ['addr=', 'mount //']
+    cause: the NFS or CIFS server does not export the volume's path
+    fix: create and export the path on the file server; if you change `driver_opts`, also remove the old volume from NODE
+    samples:
+      - text: 'failed to mount local volume: mount :/shared/keys:/var/lib/docker/volumes/keys/_data, data: addr=10.0.0.9: no such file or directory'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/volume/local/local_unix.go
+
+  - error: 'failed to mount local volume: … connection refused'
+    match:
+      - 'failed to mount local volume*: connection refused'
+      - 'failed to mount local volume*: connection timed out'
+      - 'failed to mount local volume*: no route to host'
+      - 'failed to mount local volume*: network is unreachable'
+      - 'failed to mount local volume*: host is down'
+      - 'failed to mount local volume*: operation now in progress'
+    cause: the node cannot connect to the volume's NFS or CIFS server
+    fix: check that the file server is running, that NODE can reach it, and that it supports the protocol version in the volume's options
+    samples:
+      - text: 'error while mounting volume ''/var/lib/docker/volumes/helcim-dev-docker_samba-files/_data'': failed to mount local volume: mount //<IP ADDRESS>/files/:/var/lib/docker/volumes/helcim-dev-docker_samba-files/_data, data: username=<USERNAME>,password=<PASSWORD>,file_mode=0777,dir_mode=0777: host is down'
+        source: https://github.com/docker/for-win/issues/6595
+      - text: 'failed to mount local volume ... addr=192.168.168.39,vers=3,soft,timeo=180,retrans=2: connection refused'
+        source: https://github.com/kushin77/self-hosted-runner/issues/3182
+
+  - error: 'failed to mount local volume: … permission denied'
+    match:
+      - 'failed to mount local volume*: permission denied'
+      - 'failed to mount local volume*: operation not permitted'
+    with: ['addr=', 'mount //']
+    cause: access to the volume's NFS or CIFS share was denied
+    fix: allow NODE in the server's exports, or correct the CIFS credentials; if you change `driver_opts`, also remove the old volume from NODE
+    samples:
+      - text: 'error while mounting volume ''/var/lib/docker/volumes/seafile/_data'': failed to mount local volume: mount :/CartographerNFS/seafile/data:/var/lib/docker/volumes/seafile/_data, data: addr=192.168.20.131,nolock,soft: permission denied'
+        source: https://github.com/haiwen/seafile/issues/2872
+
+  - error: 'failed to mount local volume: … invalid argument'
+    match:
+      - 'failed to mount local volume*: invalid argument'
+      - 'failed to mount local volume*: no such device'
+      - 'failed to mount local volume*: protocol not supported'
+    cause: the volume's file system type or mount options are not supported
+    fix: find the rejected option with `dmesg` on NODE, correct `driver_opts`, and remove the old volume from that node
+    samples:
+      - text: 'error while mounting volume ''/tmp/virt/docker/65536.65536/volumes/VOLUME_NAME/_data'': failed to mount local volume: mount //SERVER_NAME/SHARE:/tmp/virt/docker/65536.65536/volumes/VOLUME_NAME/_data, data: addr=SERVER_IP,credentials=/home/USER/.cifs: invalid argument'
+        source: https://github.com/docker/cli/issues/2802
+
+  - error: error resolving passed in network volume address
+    match: ['error resolving passed in network volume address']
+    cause: the node cannot resolve the host name of the volume's server
+    fix: check the server's name in `driver_opts` and the DNS settings of NODE
+    samples:
+      - text: 'error resolving passed in network volume address: lookup nas: no such host'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/volume/local/local_unix.go
+
+  - error: failed to copy file info
+    match: ['failed to copy file info', 'failed to chmod on', 'failed to copy xattrs']
+    with: ['operation not permitted', 'permission denied', 'operation not supported']
+    cause: Docker cannot set the owner or permissions of the files that it copies from the image into the volume
+    fix: 'set `nocopy: true` on the volume mount, or export the NFS share with `no_root_squash`'
+    samples:
+      - text: 'failed to copy file info for /var/lib/docker/volumes/db/_data: failed to chown /var/lib/docker/volumes/db/_data: lchown /var/lib/docker/volumes/db/_data: operation not permitted'
+        source: https://github.com/moby/moby/blob/b985e2313a86/vendor/github.com/containerd/continuity/fs/copy.go
+
+  - error: Are you trying to mount a directory onto a file (or vice-versa)?
+    match: ['mounting*not a directory']
+    with: ['to rootfs']
+    cause: a mount puts a directory onto a file, or a file onto a directory
+    fix: make the mount's source on NODE the same type as its target in the image
+    samples:
+      - text: 'failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: error mounting "/data/appdata/haven/app" to rootfs at "/app/haven": mount /data/appdata/haven/app:/app/haven (via /proc/self/fd/6), flags: 0x5400: not a directory: unknown: Are you trying to mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected type'
+        source: https://github.com/barrydeen/haven/issues/15
+
+  - error: error mounting … read-only file system
+    match: ['mounting*to rootfs*read-only file system']
+    cause: a mount's target is inside a read-only mount
+    fix: create the target in the read-only mount's source, or choose another target
+    samples:
+      - text: 'starting container failed: failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: error mounting "/srv/app.conf" to rootfs at "/app/app.conf": create mountpoint for /app/app.conf mount: read-only file system'
+        source: https://github.com/opencontainers/runc/blob/76d9cf5da568/libcontainer/rootfs_linux.go
+
+  - error: error looking up volume plugin
+    match: ['error looking up volume plugin']
+    cause: the volume plugin is missing or disabled on the node
+    fix: check `docker plugin ls` on NODE, and install or enable the plugin
+    samples:
+      - text: 'error looking up volume plugin rexray: plugin "rexray" not found'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/volume/drivers/extpoint.go
+
+  - error: VolumeDriver.Mount
+    match: ['VolumeDriver.Mount: ', 'VolumeDriver.Create: ']
+    unless: ['no space left on device']
+    cause: the volume plugin could not provide the volume
+    fix: 'read the plugin''s messages on NODE: `journalctl -u docker`'
+    samples:
+      - text: 'error while mounting volume ''/mnt/vfile/doesitwork2/'': VolumeDriver.Mount: Failed to mount vFile volume. Error: exit status 255'
+        source: https://github.com/vmware-archive/vsphere-storage-for-docker/issues/1816
+
+Networks:
+  - error: Pool overlaps with other one on this address space
+    match: ['Pool overlaps with other one on this address space', 'networks have overlapping IPv4']
+    cause: the subnet of one of the service's networks overlaps another network on the node
+    fix: compare the subnets with `docker network inspect` on NODE; remove the other network if it is unused, or recreate one of them with another subnet
+    samples:
+      - text: 'invalid pool request: Pool overlaps with other one on this address space'
+        source: https://github.com/moby/moby/issues/50011
+
+  - error: 'error creating vxlan interface: file exists'
+    match: ['error creating vxlan interface: file exists']
+    cause: a leftover VXLAN interface on the node blocks the overlay network
+    fix: find the interface with `ip -d link show type vxlan` on NODE and remove it with `ip link delete`, or drain and reboot the node
+    samples:
+      - text: 'network sandbox join failed: subnet sandbox join failed for "10.0.2.0/24": error creating vxlan interface: file exists'
+        source: https://github.com/moby/libnetwork/issues/1765
+
+  - error: 'error creating vxlan interface: operation not supported'
+    match: ['error creating vxlan interface: operation not supported']
+    cause: the node's kernel has no VXLAN support
+    fix: run `modprobe vxlan` on NODE, or install a kernel that has this module
+    samples:
+      - text: 'subnet sandbox join failed for "10.0.0.0/24": error creating vxlan interface: operation not supported'
+        source: https://github.com/moby/libnetwork/issues/1166
+
+  - error: port is already allocated
+    match:
+      - 'port is already allocated'
+      - 'bind: address already in use'
+      - 'failed to bind host port*address already in use'
+    cause: another process or container uses the published port on the node
+    fix: find the process with `ss -tulpn` on NODE and stop it, or publish another port
+    samples:
+      - text: 'starting container failed: container ee82170eea6a3943f239dcdfd048af24841994e29bf96e7c811289ea639f0306: endpoint join on GW Network failed: driver failed programming external connectivity on endpoint gateway_ee82170eea6a (f4da4647b6fc83c00e21e44a610340bcc0f46c6de5fa3e9ac20b195d9d05e564): Bind for 0.0.0.0:8080 failed: port is already allocated'
+        source: https://github.com/moby/moby/issues/34824
+      - text: 'driver failed programming external connectivity on endpoint tiny_liskov (9f3306d5c0e16969de239af52719a914fb94ee0219f3d041d382708368c274f0): Error starting userland proxy: listen tcp 0.0.0.0:80: bind: address already in use'
+        source: https://github.com/moby/moby/issues/24328
+      - text: 'failed to bind host port 0.0.0.0:80/tcp: address already in use'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/libnetwork/portallocator/osallocator_linux.go
+
+  - error: Address already in use
+    match:
+      - 'starting container failed: Address already in use'
+      - 'failed to allocate gateway*Address already in use'
+      - 'failed to set up container networking: Address already in use'
+    cause: an IP address on one of the task's networks is still allocated on the node
+    fix: run `skep restart SERVICE`; if the error returns, drain NODE and restart Docker on it
+    samples:
+      - text: 'starting container failed: Address already in use'
+        source: https://github.com/moby/moby/issues/34581
+      - text: 'failed to allocate gateway (10.0.24.1): Address already in use'
+        source: https://github.com/moby/moby/issues/35204
+
+  - error: node is missing network attachments
+    match: ['node is missing network attachments']
+    cause: the node got no address on one of the task's overlay networks, which may be full
+    fix: if `skep status --checks` reports a full network, use a larger subnet; otherwise read `journalctl -u docker` on the leader
+    samples:
+      - text: node is missing network attachments, ip addresses may be exhausted
+        source: https://github.com/moby/moby/issues/39198
+
+  - error: endpoint with name … already exists in network
+    match: ['endpoint with name * already exists in network']
+    cause: the node has a stale endpoint on the network
+    fix: remove the endpoint with `docker network disconnect --force NETWORK ENDPOINT` on NODE
+    samples:
+      - text: endpoint with name gateway_ee82170eea6a already exists in network docker_gwbridge
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/libnetwork/network.go
+
+  - error: all predefined address pools have been fully subnetted
+    match:
+      - 'all predefined address pools have been fully subnetted'
+      - 'could not find an available, non-overlapping IPv4 address pool'
+    cause: the node has no free subnet for a local network
+    fix: remove unused networks on NODE, or extend `default-address-pools` in its `/etc/docker/daemon.json`
+    samples:
+      - text: all predefined address pools have been fully subnetted
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/libnetwork/ipamapi/contract.go
+
+  - error: 'iptables: No chain/target/match by that name'
+    match: ['iptables failed*No chain/target/match by that name']
+    cause: an iptables chain or module that Docker needs is missing on the node, often after a firewall reload
+    fix: drain NODE and restart Docker on it, which recreates the chains
+    samples:
+      - text: 'Failed to Setup IP tables: Unable to enable SKIP DNAT rule:  (iptables failed: iptables --wait -t nat -I DOCKER -i br-75f3817a8fe1 -j RETURN: iptables: No chain/target/match by that name.'
+        source: https://github.com/Websoft9/websoft9/issues/342
+
+Starting the container:
+  - error: executable file not found in $PATH
+    match: ['exec: *executable file not found', 'exec: *: stat*no such file or directory']
+    cause: the command was not found in the image
+    fix: check the service's `--entrypoint` and `--args`, and that no mount hides the command
+    samples:
+      - text: 'starting container failed: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "/nonexistent": stat /nonexistent: no such file or directory: unknown'
+        source: Docker Engine 20.10.24
+
+  - error: 'exec: … permission denied'
+    match: ['exec: "*": permission denied', 'exec: \"*\": permission denied', 'exec: "*": is a directory']
+    cause: the command is not executable
+    fix: check the command's path, and make the file executable for the container's user with `chmod +x`
+    samples:
+      - text: 'failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "/makesecrets.sh": permission denied: unknown'
+        source: https://github.com/StackStorm/st2-docker/issues/257
+
+  - error: exec format error
+    match: ['exec format error']
+    inLog: true
+    cause: the command is built for another CPU architecture, or is a script without a `#!` line
+    fix: build the image for the platform of NODE, or add a `#!` line to the script
+    samples:
+      - text: 'standard_init_linux.go:211: exec user process caused "exec format error"'
+        source: https://github.com/swarmpit/swarmpit/issues/396
+
+  - error: 'exec …: no such file or directory'
+    match:
+      - 'exec /*: no such file or directory'
+      - 'exec ./*: no such file or directory'
+      - 'exec user process caused*no such file or directory'
+    unless: ['fork/exec']
+    inLog: true
+    cause: the command's interpreter or dynamic loader is not in the image
+    fix: check the script's `#!` line and remove Windows line endings, or build the program for the image's C library
+    samples:
+      - text: 'exec /docker-entrypoint.sh: no such file or directory'
+        source: https://github.com/bodleian/iiif-static-choices/issues/20
+
+  - error: no command specified
+    match: ['no command specified', 'No command specified']
+    cause: neither the image nor the service has a command
+    fix: set a command in the service, or add `CMD` to the image
+    samples:
+      - text: no command specified
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/create.go
+
+  - error: unable to find user
+    match: ['no matching entries in passwd file', 'no matching entries in group file']
+    cause: the container's user or group does not exist in the image
+    fix: use a numeric ID for the user or group, or add the name to the image
+    samples:
+      - text: 'starting container failed: linux spec user: unable to find user root: no matching entries in passwd file'
+        source: https://github.com/ansible/ansible/pull/19229
+
+  - error: chdir to cwd
+    match: ['chdir to cwd']
+    cause: the container's user cannot enter the working directory
+    fix: check the service's `--workdir`, and the permissions of that directory
+    samples:
+      - text: 'starting container failed: failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: chdir to cwd ("/app") set in config.json failed: permission denied'
+        source: https://github.com/opencontainers/runc/blob/76d9cf5da568/libcontainer/init_linux.go
+
+  - error: Minimum memory limit allowed is 6MB
+    match: ['Minimum memory limit allowed is', 'container init was OOM-killed']
+    cause: the memory limit is too low to start a container
+    fix: raise the service's `--limit-memory`, and check that the value has a unit
+    samples:
+      - text: Minimum memory limit allowed is 6MB
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/daemon_unix.go
+      - text: 'starting container failed: failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: container init was OOM-killed (memory limit too low?)'
+        source: https://github.com/opencontainers/runc/blob/76d9cf5da568/libcontainer/process_linux.go
+
+  - error: range of CPUs is from 0.01
+    match: ['ange of CPUs is from 0.01']
+    cause: the CPU limit is outside the range that the node allows
+    fix: set the service's `--limit-cpu` to at most the number of CPUs of NODE
+    samples:
+      - text: range of CPUs is from 0.01 to 2.00, as there are only 2 CPUs available
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/daemon_unix.go
+
+  - error: failed to initialize logging driver
+    match: ['failed to initialize logging driver', 'error looking up logging plugin']
+    unless: ['no space left on device']
+    cause: the logging driver could not start
+    fix: check the logging options, that NODE has the driver, and that the node can reach the log server
+    samples:
+      - text: 'failed to initialize logging driver: dial tcp 127.0.0.1:514: connect: connection refused'
+        source: https://github.com/komoju/barcelona/issues/582
+
+  - error: unable to get secret from secret store
+    match: ['unable to get secret from secret store*not found', 'unable to get config from config store*not found']
+    unless: ['failed to expand templated']
+    cause: a secret or config of the task is not available on the node
+    fix: check that the service's secrets and configs exist, and then run `skep restart SERVICE`
+    samples:
+      - text: 'starting container failed: unable to get secret from secret store: secret er7pay1q0xyuycub7pm6ymzby not found'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/container_operations_unix.go
+
+  - error: failed to expand templated config
+    match: ['failed to expand templated config', 'failed to expand templated secret']
+    cause: the template in a config or secret is invalid
+    fix: correct the template, and give the service every secret and config that the template uses
+    samples:
+      - text: 'starting container failed: unable to get config from config store: failed to expand templated config er7pay1q0xyuycub7pm6ymzby: template: expansion:1: unclosed action'
+        source: https://github.com/moby/moby/blob/b985e2313a86/vendor/github.com/moby/swarmkit/v2/template/getter.go
+
+  - error: assigned node no longer meets constraints
+    match: ['assigned node no longer meets constraints']
+    cause: the node's labels or role changed after the task was scheduled
+    fix: restore the labels or role of NODE, or change the service's constraints
+    samples:
+      - text: assigned node no longer meets constraints
+        source: https://github.com/moby/moby/blob/b985e2313a86/vendor/github.com/moby/swarmkit/v2/manager/orchestrator/constraintenforcer/constraint_enforcer.go
+
+  - error: open sysctl net.ipv4.ip_unprivileged_port_start file
+    match: ['open sysctl * reopen fd *: permission denied']
+    cause: the node is an LXC container whose AppArmor profile blocks runc
+    fix: update LXC, Incus or Proxmox on the host of NODE, or change the LXC container's AppArmor profile
+    samples:
+      - text: 'failed to create task for container: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd 8: permission denied: unknown'
+        source: https://github.com/moby/moby/issues/51405
+
+Exits:
+  - error: No such container
+    match: ['No such container: ']
+    cause: the task's container disappeared, which happens when the node restarts
+    fix: if NODE did not restart, find out what removed the container with `journalctl -u docker`
+    samples:
+      - text: 'No such container: foo.2g8bne'
+        source: https://github.com/moby/moby/issues/34190
+
+  - error: 'dockerexec: unhealthy container'
+    match: ['dockerexec: unhealthy container']
+    cause: the health check failed
+    fix: 'see the result of the health check: `skep why SERVICE`'
+    samples:
+      - text: 'task: non-zero exit (137): dockerexec: unhealthy container'
+        source: https://github.com/opennms-forge/docker-horizon-core-web/issues/13
+
+  - error: 'task: non-zero exit (126)'
+    match: ['task: non-zero exit (126)']
+    unless: ['unhealthy container']
+    cause: a command in the container is not executable
+    fix: find the command with `docker service logs SERVICE`, and make it executable with `chmod +x`
+    samples:
+      - text: 'task: non-zero exit (126)'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/controller.go
+
+  - error: 'task: non-zero exit (127)'
+    match: ['task: non-zero exit (127)']
+    unless: ['unhealthy container']
+    cause: a command or shared library was not found in the container
+    fix: find its name with `docker service logs SERVICE`, and correct the command or the image
+    samples:
+      - text: 'task: non-zero exit (127)'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/controller.go
+
+  - error: 'task: non-zero exit (132)'
+    match: ['task: non-zero exit (132)']
+    unless: ['unhealthy container']
+    cause: the program used an instruction that the node's CPU does not have
+    fix: use an image that supports the CPU of NODE, or enable CPU features such as AVX in its virtual machine
+    samples:
+      - text: 'task: non-zero exit (132)'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/controller.go
+
+  - error: 'task: non-zero exit (137)'
+    match: ['task: non-zero exit (137)']
+    unless: ['unhealthy container']
+    cause: the process was killed
+    fix: 'usually caused by `docker kill` or the kernel''s OOM killer: check `dmesg` on NODE'
+    fixWithMemoryLimit: the task probably exceeded its memory limit of LIMIT; confirm that with `skep why SERVICE`
+    samples:
+      - text: 'task: non-zero exit (137)'
+        source: https://github.com/moby/moby/issues/38768
+
+  - error: 'task: non-zero exit (139)'
+    match: ['task: non-zero exit (139)']
+    unless: ['unhealthy container']
+    cause: the process crashed with a segmentation fault
+    fix: find the crash with `docker service logs SERVICE` and with `dmesg` on NODE, or use another version of the image
+    samples:
+      - text: 'task: non-zero exit (139)'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/controller.go
+
+  - error: 'chown: … Operation not permitted'
+    match:
+      - 'chown: *Operation not permitted'
+      - 'chown: *Permission denied'
+      - 'mkdir: *Permission denied'
+      - 'touch: *Permission denied'
+      - 'EACCES: permission denied, mkdir'
+      - 'EACCES: permission denied, open'
+    inLog: true
+    cause: the container's user has no permission for a file or directory
+    fix: make the container's user the owner of that path; for a mount, change the owner on NODE or on the file server
+    samples:
+      - text: 'chown: changing ownership of ''/home/gitlab_ci_multi_runner/data'': Operation not permitted'
+        source: https://github.com/rancher/convoy/issues/79
