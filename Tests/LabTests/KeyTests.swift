@@ -22,7 +22,7 @@ extension LabTests {
         try lab.script("kill", "m3", "dockerd")
         try other.see("STALE")
         try lab.script("start", "m3")
-        try other.see("the engine is locked: run :unlock KEY to unlock it")
+        try other.see("the engine is locked: run :unlock KEY or docker swarm unlock")
         try other.command("unlock \(try key("m1"))")
         try other.seeNo("STALE")
         try other.nodesAgree(
@@ -53,7 +53,7 @@ extension LabTests {
         try lab.script("kill", node, "dockerd")
         try lab.script("start", node)
         let console = try attach(node)
-        try console.see("the engine is locked: run :unlock KEY to unlock it")
+        try console.see("the engine is locked: run :unlock KEY or docker swarm unlock")
         return console
     }
 

@@ -45,4 +45,8 @@ struct RecoveryPlanTests {
                 == "m1"
         )
     }
+
+    @Test func `a manager that cannot start is not suggested as the survivor`() throws {
+        #expect(try plan([.failed, .unreachable, .unreachable]).bestSurvivor == nil)
+    }
 }

@@ -25,6 +25,12 @@ package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
     case noEngine(String, String)
     case tooOld(String, String)
     case notManager(String)
+    /// The engine's swarm component has stopped.
+    ///
+    /// Carries the address and the engine's error.
+    case swarmFailed(String, String)
+    /// The node is still starting or joining, so its role is not known.
+    case swarmPending(String)
     case inactive(String)
     /// An error in skep itself rather than the engine.
     ///
@@ -76,6 +82,11 @@ package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
         case .notManager(let address):
             "the engine at \(address) is a worker: attach to a manager (docker node ls on "
                 + "a manager lists them)"
+        case .swarmFailed(let address, let error):
+            "the engine at \(address) cannot start its swarm: \(SwarmStartFailure(error: error))"
+        case .swarmPending(let address):
+            "the engine at \(address) is still connecting to its swarm. If this lasts, check that "
+                + "the managers are running and that it can reach them (TCP port 2377 by default)."
         case .inactive(let address):
             "the engine at \(address) is not part of a swarm: run docker swarm init to create one"
         case .console(let message): message

@@ -46,11 +46,17 @@ extension EngineSession {
     }
 
     /// Returns the engine's error message, or a message with the next step for known errors.
-    private static func text(for error: EngineError) -> String {
+    static func text(for error: EngineError) -> String {
         if error.message.contains("needs to be unlocked") { return EngineStatus.lockedText }
-        if error.message.contains("not a swarm manager") {
-            return demotedText
+        // These errors all start with "not a swarm manager" (moby: daemon/cluster/cluster.go,
+        // `errNoManager`).
+        if error.message.contains("Manager is being prepared") {
+            return "the manager is starting, or cannot reach the other managers"
         }
+        if error.message.contains("to connect this node to swarm") {
+            return "the engine has left its swarm or cannot start it: run docker info on it"
+        }
+        if error.message.contains("not a swarm manager") { return demotedText }
         if error.message.contains("not part of a swarm") { return "the engine has left its swarm" }
         guard error.isFromLeaderlessManager else { return error.message }
         return error.isLastingLossOfLeader

@@ -4,7 +4,7 @@ import SwarmModel
 
 /// An engine's swarm status, as reported by `/info`.
 struct EngineStatus: Sendable {
-    static let lockedText = "the engine is locked: run :unlock KEY to unlock it"
+    static let lockedText = "the engine is locked: run :unlock KEY or docker swarm unlock"
 
     let node: NodeID?
     let hostname: String
@@ -55,10 +55,14 @@ struct EngineStatus: Sendable {
             .elements.last?.text
         clock = info["SystemTime"]?.text.flatMap { WallTime(rfc3339: $0) }
             .map { EngineClock.Reading(time: $0, asked: asked, responded: .now) }
+        // Only a running manager has `ControlAvailable`, so its absence does not identify a worker
+        // (moby: daemon/cluster/swarm.go, `Info`).
+        let hasControl = swarm["ControlAvailable"]?.flag == true
         switch state {
         case "locked": break
-        case "active", "pending", "error":
-            if swarm["ControlAvailable"]?.flag != true { throw .notManager(address) }
+        case "error": if !hasControl { throw .swarmFailed(address, swarm["Error"]?.text ?? "") }
+        case "pending": if !hasControl { throw .swarmPending(address) }
+        case "active": if !hasControl { throw .notManager(address) }
         default: throw .inactive(address)
         }
     }

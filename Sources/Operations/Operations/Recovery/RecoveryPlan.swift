@@ -85,9 +85,10 @@ package struct RecoveryPlan: Sendable {
     /// The manager that most likely has the newest state.
     ///
     /// Without a leader, the Engine API does not report a Raft index. A leader has every committed
-    /// entry, so the last known leader is the best choice.
+    /// entry, so the last known leader is the best choice. Docker cannot force a new cluster on a
+    /// manager that failed to start (moby: daemon/cluster/swarm.go, `Init`).
     package var bestSurvivor: Member? {
-        let survivors = managers(.noLeader).isEmpty ? managers(.failed) : managers(.noLeader)
+        let survivors = managers(.noLeader)
         return survivors.first(where: \.wasLeader) ?? survivors.first
     }
 
