@@ -30,16 +30,38 @@ struct HealthNotice: Hashable, Codable, Sendable {
     var ended: [Item]
     /// The number of reported problems that are still unresolved.
     var open: Int
+    /// The number of problems that ``shortened`` has left out.
+    var omitted: Int?
+
+    /// The length of a shortened text, which leaves room for a template within 1,000 characters.
+    private static let shortLength = 800
+
+    /// The notice with only its first problems, or `nil` if it is already short.
+    var shortened: HealthNotice? {
+        var short = self
+        short.begun = begun.map(\.shortened)
+        short.ended = ended.map(\.shortened)
+        var count = begun.count + ended.count
+        while count > 1, short.lines.joined(separator: "\n").count > Self.shortLength {
+            // Each pass renders all lines, so remove many at once from a long list.
+            count -= max(1, count / 10)
+            short.begun = Array(short.begun.prefix(count))
+            short.ended = Array(short.ended.prefix(count - short.begun.count))
+            short.omitted = begun.count + ended.count - count
+        }
+        return short == self ? nil : short
+    }
 
     /// `trouble` while any reported problem is unresolved, and otherwise `well`.
     var status: String { open > 0 ? "trouble" : "well" }
 
     /// One line for each new or resolved problem.
     var lines: [String] {
-        begun.map { item in
+        let rest = omitted.map { ["… and \($0) more (run skep status)"] } ?? []
+        return begun.map { item in
             let reason = item.reason.isEmpty ? "" : ": \(item.reason)"
             return "\(item.subject)\(item.words)\(reason)"
-        }.map(escaped) + ended.map { escaped("\($0.subject)\($0.end)") }
+        }.map(escaped) + ended.map { escaped("\($0.subject)\($0.end)") } + rest
     }
 
     /// Returns the JSON payload for webhooks and commands.
@@ -62,6 +84,13 @@ extension HealthNotice.Item {
         guard !name.isEmpty, kind != ClusterFinding.Kind.caution.rawValue else { return "" }
         let nodeKinds: [ClusterFinding.Kind] = [.node, .availability, .drain, .maintenance]
         return (nodeKinds.contains { $0.rawValue == kind } ? "node" : "service") + " \(name): "
+    }
+
+    fileprivate var shortened: Self {
+        let limit = 400
+        var item = self
+        if reason.count > limit { item.reason = reason.prefix(limit) + "…" }
+        return item
     }
 
     fileprivate var json: JSONValue {

@@ -59,9 +59,8 @@ struct NoticeDelivery {
     /// is due.
     mutating func deliver(at now: WallTime) async throws {
         guard let letter = state.queue.due(at: now) else { return }
-        let (taken, problems) = try await receivers.report(letter)
-        for problem in problems { progress.warn("skep: \(problem); retrying") }
-        state.queue.record(letter, taken: taken, at: .now)
+        let warnings = try await state.queue.deliver(letter, send: receivers.send)
+        for warning in warnings { progress.warn("skep: \(warning)") }
         try record.write(state)
     }
 

@@ -15,6 +15,8 @@ struct NoticeQueue: Hashable, Codable, Sendable {
     private static let limit = 100
     private static let shortestRest = Duration.seconds(5)
     private static let longestRest = Duration.seconds(300)
+    /// The number of retries for which a notice blocks the later ones.
+    private static let orderedRetries = 3
 
     private var letters: [Letter] = []
     private var next = 1
@@ -52,7 +54,18 @@ struct NoticeQueue: Hashable, Codable, Sendable {
         return nil
     }
 
-    /// Records which receivers accepted a notice.
+    /// Returns a later notice to try, if a receiver keeps failing on this one.
+    ///
+    /// Each retry picks another notice, because the receiver may reject several.
+    func successor(of letter: Letter, for receiver: String) -> Letter? {
+        let later = letters.filter { $0.number > letter.number && $0.receivers.contains(receiver) }
+        guard letter.attempts >= Self.orderedRetries, !later.isEmpty else { return nil }
+        var successor = later[(letter.attempts - Self.orderedRetries) % later.count]
+        successor.receivers = [receiver]
+        return successor
+    }
+
+    /// Records which receivers are finished with a notice.
     ///
     /// The others are retried with exponential backoff.
     mutating func record(_ letter: Letter, taken: [String], at now: WallTime) {

@@ -25,23 +25,26 @@ struct NoticeReceivers: Sendable {
         (webhook == nil ? [] : [Self.webhookName]) + (command == nil ? [] : [Self.commandName])
     }
 
-    /// Sends a notification to the receivers that have not received it yet.
+    /// Sends a notification to one receiver, and returns `nil` if it was accepted.
     ///
-    /// - Returns: the receivers that accepted it, and the errors of the others.
-    func report(_ letter: NoticeQueue.Letter) async throws -> (taken: [String], troubles: [String])
+    /// Chat services limit the length of a message, so a rejected one is sent again in short form.
+    func send(_ notice: HealthNotice, to receiver: String) async throws -> DeliveryFailure? {
+        let failure = try await attempt(notice, receiver)
+        guard failure?.kind == .rejected, let short = notice.shortened else { return failure }
+        return try await attempt(short, receiver)
+    }
+
+    private func attempt(_ notice: HealthNotice, _ receiver: String) async throws
+        -> DeliveryFailure?
     {
-        var (taken, problems): ([String], [String]) = ([], [])
-        for name in letter.receivers {
-            do {
-                try await report(letter.notice, name)
-                taken.append(name)
-            } catch is CancellationError {
-                throw CancellationError()
-            } catch {
-                problems.append("\(error)")
-            }
+        do {
+            try await report(notice, receiver)
+            return nil
+        } catch is CancellationError {
+            throw CancellationError()
+        } catch {
+            return DeliveryFailure(error)
         }
-        return (taken, problems)
     }
 
     private func report(_ notice: HealthNotice, _ receiver: String) async throws {

@@ -9,6 +9,8 @@ import TLS
 package struct HTTPEndpoint: Sendable {
     package struct Failure: Error, Hashable, Sendable, CustomStringConvertible {
         package let description: String
+        /// The HTTP status, or `nil` if the server did not respond.
+        package var status: Int?
     }
 
     /// The host and port, without the path, which may contain a secret.

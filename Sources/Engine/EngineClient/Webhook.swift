@@ -45,7 +45,10 @@ package struct Webhook: Sendable {
         let (status, message) = try outcome.get()
         guard (200..<300).contains(status) else {
             let quote = message.isEmpty ? "" : ": \(message.prefix(Self.quoteLength))"
-            throw Failure(description: "\(location) returned HTTP \(status)\(quote)")
+            throw Failure(
+                description: "\(location) returned HTTP \(status)\(quote)",
+                status: status
+            )
         }
     }
 }
