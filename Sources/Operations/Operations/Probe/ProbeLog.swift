@@ -59,6 +59,13 @@ package struct ProbeLog: Sendable {
         package fileprivate(set) var causes: [ProbeCause] = []
 
         package var count: Int { failures.values.reduce(0, +) }
+
+        /// Whether more than half of the failures match.
+        ///
+        /// Any update can add a few failures of another kind, which must not decide the cause.
+        func isMostly(_ matches: (ProbeSample.Failure) -> Bool) -> Bool {
+            failures.filter { matches($0.key) }.values.reduce(0, +) * 2 > count
+        }
     }
 
     private static let bucketLength = Duration.milliseconds(250)

@@ -135,7 +135,7 @@ struct TaskEvents: Sendable {
 
     func causes(of burst: ProbeLog.Burst, now: Moment) -> [ProbeCause] {
         // A task that starts or stops breaks connections, which a proxy reports as 502, 503 or 504.
-        let isFromApplication = burst.failures.keys.allSatisfy {
+        let isFromApplication = burst.isMostly {
             if case .status(let status) = $0 { !(502...504).contains(status) } else { false }
         }
         let transitions = transitions(causing: burst, now: now)
@@ -151,7 +151,7 @@ struct TaskEvents: Sendable {
 
     /// Returns the new task that was serving when the errors began, unless the evidence is weak.
     private func erringTask(during burst: ProbeLog.Burst) -> Life? {
-        let hasResponses = burst.failures.keys.contains {
+        let hasResponses = burst.isMostly {
             if case .status = $0 { true } else { false }
         }
         guard hasResponses else { return nil }
@@ -184,7 +184,11 @@ struct TaskEvents: Sendable {
         if burst.lastSent - burst.start < Self.instant {
             return [interrupted ?? unready].compactMap(\.self)
         }
-        let isGateway = burst.failures.keys.contains { [.status(502), .status(504)].contains($0) }
+        // The probe can time out before a proxy that waits for a stopped task does.
+        let gatewayErrors: [ProbeSample.Failure] = [.status(502), .status(504)]
+        let isGateway =
+            burst.failures.keys.contains(where: gatewayErrors.contains)
+            && burst.isMostly { gatewayErrors.contains($0) || $0 == .timeout }
         let causes = [unready, isGateway ? stop?.cause(.staleProxy) : nil].compactMap(\.self)
         guard causes.isEmpty, let stop else { return causes }
         // A host port leads to one task, so nothing replaces that task until the new one listens.
