@@ -30,10 +30,16 @@ problems:
     source: https://github.com/moby/moby/issues/50129
 
   - from: 29.0.0
+    problem: The engine rejects API versions before 1.40, which breaks clients such as Traefik before 2.11.31 and 3.6.1.
+    advice: Upgrade Traefik and the other services that use the Docker API before you upgrade the engine.
+    affects: docker-api
+    source: https://github.com/traefik/traefik/issues/12253
+
+  - from: 29.0.0
     before: 29.3.0
-    problem: The engine rejects API versions before 1.44, which breaks clients such as Traefik before 3.6.1.
-    advice: Upgrade the services that use the Docker socket first, or choose 29.3.0 or later.
-    affects: docker-socket
+    problem: The engine also rejects API versions 1.40 to 1.43, which the clients of Docker 19.03 to 24 use.
+    advice: Upgrade those clients first. Engines from 29.3.0 accept these API versions again, but no older ones.
+    affects: docker-api
     source: https://github.com/traefik/traefik/issues/12253
 
   - from: 29.0.0

@@ -50,7 +50,7 @@ package struct UpgradePlan: Sendable {
         )
         updated = file?["updated"]?.text ?? ""
         let current = Set(store.nodes.map { DockerVersion($0.description.engineVersion) })
-        let socketUsers = store.services.filter(\.spec.task.container.mountsDockerSocket)
+        let apiClients = store.services.filter(\.spec.task.container.mayUseOldAPI)
         let all = (file?["problems"]?.items ?? []).compactMap { item -> Problem? in
             let (from, before) = (
                 item["from"]?.text.flatMap { DockerVersion($0) },
@@ -67,8 +67,8 @@ package struct UpgradePlan: Sendable {
                 text: item["problem"]?.text ?? "",
                 advice: item["advice"]?.text ?? "",
                 source: item["source"]?.text ?? "",
-                services: item["affects"]?.text == "docker-socket"
-                    ? socketUsers.map(\.name).sorted() : []
+                services: item["affects"]?.text == "docker-api"
+                    ? apiClients.map(\.name).sorted() : []
             )
         }
         problems = Problem.Status.allCases.flatMap { status in all.filter { $0.status == status } }
@@ -81,6 +81,19 @@ package struct UpgradePlan: Sendable {
         }
         order = store.nodes.filter { DockerVersion($0.description.engineVersion) != target }.sorted
         { rank($0) < rank($1) }
+    }
+}
+
+extension ContainerSpec {
+    /// Whether the container may be a client that requests an old version of the Engine API.
+    ///
+    /// Traefik often reaches the API through a socket proxy, so it needs no mount to count.
+    fileprivate var mayUseOldAPI: Bool {
+        guard programName == "traefik" else { return mountsDockerSocket }
+        // A tag such as 3.6 may have been pulled before the release with the fix.
+        let digits = ImageReference(image)?.tag?.prefixMatch(of: /v?([\d.]+)/)?.1 ?? ""
+        let version = digits.split(separator: ".").compactMap { Int($0) }
+        return version.lexicographicallyPrecedes(version.first == 2 ? [2, 11, 31] : [3, 6, 1])
     }
 }
 
