@@ -24,6 +24,8 @@ struct WatchWork {
         let progress = notices.progress
         async let _ = network.run(session, progress: progress)
         var seen: (snapshot: ClusterSnapshot, time: WallTime)?
+        // The state remembers the exits that a low task history limit removes from a snapshot.
+        var cluster = ClusterState(await session.snapshot(), receivedAt: .now)
         while true {
             let snapshot = await session.snapshot()
             let now = WallTime.now
@@ -31,7 +33,8 @@ struct WatchWork {
             let isKnown = seen.map { snapshot.looksLike($0.snapshot) && now - $0.time < Self.rest }
             if notices.isDue(at: now) || isKnown != true {
                 seen = (snapshot, now)
-                let findings = ClusterFindings(snapshot, at: now)
+                _ = cluster.advance(to: snapshot, receivedAt: now)
+                let findings = ClusterFindings(cluster)
                 try notices.read(findings.all + network.findings, at: now, isThere: findings.knows)
             }
             let cost = ContinuousClock.now - start

@@ -44,6 +44,7 @@ package struct ClusterFindings: Sendable {
             readUpdate(diagnosis)
             all += ClusterFinding.aboutOperations(on: service, in: cluster.store, now: snapshot.now)
             readTasks(diagnosis)
+            all += ClusterFinding.aboutHiddenRestarts(diagnosis)
         }
         all += ClusterFinding.aboutDeployments(in: cluster.store, now: snapshot.now)
         all.addMaintenance(in: cluster.store, now: snapshot.now)

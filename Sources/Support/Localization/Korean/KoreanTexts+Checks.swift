@@ -150,6 +150,12 @@ extension KoreanTexts {
             docker service update --limit-memory SIZE SERVICE
         subnets cannot be resized; create a larger network with docker network create -d overlay --subnet 10.20.0.0/20 NAME, then move each service with docker service update --network-rm NETWORK --network-add NAME SERVICE
             서브넷 크기는 바꿀 수 없습니다. 더 큰 네트워크를 만들고(docker network create -d overlay --subnet 10.20.0.0/20 NAME) 각 서비스를 옮깁니다: docker service update --network-rm NETWORK --network-add NAME SERVICE
+        a task was replaced recently, and may be in a crash loop
+            최근 태스크가 교체되었으며 계속 비정상 종료되고 있을 수 있습니다
+        the task history limit is %@, so Swarm deletes failed tasks and their logs at once
+            태스크 이력 한도가 %@개여서 스웜이 실패한 태스크와 로그를 바로 삭제합니다
+        keep failed tasks: docker swarm update --task-history-limit 5
+            실패한 태스크를 보관합니다: docker swarm update --task-history-limit 5
         set the window to several times the delay
             재시작 윈도를 지연 시간의 몇 배로 설정합니다
         the new task must start before the old task stops, but no eligible node has room for it
