@@ -118,10 +118,11 @@ struct SwarmCheckTests {
         var net = builder.store.network(network)
         net?.subnets = [Subnet(subnet: "10.9.0.0/28", gateway: "10.9.0.1")]
         if let net { builder.put(net) }
-        let api = builder.service("api", replicas: 12) {
+        let api = builder.service("api", replicas: 11) {
             $0.task.networks = [NetworkAttachmentSpec(target: network)]
         }
-        for slot in 1...12 {
+        // The node takes the twelfth address.
+        for slot in 1...11 {
             let id = builder.task(api, slot: slot, on: nodes[0])
             builder.change(id) {
                 $0.networks = [

@@ -49,14 +49,12 @@ extension SwarmCheck {
     ///
     /// This avoids listing the addresses of most networks, which are nearly empty.
     private static func mayBeCrowded(_ network: Network, _ context: CheckContext) -> Bool {
-        guard let text = network.subnets.first.map({ $0.range.isEmpty ? $0.subnet : $0.range }),
-            let range = InternetSubnet(text), (2...24).contains(range.hostBits)
-        else { return false }
+        guard let capacity = NetworkCapacity(network) else { return false }
         let users = context.cluster.usage.users(of: .network(network.id))
         // Each service, task and node uses one address.
         let most = users.reduce(users.count + context.nodes.count) {
             $0 + context.store.tally(of: $1).live
         }
-        return most * 10 >= ((1 << range.hostBits) - 3) * 9
+        return most * 10 >= capacity.total * 9
     }
 }

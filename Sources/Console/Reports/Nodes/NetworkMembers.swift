@@ -41,15 +41,13 @@ package struct NetworkMembers {
         }
     }
 
-    /// The number of used and total addresses, or `nil` if the subnet is unknown.
+    /// The number of used and total addresses, or `nil` if the subnets are unknown.
     ///
-    /// Covers the first subnet, excluding the network, gateway and broadcast addresses. A live
-    /// cluster does not report the nodes' addresses, so its actual usage is slightly higher.
+    /// A live cluster does not report the standalone containers of other nodes, so the actual usage
+    /// of an attachable network can be higher.
     package var occupancy: (used: Int, total: Int)? {
-        guard let subnet = network.subnets.first,
-            let range = InternetSubnet(subnet.range.isEmpty ? subnet.subnet : subnet.range),
-            (2...24).contains(range.hostBits)
-        else { return nil }
+        guard let capacity = NetworkCapacity(network) else { return nil }
+        let (tasks, balancers) = (tasks, balancers)
         var texts = services.flatMap { $0.endpoint?.virtualIPs ?? [] }
             .filter { $0.network == network.id }.map(\.address)
         texts += balancers.map(\.1)
@@ -57,7 +55,17 @@ package struct NetworkMembers {
             texts += task.networks.filter { $0.network == network.id }.flatMap(\.addresses)
         }
         let addresses = Set(texts.compactMap { InternetAddress(String($0.prefix { $0 != "/" })) })
-        return (addresses.count { range.contains($0) }, (1 << range.hostBits) - 3)
+        let unlisted = balancers.isEmpty ? attachedNodes(running: tasks).count : 0
+        let used = addresses.count(where: capacity.contains) + unlisted
+        return (min(used, capacity.total), capacity.total)
+    }
+
+    /// Returns the nodes that take an address for their load balancer, which the Engine API omits.
+    ///
+    /// - Source: ALC-24; swarmkit `manager/allocator/network.go`, `getNodeNetworks`.
+    private func attachedNodes(running tasks: [SwarmTask]) -> Set<NodeID> {
+        if network.spec.ingress { return Set(cluster.nodeOrder) }
+        return network.spec.driverName == "overlay" ? Set(tasks.compactMap(\.nodeID)) : []
     }
 
     package func address(of task: SwarmTask) -> String { task.addressText(on: network.id) }
