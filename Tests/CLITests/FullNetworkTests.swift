@@ -34,4 +34,23 @@ struct FullNetworkTests {
         let detail = finding(swarm)?.subjects.first?.detail.english
         #expect(detail == "\(total) of \(total) addresses are in use")
     }
+
+    @Test func `the fix for a full ingress network lets all tasks run`() throws {
+        var swarm = try TestSwarm()
+        try swarm.docker("\(Self.create) -p 8080:80 --replicas 255 plain:1.0")
+        let fix = try #require(finding(swarm)).fix.english
+        let problem = try #require(swarm.findings.all.first)
+        #expect(problem.reason.hasSuffix("network ingress has no free addresses"))
+        #expect(problem.fix.english == fix)
+        // Replace all tasks at once, so that the test need not wait for a rolling update.
+        try swarm.docker("docker service update -d --update-parallelism 0 web")
+        for command in fix.matches(of: /docker .*?(?=, )/) {
+            try swarm.docker(
+                String(command.0.replacing("TARGET-PORT SERVICE", with: "80 web"))
+            )
+        }
+        try swarm.docker("docker service update -d --publish-add 8080:80 web")
+        #expect(finding(swarm) == nil)
+        #expect(swarm.world.store.taskTally.running == 255)
+    }
 }

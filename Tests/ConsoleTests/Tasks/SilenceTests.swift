@@ -58,7 +58,8 @@ struct SilenceTests {
         live.run(.seconds(10))
         live.command("tasks web")
         #expect(live.text.contains("waiting for an IP address on tiny"))
-        #expect(live.findings.contains { $0.reason == "waiting for an IP address on tiny" })
+        let reason = "waiting for an IP address on tiny; network tiny has no free addresses"
+        #expect(live.findings.contains { $0.reason == reason })
         live.command("why web")
         #expect(live.text.contains("Network tiny has no free addresses"))
         live.command("whatif scale web 9")

@@ -289,6 +289,7 @@ extension ClusterFindings {
                 fix
             )
         )
+        if needsReasons { all[all.count - 1].explainFullNetwork(diagnosis, in: cluster) }
     }
 }
 

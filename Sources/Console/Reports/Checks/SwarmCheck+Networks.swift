@@ -5,34 +5,39 @@ import SwarmModel
 import SwarmStore
 
 extension SwarmCheck {
-    static let networks = [fullNetworks, crowdedNetworks]
+    static let networks = [
+        fullNetworks, crowdedNetworks, full(ingress: true), crowded(ingress: true),
+    ]
 
-    static let fullNetworks = SwarmCheck(
-        "full-networks",
-        .failure,
-        "Networks with no free addresses",
-        reason:
-            "new tasks cannot attach, so updates, scaling and replacement tasks stay in the \"new\" state",
-        fix:
-            "subnets cannot be resized; create a larger network with docker network create "
-            + "-d overlay --subnet 10.20.0.0/20 NAME, then move each service with "
-            + "docker service update --network-rm NETWORK --network-add NAME SERVICE"
-    ) { occupied($0, isFull: true) }
+    static let fullNetworks = full(ingress: false)
+    static let crowdedNetworks = crowded(ingress: false)
 
-    static let crowdedNetworks = SwarmCheck(
-        "crowded-networks",
-        .warning,
-        "Networks with few free addresses",
-        reason:
-            "at least 90% of the addresses are in use, and an update needs extra addresses while old tasks stop",
-        fix:
-            "subnets cannot be resized; create a larger network with docker network create "
-            + "-d overlay --subnet 10.20.0.0/20 NAME, then move each service with "
-            + "docker service update --network-rm NETWORK --network-add NAME SERVICE"
-    ) { occupied($0, isFull: false) }
+    private static func full(ingress: Bool) -> SwarmCheck {
+        SwarmCheck(
+            "full-networks",
+            .failure,
+            "Networks with no free addresses",
+            reason:
+                "new tasks cannot attach, so updates, scaling and replacement tasks stay in the \"new\" state",
+            fix: ingress ? FullNetworkAdvice.ingress : FullNetworkAdvice.overlay
+        ) { occupied($0, isFull: true, ingress: ingress) }
+    }
 
-    private static func occupied(_ context: CheckContext, isFull: Bool) -> [CheckFinding.Subject] {
-        context.store.networks.compactMap { network in
+    private static func crowded(ingress: Bool) -> SwarmCheck {
+        SwarmCheck(
+            "crowded-networks",
+            .warning,
+            "Networks with few free addresses",
+            reason:
+                "at least 90% of the addresses are in use, and an update needs extra addresses while old tasks stop",
+            fix: ingress ? FullNetworkAdvice.ingress : FullNetworkAdvice.overlay
+        ) { occupied($0, isFull: false, ingress: ingress) }
+    }
+
+    private static func occupied(_ context: CheckContext, isFull: Bool, ingress: Bool)
+        -> [CheckFinding.Subject]
+    {
+        context.store.networks.filter { $0.spec.ingress == ingress }.compactMap { network in
             guard !network.spec.isNodeLocal, mayBeCrowded(network, context),
                 let (used, total) = NetworkMembers(network, in: context.cluster).occupancy,
                 (used >= total) == isFull, used * 10 >= total * 9

@@ -107,11 +107,11 @@ struct PlacementText {
                 "The swarm has no quorum and cannot schedule tasks until it is restored",
                 .bad
             )
-        } else if let task = unallocated, let network = fullNetwork(of: task) {
+        } else if let task = unallocated, let network = cluster.fullNetwork(neededBy: task) {
             text.respond(
                 "Network \(network.name) has no free addresses",
                 .bad,
-                help: "to fix: run fewer tasks on the network, or use a larger subnet"
+                help: isReasonKnown ? "" : FullNetworkAdvice.fix(for: network)
             )
         } else if unallocated != nil {
             text.respond(
@@ -160,12 +160,6 @@ struct PlacementText {
             task.state < .pending
         else { return nil }
         return task
-    }
-
-    private func fullNetwork(of task: SwarmTask) -> Network? {
-        cluster.store.networks(neededBy: task).first { network in
-            NetworkMembers(network, in: cluster).occupancy.map { $0.used >= $0.total } == true
-        }
     }
 
     /// Writes the address usage of the task's networks, which explains why the task stays `new`.

@@ -52,6 +52,10 @@ extension KoreanTexts {
             메모리가 거의 예약된 노드에 있는, 메모리 제한 없는 서비스
         at least 90% of the node's memory is reserved, so a task that uses too much can get other tasks killed
             노드 메모리의 90 % 이상이 예약되어 있습니다. 몫보다 많이 쓰면 다른 태스크가 강제 종료됩니다
+        network %@ has no free addresses
+            네트워크 %@에 남은 주소가 없습니다
+        run fewer tasks that publish ports, or replace the ingress network, which interrupts those ports: remove each with docker service update --publish-rm TARGET-PORT SERVICE, run docker network rm ingress && docker network create -d overlay --ingress --subnet 10.30.0.0/20 ingress, then publish the ports again
+            포트를 게시하는 태스크를 줄이거나 ingress 네트워크를 교체합니다. 교체하는 동안 게시된 포트가 중단됩니다. 각 포트를 제거하고(docker service update --publish-rm TARGET-PORT SERVICE) 네트워크를 다시 만든 뒤(docker network rm ingress && docker network create -d overlay --ingress --subnet 10.30.0.0/20 ingress) 포트를 다시 게시합니다
         Networks with no free addresses
             빈 주소가 없는 네트워크
         new tasks cannot attach, so updates, scaling and replacement tasks stay in the "new" state

@@ -238,8 +238,6 @@ extension KoreanTexts {
             남은 주소나 포트가 없습니다
         Network %@ has no free addresses
             네트워크 %@에 남은 주소가 없습니다
-        to fix: run fewer tasks on the network, or use a larger subnet
-            해결: 이 네트워크의 태스크 줄이기, 서브넷이 더 큰 네트워크
         Every node is eligible
             모든 노드에 하나씩 배치됩니다
         %@ of %@ nodes are eligible; %@
