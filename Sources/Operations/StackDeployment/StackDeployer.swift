@@ -124,6 +124,7 @@ package struct StackDeployer: Sendable {
         let steps = StackSteps(request, in: store)
         if let rejection = steps.rejection { throw rejection }
         for case .unknown(let warning) in steps.notes { report(.warning(warning)) }
+        for note in steps.keptSettings { report(.warning(note.line.text)) }
         var run = StackRun(request, session: session, planned: store, resolver: steps.stored)
         let objects =
             (prunes ? steps.leftOvers : []) + steps.networks + steps.secrets + steps.configs

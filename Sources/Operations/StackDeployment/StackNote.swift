@@ -21,6 +21,10 @@ package enum StackNote: Hashable, Sendable {
     case endsCanary(service: String)
     /// A warning that concerns another operation or the service's data.
     case hazard(String)
+    /// Docker cannot update these settings of an existing network, secret or config.
+    case keptSettings(StackPlan.Kind, name: String, fields: [String])
+    /// The nodes that already have this volume do not apply these settings.
+    case keptVolume(name: String, fields: [String])
 }
 
 extension StackSteps {

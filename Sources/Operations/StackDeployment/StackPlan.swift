@@ -96,6 +96,6 @@ package struct StackPlan: Hashable, Sendable {
         waves = request.rollout.isOrdered ? (try? request.waves()) ?? [] : []
         notes =
             waves.enumerated().map { .wave($0 + 1, services: $1) } + steps.notes
-            + steps.rolloutNotes(for: services)
+            + steps.keptSettings + steps.rolloutNotes(for: services)
     }
 }

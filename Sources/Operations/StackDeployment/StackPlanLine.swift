@@ -39,6 +39,21 @@ extension StackNote {
             )
         case .unknown(let warning), .hazard(let warning):
             StackPlanLine(message: "%@", kind: nil, values: [warning])
+        case .keptSettings(let kind, let name, let fields):
+            StackPlanLine(
+                message: kind == .network
+                    ? "%@ %@ keeps its old settings (%@), because Docker cannot update a network. To apply the new settings, remove the stack and deploy it again, or give the network a new name and an unused subnet in the file."
+                    : "%@ %@ keeps its old settings (%@), because Docker cannot update them. To apply the new settings, give it a new name in the file.",
+                kind: kind,
+                values: [name, fields.joined(separator: ", ")]
+            )
+        case .keptVolume(let name, let fields):
+            StackPlanLine(
+                message:
+                    "volume %@ keeps its old settings (%@) on every node that already has it. To apply the new settings, give the volume a new name in the file. Docker does not copy data to the new volume.",
+                kind: nil,
+                values: [name, fields.joined(separator: ", ")]
+            )
         case .wave(let number, let services):
             StackPlanLine(
                 message: "Wave %@: %@",

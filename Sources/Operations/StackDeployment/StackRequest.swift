@@ -34,6 +34,7 @@ package struct StackRequest: Hashable, Sendable {
         let snapshot = await session.snapshot()
         let store = snapshot.store
         request.facts.now = snapshot.now
+        request.facts.hasRealVolumes = !snapshot.source.isSimulated
         let objects = stack.objects(of: name)
         let needed = [
             "network", objects.secrets.isEmpty ? nil : "secret",
@@ -148,6 +149,8 @@ package struct StackRequest: Hashable, Sendable {
 struct StackFacts: Hashable, Sendable {
     /// The cluster time, which shows whether another operation is still running.
     var now: Moment?
+    /// Whether the nodes are real, because a simulated node does not keep a mount's volume options.
+    var hasRealVolumes = false
     /// External networks that were found.
     var networks: [String: FoundNetwork] = [:]
     /// Whether each secret's data matches its file.

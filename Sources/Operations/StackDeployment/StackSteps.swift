@@ -119,13 +119,14 @@ struct StackSteps {
     }
 
     private func differences(_ stored: NetworkSpec, _ desired: NetworkSpec) -> [String] {
+        // The engine adds options of its own, such as the VXLAN ID.
+        let options = stored.driver.options.filter { key, _ in
+            desired.driver.options[key] != nil || !key.hasPrefix("com.docker.")
+                || key.hasSuffix(".mtu")
+        }
         let pairs = [
             ("driver", stored.driver.name == desired.driver.name),
-            // The engine adds options of its own.
-            (
-                "driver_opts",
-                desired.driver.options.allSatisfy { stored.driver.options[$0.key] == $0.value }
-            ),
+            ("driver_opts", options == desired.driver.options),
             ("attachable", stored.attachable == desired.attachable),
             ("internal", stored.isInternal == desired.isInternal),
             ("labels", stored.labels == desired.labels),

@@ -90,6 +90,12 @@ extension KoreanTexts {
             %@ %@: 멈춘 업데이트를 계속함
         %@ %@ is unchanged
             %@ %@: 변경 없음
+        %@ %@ keeps its old settings (%@), because Docker cannot update a network. To apply the new settings, remove the stack and deploy it again, or give the network a new name and an unused subnet in the file.
+            %@ %@: Docker는 네트워크를 업데이트할 수 없어 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 스택을 제거한 뒤 다시 배포하거나, 파일에서 네트워크에 새 이름과 사용하지 않는 서브넷을 지정하세요.
+        %@ %@ keeps its old settings (%@), because Docker cannot update them. To apply the new settings, give it a new name in the file.
+            %@ %@: Docker가 업데이트할 수 없어 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 파일에서 새 이름을 지정하세요.
+        volume %@ keeps its old settings (%@) on every node that already has it. To apply the new settings, give the volume a new name in the file. Docker does not copy data to the new volume.
+            볼륨 %@: 이미 이 볼륨이 있는 노드에서는 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 파일에서 볼륨에 새 이름을 지정하세요. Docker는 새 볼륨으로 데이터를 복사하지 않습니다.
         %@ %@ is kept although the file differs: %@
             %@ %@: 파일과 다르지만 그대로 둠: %@
         %@ %@ is kept; its contents cannot be compared
