@@ -49,4 +49,17 @@ struct SwarmStateTests {
         #expect(EngineSession.text(for: starting).contains("is starting"))
         #expect(EngineSession.text(for: .notInSwarm).contains("cannot start it"))
     }
+
+    @Test func `a locked engine is not read as an empty swarm`() async throws {
+        let engine = try await FakeEngine.start { call in
+            call.location == "/info" ? .json(#"{"Swarm":{"LocalNodeState":"locked"}}"#) : nil
+        }
+        let failure = await #expect(throws: AttachFailure.self) {
+            try await EngineSession.attach(to: engine.target)
+        }
+        #expect(failure?.description.contains("docker swarm unlock") == true)
+        // The console attaches, so that it can send the key.
+        try await EngineSession.attach(to: engine.target, needsState: false).close()
+        await engine.stop()
+    }
 }

@@ -56,6 +56,8 @@ struct WatchWork {
                 return
             } catch AttachFailure.noLeader(let report) {
                 reason = report.description
+            } catch AttachFailure.locked(let address) {
+                reason = AttachFailure.locked(address).description
             } catch {
                 if isFirstRun, known.isEmpty { throw error }
                 reason = "\(error)"

@@ -25,6 +25,8 @@ package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
     case noEngine(String, String)
     case tooOld(String, String)
     case notManager(String)
+    /// The manager has restarted with autolock, and cannot read the swarm's state without the key.
+    case locked(String)
     /// The engine's swarm component has stopped.
     ///
     /// Carries the address and the engine's error.
@@ -79,6 +81,9 @@ package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
             the engine at \(address) has API version \(version), but skep requires 1.41 (Docker \
             20.10) or later
             """
+        case .locked(let address):
+            "the engine at \(address) is locked because the swarm uses autolock: run docker swarm "
+                + "unlock on it, and enter the unlock key"
         case .notManager(let address):
             "the engine at \(address) is a worker: attach to a manager (docker node ls on "
                 + "a manager lists them)"

@@ -6,7 +6,7 @@ extension EngineSession {
     /// Attaches to the engine and reads the whole cluster once.
     ///
     /// The call waits for a slow manager and for a leader election. Attaching to a locked engine
-    /// succeeds. Use ``unlock(key:)`` to unlock it.
+    /// succeeds only without `needsState`. Use ``unlock(key:)`` to unlock it.
     ///
     /// - Throws: ``AttachFailure`` with a suggested fix.
     /// - Parameters:
@@ -49,7 +49,11 @@ extension EngineSession {
         }
         defer { timer.cancel() }
         for await _ in publisher.join(current) {
-            if hasLoaded || failure == EngineStatus.lockedText { return }
+            if hasLoaded { return }
+            if failure == EngineStatus.lockedText {
+                guard needsState else { return }
+                throw .locked("\(attached.address)")
+            }
             if let startFailure { throw startFailure }
             if let quorum, needsState { throw .noLeader(quorum) }
             if quorum != nil { return }
