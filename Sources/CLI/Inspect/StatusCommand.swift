@@ -41,6 +41,7 @@ struct StatusCommand: ScriptCommand {
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
         var run = ScriptRun(target: target, progress: progress)
+        run.reportsLock = true
         run.withoutLeader = { report in
             try output.print(report.status, after: progress)
             return .failed

@@ -23,6 +23,8 @@ struct ScriptRun {
     var withoutLeader: (@Sendable (QuorumReport) async throws -> CommandEnd)?
     /// Whether the work needs the cluster's state, which a manager without a leader cannot report.
     var needsState = true
+    /// Whether the work reports a locked engine itself, which otherwise fails the command.
+    var reportsLock = false
     /// The time that canceled work gets to clean up and close the cluster.
     var shutdownTime = Duration.seconds(5)
 
@@ -87,6 +89,8 @@ struct ScriptRun {
         let session: any ClusterSession
         do {
             session = try await target.open(progress, needsState: needsState)
+        } catch AttachFailure.locked where reportsLock {
+            session = try await target.open(progress, needsState: false)
         } catch AttachFailure.noLeader(let report) {
             if let withoutLeader { return try await withoutLeader(report) }
             report.warn(progress)
