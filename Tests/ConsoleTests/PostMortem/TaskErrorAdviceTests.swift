@@ -113,6 +113,14 @@ struct TaskErrorAdviceTests {
         #expect(advice.fix?.english.hasPrefix("build the image for the platform of node1") == true)
     }
 
+    @Test func `the last log line does not explain a kill`() {
+        func cause(log: [String]) -> String? {
+            TaskErrorAdvice(error: "task: non-zero exit (137)", log: log, service: "web", node: "n")
+                .cause?.english
+        }
+        #expect(cause(log: ["exec /app: exec format error"]) == cause(log: []))
+    }
+
     @Test func `a wait for a stalled task fails with the cause and the fix`() throws {
         var cluster = Cluster()
         cluster.add(.preparing, error: Self.fullDisk, ago: .seconds(60))

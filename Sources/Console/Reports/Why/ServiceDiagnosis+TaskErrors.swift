@@ -14,7 +14,9 @@ extension ServiceDiagnosis {
 
     /// The fix for the newest failed task, if its engine failed and its logs are therefore empty.
     var engineErrorFix: LocalizedText? {
-        let task = newestTask { $0.hasDied && $0.spec == service.taskSpec }
+        let task = newestTask {
+            ($0.hasDied || $0.state == .complete) && $0.spec == service.taskSpec
+        }
         guard let advice = task.map({ TaskErrorAdvice($0, in: store) }) else { return nil }
         return advice.isEngineError ? advice.fix : nil
     }

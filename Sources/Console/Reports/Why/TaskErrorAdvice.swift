@@ -13,15 +13,15 @@ package struct TaskErrorAdvice {
     private let node: String
     private let memoryLimit: Int64
 
-    /// Looks up the container's last log lines, and then the error.
+    /// Looks up the error, and then the container's last log lines.
     ///
-    /// The log comes first, because it is more specific than an exit code.
+    /// The error comes first, because a process that was killed did not fail on its last line.
     init(error: String, log: [String] = [], service: String, node: String, memoryLimit: Int64 = 0) {
         self.error = error
         self.service = service
         self.node = node
         self.memoryLimit = memoryLimit
-        known = KnownTaskError.matching(log: log) ?? KnownTaskError.matching(error)
+        known = KnownTaskError.matching(error) ?? KnownTaskError.matching(log: log)
     }
 
     init(_ task: SwarmTask, in store: Store) {

@@ -19,10 +19,12 @@ package struct ShortHistory {
     /// Returns `nil` if Swarm keeps enough of the service's tasks to show a restart loop.
     package init?(of service: Service, in store: Store) {
         limit = store.cluster.spec.taskHistoryRetentionLimit
-        guard (0...2).contains(limit), !service.spec.mode.isJob,
-            service.spec.task.restart?.maxAttempts ?? 0 == 0
-        else { return nil }
-        (self.service, self.store) = (service, store)
+        let maxAttempts = service.spec.task.restart?.maxAttempts ?? 0
+        guard (0...2).contains(limit), !service.spec.mode.isJob, maxAttempts == 0 else {
+            return nil
+        }
+        self.service = service
+        self.store = store
     }
 
     /// Whether a recent task may have replaced a failed task of which no trace is left.
