@@ -1,6 +1,7 @@
 import Basics
 import NIOHTTP1
 import Reports
+import SwarmModel
 import Testing
 
 @testable import CLI
