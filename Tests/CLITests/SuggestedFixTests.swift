@@ -62,7 +62,7 @@ struct SuggestedFixTests {
         Problem(
             check: "crowded-networks",
             cause:
-                "\(small) && \(create) --network small --replicas 11 --constraint node.role==manager plain:1.0",
+                "\(small) && \(create) --network small --replicas 10 --constraint node.role==manager plain:1.0",
             choices: networks.merging(["SERVICE": "web"]) { $1 }
         ),
         Problem(

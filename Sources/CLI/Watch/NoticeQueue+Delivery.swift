@@ -4,7 +4,7 @@ import POSIX
 // Sends queued notices, so that one which a receiver never accepts does not block the others.
 extension NoticeQueue {
     /// Sends a notice to one receiver, and returns `nil` if it was accepted.
-    typealias Send = (HealthNotice, String) async throws -> DeliveryFailure?
+    typealias Send = (HealthNotice, String) async throws -> NoticeFailure?
 
     /// Sends a notice that is due to its receivers.
     ///

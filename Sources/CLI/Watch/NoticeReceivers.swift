@@ -28,14 +28,14 @@ struct NoticeReceivers: Sendable {
     /// Sends a notification to one receiver, and returns `nil` if it was accepted.
     ///
     /// Chat services limit the length of a message, so a rejected one is sent again in short form.
-    func send(_ notice: HealthNotice, to receiver: String) async throws -> DeliveryFailure? {
+    func send(_ notice: HealthNotice, to receiver: String) async throws -> NoticeFailure? {
         let failure = try await attempt(notice, receiver)
         guard failure?.kind == .rejected, let short = notice.shortened else { return failure }
         return try await attempt(short, receiver)
     }
 
     private func attempt(_ notice: HealthNotice, _ receiver: String) async throws
-        -> DeliveryFailure?
+        -> NoticeFailure?
     {
         do {
             try await report(notice, receiver)
@@ -43,7 +43,7 @@ struct NoticeReceivers: Sendable {
         } catch is CancellationError {
             throw CancellationError()
         } catch {
-            return DeliveryFailure(error)
+            return NoticeFailure(error)
         }
     }
 

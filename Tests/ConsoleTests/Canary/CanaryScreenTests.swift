@@ -102,7 +102,7 @@ struct CanaryScreenTests {
         live.preview("scale web 8")
         #expect(live.text.contains("the canary grows from 1 of 6 tasks to 4 of 8"))
         #expect(live.text.contains("Scale anyway"))
-        live.type("<tab><enter>")
+        live.type("<tab><tab><enter>")
         live.run(.seconds(15))
         #expect(live.text.contains("4 of 8 tasks are new (50%), 1 planned"))
         let leader = try #require(live.store.nodes.first { $0.manager?.isLeader == true })

@@ -65,7 +65,8 @@ extension ClusterFinding {
         guard kind == .replicas, let service = ServiceID(id).flatMap({ cluster.store.service($0) })
         else { return false }
         let later = cluster.diagnosis(of: service, now: now + .seconds(3_600))
-        let willStall = later.stalledTask != nil || later.stuckTask != nil
+        let isStuck = cluster.diagnosis(of: service, now: now).stuckTask != nil
+        let willStall = later.stalledTask != nil || (later.stuckTask != nil && !isStuck)
         return willStall || cluster.restarts.count(of: service.id, at: now) > 0
     }
 }

@@ -1,7 +1,7 @@
 import EngineClient
 
 /// The reason why a receiver did not accept a notification.
-struct DeliveryFailure: Sendable {
+struct NoticeFailure: Sendable {
     enum Kind: Sendable {
         /// The receiver is down or busy, and would not accept any other notification.
         case unavailable
