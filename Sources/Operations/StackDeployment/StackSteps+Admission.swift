@@ -56,8 +56,9 @@ extension StackSteps {
         if let error = plan.refusals.first {
             let rejection = StackError.notAdmitted(error)
             step.command = nil
+            let isAboutPlacement = error.claim == nil && error.override.kind == .data
             step.item.change = .refused(
-                error.claim == nil
+                isAboutPlacement
                     ? request.locatedAtConstraints(rejection, of: step.item.name) : rejection
             )
         }
