@@ -38,7 +38,10 @@ extension TerminalSession {
         if hasAlternative { try seeNo("not known yet") }
         // A script's keys can come so fast that the console takes them for stray text.
         let isStray = picture.contains("Typed text does not confirm")
-        if hasAlternative || isStray || !picture.contains("[ Cancel ]  [ \(button) ]") {
+        let acceptsRisk = button.hasSuffix(" anyway")
+        if hasAlternative || isStray || acceptsRisk
+            || !picture.contains("[ Cancel ]  [ \(button) ]")
+        {
             for _ in 0..<4 where !picture.isLit("[ \(button) ]") {
                 let before = picture.focus
                 try type("<tab>")

@@ -52,12 +52,14 @@ struct ComparisonRun {
                 dryRun: dryRun ? shell.map { $0 + ["--dry-run"] } : nil
             )
         }
+        // An earlier case can leave a failing update, and the forecast must hold for that too.
+        let accepted = "--accept=release"
         switch action {
         case .deploy:
-            let file = ["-c", "stack.yml", stack, "--resolve-image", "never"]
+            let file = ["-c", "stack.yml", stack, "--resolve-image", "never", accepted]
             return Commands(
                 target: stack,
-                console: "deploy --resolve-image=never stack.yml \(stack)",
+                console: "deploy --resolve-image=never \(accepted) stack.yml \(stack)",
                 shell: ["deploy", "--wait"] + file,
                 dryRun: ["plan"] + file
             )
@@ -66,7 +68,7 @@ struct ComparisonRun {
             return Commands(
                 target: name,
                 console: "scale \(name) \(service.replicas)",
-                shell: ["scale", "--wait", "\(name)=\(service.replicas)"]
+                shell: ["scale", "--wait", accepted, "\(name)=\(service.replicas)"]
             )
         case .image(let service):
             let name = "\(stack)_\(service.name)"
