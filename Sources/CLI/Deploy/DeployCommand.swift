@@ -104,7 +104,8 @@ struct DeployCommand: ScriptCommand {
             try await work.waitForRemoval(of: stack.name)
             var request = try await ready.lookedUp(in: session)
             if progress.needsConfirmation {
-                request.expected = try await confirmPlan(of: request, in: session, progress)
+                let confirmed = try await confirmPlan(of: request, in: session, progress)
+                request.expected = request.expected ?? confirmed
             }
             if pullsFirst {
                 try request.check(in: await session.snapshot().store)
