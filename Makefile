@@ -47,7 +47,7 @@ REAL := ^LabTests|^ContractTests.(?!$(OFFLINE_CONTRACT))
 SYSTEM := ^($(shell echo $(SYSTEM_SUITES) | tr ' ' '|')|EndToEnd|Hosting)Tests|^ContractTests.($(OFFLINE_CONTRACT))
 SYSTEM := $(SYSTEM)|^CLITests.([A-Za-z]*Command|ReadOnly|Webhook)|^ComposeTests.DockerComparison
 # Tests that each need about a minute of CPU time or more.
-LONG := incrementally updated list|detects an injected bug|random keys, snapshots|idle rollout predicts|extreme value
+LONG := incrementally updated list|detects an injected bug|random keys, snapshots|idle rollout predicts|extreme value|up to four actions
 # This suite runs serially, because deriving a class code in one test delays the heartbeats of the others.
 CLASSROOM := ^ClassroomTests
 # The part of SYSTEM that `make test` runs instead: compatibility with the releases, and a few journeys.

@@ -171,7 +171,7 @@ let operations = layer(
             "Operations",
             session + ["EmbeddedFiles", "Localization", "Scheduling", "YAMLText", hashTrees]
         ),
-        library("StackDeployment", session + ["Compose", "Localization", "Operations"]),
+        library("Stacks", session + ["Compose", "Localization", "Operations"]),
         library("Grammar", session + ["Compose", "Operations", argumentParser]),
         library("NodeCalls", store + ["Localization", "Operations"]),
         library(
@@ -179,7 +179,7 @@ let operations = layer(
             session + nio + [
                 "Ciphers", "NodeCalls", "EngineAPI", "EngineClient", "EngineServer", "Localization",
                 "Operations",
-                "PortBalancing", "StackDeployment",
+                "PortBalancing", "Stacks",
             ]
         ),
     ]
@@ -203,21 +203,21 @@ let console = layer(
             "Reports",
             session + [
                 "Cells", "DockerCommands", "EmbeddedFiles", "Localization", "NodeCalls",
-                "Operations", "Scheduling", "StackDeployment", "YAMLText",
+                "Operations", "Scheduling", "Stacks", "YAMLText",
             ]
         ),
         library(
             "Console",
             session + [
                 "Cells", "DockerCommands", "Grammar", "Lessons", "Localization", "NodeCalls",
-                "Operations", "Reports", "Scheduling", "StackDeployment",
+                "Operations", "Reports", "Scheduling", "Stacks",
             ]
         ),
         library(
             "ConsoleLoop",
             session + [
                 "Console", "Cells", "DockerCommands", "Lessons", "Localization", "NodeCalls",
-                "Operations", "POSIX", "Reports", "StackDeployment",
+                "Operations", "POSIX", "Reports", "Stacks",
             ]
         ),
         library(
@@ -261,13 +261,13 @@ let tools: [Target] = [
     library(
         "ClusterFuzzer",
         session + [
-            "SwarmWorld", "Agents", "Compose", "StackDeployment", "Operations", "MirrorKit",
+            "SwarmWorld", "Agents", "Compose", "Stacks", "Operations", "MirrorKit",
         ],
         path: "Tools/ClusterFuzzer"
     ),
     .target(
         name: "Agreement",
-        dependencies: model + ["JourneyKit"],
+        dependencies: model + ["JourneyKit", "UndoKit"],
         path: "Tools/Agreement",
         exclude: ["Robustness/expected-failures.txt"],
         swiftSettings: house
@@ -293,6 +293,7 @@ let testSupport: [Target] = [
     .target(name: "CPseudoTerminal", path: "Tests/CPseudoTerminal"),
     library("ProgramKit", path: "Tests/ProgramKit"),
     library("MirrorKit", store, path: "Tests/MirrorKit"),
+    library("UndoKit", path: "Tests/UndoKit"),
     library("ScreenKit", ["Cells"], path: "Tests/ScreenKit"),
     library("TerminalKit", ["CPseudoTerminal"], path: "Tests/TerminalKit"),
     library("JourneyKit", ["Recording", "TerminalKit", "ProgramKit"], path: "Tests/JourneyKit"),
@@ -343,8 +344,8 @@ let suites: [Target] = [
     tests("PortBalancing", ["PortBalancing", nioEmbedded]),
 
     tests("NodeAccess", ["NodeAccess", "Hosting", "ProgramKit", "Reports"]),
-    tests("Operations", ["Operations", "StackDeployment", "SwarmWorld", "MirrorKit"]),
-    tests("StackDeployment", ["StackDeployment", "Hosting", "Localization"]),
+    tests("Operations", ["Operations", "Stacks", "SwarmWorld", "MirrorKit", "UndoKit"]),
+    tests("Stacks", ["Stacks", "Hosting", "Localization"]),
 
     tests("Cells", ["Cells", "ScreenKit"]),
     tests("ConfigFile", ["ConfigFile"]),
@@ -408,7 +409,7 @@ let package = Package(
 /// or request of a large cluster.
 let unoptimized: Set = [
     "CLI", "Classroom", "Compose", "ConfigFile", "ContainerShell", "DockerCommands", "Lessons",
-    "Grammar", "Machines", "NodeAccess", "StackDeployment",
+    "Grammar", "Machines", "NodeAccess", "Stacks",
     "Agreement", "CastCommand", "FuzzCommand", "JourneyKit", "ProgramKit", "ScreenReview",
 ]
 /// The targets that get Swift's optimizations, but not LLVM's.
@@ -418,7 +419,7 @@ let partlyOptimized: Set = ["Console", "ConsoleLoop"]
 /// Large targets whose interface a separate job emits, so that editing a function keeps it the same.
 ///
 /// The targets that import them then need no rebuild. The job checks each declaration again.
-let oftenEdited: Set = ["CLI", "Console", "Operations", "Reports", "StackDeployment"]
+let oftenEdited: Set = ["CLI", "Console", "Operations", "Reports", "Stacks"]
 for target in package.targets where target.swiftSettings != nil {
     var flags = oftenEdited.contains(target.name) ? [] : ["-no-emit-module-separately-wmo"]
     // Cross-module optimization prevents that job, and helps only the inlinable types of Basics.

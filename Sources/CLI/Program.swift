@@ -3,7 +3,7 @@ import Basics
 import Glibc
 import Grammar
 import Operations
-import StackDeployment
+import Stacks
 import Synchronization
 
 /// The entry point, both for direct invocation and as a Docker CLI plugin.

@@ -456,7 +456,7 @@ import UncheckedWrites
             _ = try await session.perform(UpdatePause.pause(service, in: snapshot.store))
             await session.host.skip(.seconds(10))
         }
-        var deployment = StagedDeployment(
+        var deployment = StackDeployment(
             of: "s",
             DeploymentPlan(waves: [[]]),
             owner: .current(),

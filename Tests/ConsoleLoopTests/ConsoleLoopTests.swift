@@ -1,3 +1,4 @@
+import Operations
 import ScreenKit
 import Basics
 import Cells
@@ -62,13 +63,13 @@ import UncheckedWrites
         }
         func deployStack(
             _ operation: OperationID,
-            isStopped: @Sendable () -> Bool,
-            report: @Sendable (SafeText) -> Void
+            isStopped: @escaping @Sendable () -> Bool,
+            report: @escaping @Sendable (SafeText) -> Void
         ) async -> OperationEnd { .done }
-        func takeBackStack(
-            _ operation: OperationID,
-            isStopped: @Sendable () -> Bool,
-            report: @Sendable (SafeText) -> Void
+        func rollBackStack(
+            _ rollback: StackRollback,
+            isStopped: @escaping @Sendable () -> Bool,
+            report: @escaping @Sendable (SafeText) -> Void
         ) async -> OperationEnd { .done }
         func removeStack(
             _ name: String,

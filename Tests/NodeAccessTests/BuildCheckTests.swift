@@ -1,4 +1,4 @@
-import StackDeployment
+import Stacks
 import Testing
 
 @testable import NodeAccess

@@ -225,12 +225,12 @@ struct AdmissionTests {
         #expect(try cluster.node(home.displayName).marker?.run?.acceptances == options.accepted)
     }
 
-    private func deployment(image: String) throws -> OperationRunner<StagedDeployment> {
+    private func deployment(image: String) throws -> OperationRunner<StackDeployment> {
         var spec = try cluster.service("db").userSpec
         spec.task.container.image = image
         let plan = DeploymentPlan(waves: [[.init(name: "db", spec: spec)]])
         return OperationRunner(
-            StagedDeployment(of: "s", plan, owner: .named("ci"), describedBy: nil)
+            StackDeployment(of: "s", plan, owner: .named("ci"), describedBy: nil)
         )
     }
 

@@ -1,10 +1,9 @@
 import Basics
-import Operations
 import SwarmModel
 import SwarmStore
 import Testing
 
-@testable import StackDeployment
+@testable import Operations
 
 /// Tests rollbacks after retries with docker, which erase the previous spec and the old tasks.
 struct ForgottenReleaseTests {
@@ -125,14 +124,18 @@ struct ForgottenReleaseTests {
         expected: String
     ) throws {
         try cluster.deploy("web: {image: \"plain:1\"}", "api: {image: \"plain:1\"}")
-        let record = try #require(cluster.store.config(named: StackRecord.name(1, of: "s")))
+        let record = try #require(cluster.store.config(named: StackEntry.name(1, of: "s")))
         var labels = record.spec.labels
-        labels[StackRecord.outcomeLabel] = ReleaseOutcome.succeeded.rawValue
+        labels[StackEntry.outcomeLabel] = ReleaseOutcome.succeeded.rawValue
         try cluster.docker(.updateConfig(record.id, version: record.meta.version, labels: labels))
         if hasLaterDeployment { try deployWithDocker(web: "2", api: "2") }
         try cluster.docker(.removeService(try cluster.service("s_web").id))
         try cluster.deploy("web: {image: \"plain:crash\"}", "api: {image: \"plain:3\"}")
-        try cluster.undoStack()
+        if hasLaterDeployment {
+            #expect(cluster.undoRejection.hasSuffix("skep rollout undo s --to 1"))
+        } else {
+            try cluster.undoStack()
+        }
         #expect(try cluster.service("s_web").spec.task.container.image == expected)
     }
 }

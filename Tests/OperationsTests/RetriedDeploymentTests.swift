@@ -1,6 +1,6 @@
 import Basics
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 import Testing

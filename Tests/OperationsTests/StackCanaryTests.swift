@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 import Testing

@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 import Testing
@@ -57,7 +57,7 @@ struct StackUndoTests {
         try deploy(web: "1")
         try deploy(web: "2")
         try updateWithDocker("3")
-        try updateWithDocker("crash")
+        try updateWithDocker("4")
         for expected in ["3", "2", "1"] {
             try cluster.undoStack()
             #expect(tags == [expected, "1"])
@@ -98,8 +98,7 @@ struct StackUndoTests {
     @Test mutating func `does not return a working service to a release that failed`() throws {
         try deploy(web: "1", api: "crash")
         try deploy(web: "2", api: "2")
-        try cluster.undoStack()
-        #expect(tags == ["1", "2"])
+        #expect(cluster.undoRejection == "+s_web")
     }
 
     @Test mutating func `does not deploy an aborted canary after a slow write of its history`()
@@ -116,8 +115,7 @@ struct StackUndoTests {
         cluster.run(.seconds(5))
         for command in [write, abort] { try cluster.docker(command) }
         try cluster.superviseAll(60)
-        let history = StackHistory(of: "s", in: cluster.store)
-        #expect(history.evaluated(in: cluster.store, now: cluster.now).last?.outcome == .incomplete)
+        #expect(cluster.log.entries.last?.outcome == .incomplete)
         #expect(cluster.undoRejection.contains("nothing to restore"))
     }
 
@@ -189,18 +187,16 @@ struct StackUndoTests {
         #expect(tags == ["3", "1"])
     }
 
-    @Test mutating func `a deployment that Swarm rolls back before it is recorded has failed`()
+    @Test mutating func `a deployment that Swarm rolls back has failed`()
         throws
     {
         try deploy(web: "1")
         let web = Self.service("web", "crash", "update_config: {failure_action: rollback}")
         try cluster.deploy(
-            try cluster.request([web, Self.service("api", "2")]),
-            delay: .seconds(40)
+            try cluster.request([web, Self.service("api", "2")])
         )
         #expect(
-            StackHistory(of: "s", in: cluster.store).evaluated(in: cluster.store, now: cluster.now)
-                .last?.outcome == .failed
+            cluster.log.entries.last?.outcome == .failed
         )
         try deploy(web: "3", api: "3")
         try cluster.undoStack()
@@ -352,7 +348,7 @@ struct StackUndoTests {
         #expect(tags == [expected, "1"])
     }
 
-    @Test mutating func `stops at a failed deployment after which a release was undone`() throws {
+    @Test mutating func `a release that was undone does not separate two deployments`() throws {
         try deploy(web: "1")
         let failing = Self.service("api", "crash", "update_config: {failure_action: rollback}")
         try cluster.deploy(Self.service("web", "2"), failing)
@@ -360,7 +356,7 @@ struct StackUndoTests {
         try undoService()
         try deploy(web: "4")
         try cluster.undoStack()
-        #expect(tags == ["2", "1"])
+        #expect(tags == ["1", "1"])
     }
 
     @Test mutating func `undoes a release that docker has deployed again after its rollback`()
@@ -385,7 +381,8 @@ struct StackUndoTests {
     @Test mutating func `goes further back after a return to a forgotten release`() throws {
         for tag in ["1", "2"] { try deploy(web: tag) }
         for tag in ["crash", "crash", "crash", "3"] { try updateWithDocker(tag) }
-        try cluster.undoStack()
+        #expect(cluster.undoRejection.hasSuffix("skep rollout undo s --to 2"))
+        try cluster.undoStack(to: .deployment(2))
         #expect(cluster.tags() == "2")
         try undoService()
         #expect(cluster.tags() == "1")
@@ -428,7 +425,7 @@ struct StackUndoTests {
         cluster.run(.seconds(60))
         try #require(try cluster.service("s_web").spec.canary != nil)
         let plan = try StackRollbackRequest("s").plan(in: cluster.snapshot)
-        #expect(plan.steps.all.map(\.name) == ["s_api"])
+        #expect(plan.steps.all.map(\.spec.task.container.image) == ["plain:1", "plain:1"])
     }
 
     @Test mutating func `a release that has left a long history does not override a newer one`()

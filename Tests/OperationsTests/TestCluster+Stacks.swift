@@ -7,7 +7,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-@testable import StackDeployment
+@testable import Stacks
 
 // Deploys the stack `s` with the steps and the records of `skep deploy`.
 extension TestCluster {
@@ -33,54 +33,78 @@ extension TestCluster {
         try deploy(try request(services, steps: steps, bake: bake, prune: prune))
     }
 
-    /// `delay` is the time until skep writes its record.
-    mutating func deploy(_ request: StackRequest, delay: Duration = .zero) throws {
-        let before = store
-        let sent = try send(request) { try $0.recorded($1).get() }
-        run(delay)
-        var record = StackRecord(moment: WallTime(nanoseconds: 0), author: "test", files: [])
-        record.deltas = request.deltas(sending: sent, to: before)
-        try add(record)
+    mutating func deploy(_ request: StackRequest) throws {
+        try complete(deployment(of: request))
         try superviseAll(request.rollout.bake == nil ? 60 : 15)
     }
 
-    /// Deploys as docker does, which keeps no history and also sends the unchanged specs.
+    func deployment(of request: StackRequest) throws -> StackDeployment {
+        try StackDeployment(request, in: snapshot, owner: .named("test"), describedBy: nil)
+    }
+
+    /// Runs a deployment until it ends, or until `client` returns `nil` because skep is killed.
+    @discardableResult
+    mutating func run(
+        _ deployment: StackDeployment,
+        through client: (inout Self, ClusterCommand) -> Result<CommandOutcome, EngineError>? = {
+            $0.recorded($1)
+        }
+    ) -> StackDeployment {
+        var runner = OperationRunner(deployment, accepted: deployment.plan.acceptances)
+        for _ in 0..<2_000 where !runner.isOver {
+            let commands = runner.step(snapshot).map(\.command)
+            for command in commands {
+                guard let result = client(&self, command) else { return runner.operation }
+                runner.receive(result, now: now)
+            }
+            run(.milliseconds(commands.isEmpty ? 500 : 10))
+        }
+        return runner.operation
+    }
+
+    mutating func complete(_ deployment: StackDeployment) throws {
+        let result = run(deployment)
+        try #require(result.outcome == .done, "\(result.failure ?? result.status)")
+    }
+
     mutating func deployWithDocker(_ services: String...) throws {
-        let sent = try send(request(services)) { try $0.send($1).get() }.map(\.name)
-        for service in store.services where !sent.contains(service.name) {
-            try docker(service.updating(to: service.spec))
+        try deployWithDocker(request(services))
+    }
+
+    /// Deploys as docker does, which keeps no history and also sends the unchanged specs.
+    mutating func deployWithDocker(_ request: StackRequest) throws {
+        for command in StackSteps(request, in: store).networks.compactMap(\.command) {
+            try docker(command)
+        }
+        let resolver = StackSteps(request, in: store).stored
+        for spec in try request.stack.serviceSpecs(of: request.name, resolver: resolver) {
+            try docker(store.service(named: spec.name)?.updating(to: spec) ?? .createService(spec))
+            run(.milliseconds(100))
         }
         run(.seconds(60))
     }
 
-    private mutating func send(
-        _ request: StackRequest,
-        by client: (inout Self, ClusterCommand) throws -> CommandOutcome
-    ) throws -> [ServiceSpec] {
-        var script = StackDryRun(request)
-        var sent: [ServiceSpec] = []
-        while let command = script.next(store, now: now).first {
-            script.receive(.success(try client(&self, command)), now: now)
-            if let spec = command.spec { sent.append(spec) }
-        }
-        try #require(script.obstacles == [])
-        return sent
-    }
-
-    private mutating func add(_ record: StackRecord) throws {
-        var record = record
-        record.number = StackHistory(of: "s", in: store).nextNumber
-        record.services = StackHistory.services(of: "s", after: record.deltas ?? [], in: store)
-        try docker(.createConfig(record.configs(of: "s").record))
-    }
-
     mutating func undoStack(to target: StackRollbackRequest.Target = .previous) throws {
-        let plan = try StackRollbackRequest("s", to: target).plan(in: snapshot)
-        var rollback = StackRollback(plan.scope)
-        try follow(&rollback)
-        try #require(rollback.outcome == .done)
-        if let record = plan.record(by: .named("test")) { try add(record) }
+        try complete(undo(to: target))
         try superviseAll(60)
+    }
+
+    func undo(to target: StackRollbackRequest.Target = .previous, by name: String = "test") throws
+        -> StackDeployment
+    {
+        let plan = try StackRollbackRequest("s", to: target).plan(in: snapshot)
+        return StackDeployment(plan.rollback, owner: .named(name), describedBy: nil)
+    }
+
+    var log: StackLog { StackLog(of: "s", in: store, now: now) }
+
+    /// Restarts the engine of a node, which for a manager starts an election.
+    mutating func restart(_ name: String) throws {
+        let id = try node(name).id
+        try docker(.fault(.powerOff(id)))
+        run(.seconds(1))
+        try docker(.fault(.powerOn(id)))
+        run(.seconds(40))
     }
 
     /// Why an undo is impossible, or the services to choose from with a plus for the selected ones.

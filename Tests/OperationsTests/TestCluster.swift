@@ -108,7 +108,7 @@ struct TestCluster {
     > {
         let bookkeeping = ReleaseBookkeeping(
             around: command,
-            isRollback: isRollback,
+            isRollback: isRollback || command.startsRollback,
             by: "test",
             in: store,
             now: now

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import Localization
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 import Testing

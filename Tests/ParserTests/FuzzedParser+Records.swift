@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 
 @testable import Operations
-@testable import StackDeployment
+@testable import Stacks
 
 // The readers of the labels, configs and backups in which skep stores its own state.
 extension FuzzedParser {
@@ -54,10 +54,10 @@ extension FuzzedParser {
         _ = SwarmChecks(snapshot, at: epoch).page(width: 80)
         _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)
         _ = try? SwarmBackup(store, now: now, time: epoch)
-        let history = StackHistory(of: "shop", in: store)
+        let log = StackLog(of: "shop", in: store, now: now)
         _ = (
-            try? StackRollbackRequest(history.stack).plan(in: ClusterSnapshot(of: store, now: now)),
-            history.nextNumber
+            try? StackRollbackRequest(log.stack).plan(in: ClusterSnapshot(of: store, now: now)),
+            log.outcomeUpdates
         )
         for command in nextCommands(for: service, in: snapshot) {
             _ = ReleaseBookkeeping(around: command, in: store, now: now)

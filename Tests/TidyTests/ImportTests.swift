@@ -54,11 +54,11 @@ import Testing
         }
     }
 
-    @Test(arguments: TidyTests.pure + ["Compose", "DockerCommands", "StackDeployment", "Replicas"])
+    @Test(arguments: TidyTests.pure + ["Compose", "DockerCommands", "Stacks", "Replicas"])
     func `targets without I/O import no module that has it`(target: String) throws {
         let allowed = Self.pureLibraries.union(TidyTests.pure).union([
             "Compose", "DockerCommands", "EmbeddedFiles", "Grammar", "MirrorKit", "Replicas",
-            "StackDeployment", "YAMLText",
+            "Stacks", "YAMLText",
         ])
         // An asciicast needs the styles of a theme.
         let exceptions = target == "Recording/Asciicasts" ? ["Theming"] : []

@@ -123,14 +123,14 @@ import Testing
     @Test func `only one file sends commands without admission`() throws {
         let targets = [
             "CLI", "Console", "ConsoleLoop", "NodeAccess", "Operations", "Reports",
-            "StackDeployment",
+            "Stacks",
         ]
         let importers = try targets.flatMap(Self.sources).filter {
             $0.text.contains("import UncheckedWrites")
         }
         #expect(
             importers.map(\.path) == [
-                "CLI/DemoScript.swift", "StackDeployment/ClusterSession+Sending.swift",
+                "CLI/DemoScript.swift", "Stacks/ClusterSession+Sending.swift",
             ]
         )
     }

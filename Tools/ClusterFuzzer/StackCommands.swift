@@ -1,4 +1,4 @@
-@testable import StackDeployment
+@testable import Stacks
 import Compose
 import SwarmModel
 import SwarmStore

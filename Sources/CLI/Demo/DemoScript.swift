@@ -5,7 +5,7 @@ import Compose
 import Console
 import Hosting
 import Lessons
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 import UncheckedWrites
@@ -66,7 +66,21 @@ struct DemoScript: Sendable {
     private func deploy(_ name: String, _ files: [String]) async throws {
         let stack = try DemoFiles.stack(of: files)
         try await noting(.deployStack(name, files: files)) {
-            try await StackDeployer(session: session).deploy(stack, as: name) { _ in }
+            let request = try await StackRequest(stack, as: name).lookedUp(in: session)
+            var deployment = try await StackDeployment(
+                request,
+                in: session.snapshot(),
+                owner: .current(),
+                describedBy: nil
+            )
+            // The demo's stacks stand for those that docker has deployed.
+            deployment.isRecorded = false
+            let loop = OperationLoop<StackDeployment>(
+                session: session,
+                progress: .forwarding { _ in },
+                interval: .milliseconds(5)
+            )
+            if let error = try await loop.run(deployment).error { throw error }
         }
     }
 

@@ -1,6 +1,6 @@
 import Basics
 import ClusterSession
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -11,14 +11,12 @@ extension ClusterSession {
     ///
     /// - Parameters:
     ///   - services: the services that were created or updated.
-    ///   - gone: the services that were removed.
     ///   - progress: receives a message while the cluster is unreachable.
     /// - Returns: the snapshot. The call waits while the cluster is unreachable, because a stale
     ///   snapshot would make this client's change look like another client's.
     /// - Throws: `CancellationError` if the task is canceled.
     func snapshot(
         showing services: [ServiceID],
-        without gone: [ServiceID] = [],
         reporting progress: ProgressLine? = nil
     ) async throws -> ClusterSnapshot {
         var desired: [ServiceID: UInt64] = [:]
@@ -32,8 +30,7 @@ extension ClusterSession {
             let isNew = desired.allSatisfy { id, version in
                 snapshot.store.service(id).map { $0.meta.version >= version } ?? false
             }
-            let isOver = isNew && gone.allSatisfy { snapshot.store.service($0) == nil }
-            if isOver, snapshot.lostContact == nil { return snapshot }
+            if isNew, snapshot.lostContact == nil { return snapshot }
             progress?.reportSilence(of: snapshot)
             // Stop waiting for a service that has been removed in the meantime.
             for id in desired.keys where snapshot.store.service(id) == nil {
@@ -71,7 +68,7 @@ extension ClusterSession {
 
 extension ProgressLine {
     /// Shows a message if the cluster is unreachable.
-    fileprivate func reportSilence(of snapshot: ClusterSnapshot) {
+    func reportSilence(of snapshot: ClusterSnapshot) {
         if let lost = snapshot.lostContact { show("the cluster is unreachable: \(lost.reason)") }
     }
 }

@@ -2,7 +2,7 @@ import ArgumentParser
 import ClusterSession
 import Grammar
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -87,6 +87,7 @@ struct DeployCommand: ScriptCommand {
         request.rollout = arguments.rollout
         request.rollout.owner = .current()
         request.rollout.hasProbe = probe.maxErrors != nil
+        request.message = message
         let ready = request
         if isDryRun {
             let run = ScriptRun(
@@ -101,9 +102,10 @@ struct DeployCommand: ScriptCommand {
         try await waiting.run(on: target, progress, probe, isStaged: ready.rollout.isStaged) {
             session,
             wait in
-            let work = StackWork(session: session, progress: progress)
+            let work = StackWork(wait: wait, waits: self.wait || probe.url != nil)
             try await work.waitForRemoval(of: stack.name)
             var request = try await ready.lookedUp(in: session)
+            request.allowsNoEligibleNode = wait.allowsNoEligibleNode
             if progress.needsConfirmation {
                 let confirmed = try await confirmPlan(of: request, in: session, progress)
                 request.expected = request.expected ?? confirmed
@@ -112,13 +114,7 @@ struct DeployCommand: ScriptCommand {
                 try request.check(in: await session.snapshot().store)
                 try await PullWork(session: session, progress: progress).pull(for: request)
             }
-            let (result, outcome) = try await work.rollOut(
-                request,
-                message: message,
-                waits: self.wait || probe.url != nil,
-                wait
-            )
-            return try output.finish(result, of: outcome, stack: stack.name, after: progress)
+            return try await output.finish(after: progress) { try await work.deploy(request) }
         }
     }
 
@@ -133,22 +129,6 @@ struct DeployCommand: ScriptCommand {
         if plan.rejection != nil { try CommandEnd.failed.finish() }
         try await progress.confirm("Deploy stack \(stack.name)?")
         return plan.index
-    }
-}
-
-extension StackWork {
-    /// Deploys the stack, and waits as long as its flags and its canaries require.
-    func rollOut(_ request: StackRequest, message: String, waits: Bool, _ wait: RolloutWait)
-        async throws -> (RolloutResult, Outcome)
-    {
-        var wait = wait
-        wait.gates = request.rollout.gates
-        wait.sendsRegistryAuth = request.options.sendsRegistryAuth
-        if request.rollout.isStaged {
-            return try await deployInWaves(request, message: message, wait)
-        }
-        let outcome = try await deploy(request, message: message)
-        return (try await wait.follow(outcome.services, toEnd: waits), outcome)
     }
 }
 
@@ -168,32 +148,36 @@ extension RolloutWait {
 }
 
 extension OutputOptions {
-    /// Prints the result of a deployment, after waiting for it if `waits` is true.
-    func finish(
-        _ outcome: StackWork.Outcome,
-        of stack: String,
-        waits: Bool,
-        _ wait: RolloutWait
-    ) async throws -> CommandEnd {
-        let watch = RolloutWatch(outcome.services)
-        let result = waits ? try await wait.wait(for: watch) : await wait.glance(at: watch)
-        return try finish(result, of: outcome, stack: stack, after: wait.progress)
-    }
-
-    func finish(
-        _ result: RolloutResult,
-        of outcome: StackWork.Outcome,
-        stack: String,
-        after progress: ProgressLine
-    ) throws -> CommandEnd {
-        try finish(
-            result,
-            after: progress,
-            facts: [
-                "Stack": .string(stack), "Index": .number("\(outcome.index)"),
-                "Deploy": outcome.number.map { .number("\($0)") } ?? .null,
-            ]
-        )
+    /// Prints the result of a stack's change, or the steps that it has completed and skipped.
+    func finish(after progress: ProgressLine, _ change: () async throws -> StackWork.Outcome)
+        async throws -> CommandEnd
+    {
+        do {
+            let outcome = try await change()
+            let index = PlanIndex(of: outcome.stack, in: outcome.result.snapshot.store)
+            return try finish(
+                outcome.result,
+                after: progress,
+                facts: [
+                    "Stack": .string(outcome.stack), "Index": .number("\(index)"),
+                    "Deploy": outcome.number.map { .number("\($0)") } ?? .null,
+                ]
+            )
+        } catch let error as StackError {
+            switch error {
+            case .partial(_, let completed):
+                for line in completed { progress.warn("completed before the failure: \(line)") }
+            case .stopped(let left, let unanswered):
+                for line in left { progress.warn("not applied: \(line)") }
+                if let unanswered {
+                    progress.warn("may have been applied (no response): \(unanswered)")
+                }
+            case .dataChanged(_, _, let next):
+                throw Failure("\(error.message). Use --renew to create \(next) as its replacement.")
+            default: break
+            }
+            throw Failure(error.message)
+        }
     }
 
     /// Prints the result of service changes, after waiting for them if `waits` is true.

@@ -4,7 +4,7 @@ import ClusterSession
 import Compose
 import Grammar
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -185,9 +185,20 @@ extension PlanResponse {
         var expected: ExpectedResult?
         if hasForecast, !plan.isEmpty, plan.rejection == nil {
             expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
-                try await session.rehearse(StackDryRun(checkingImagesOf: request))
+                try await session.rehearse(request.checkedDryRun())
             }
         }
         self.init(plan: plan, stack: request.name.text, store: store, expected: expected)
+    }
+}
+
+extension PlanMark {
+    var color: Ink.Color {
+        switch self {
+        case .add: .good
+        case .change: .warning
+        case .remove, .refuse: .bad
+        case .keep: .dim
+        }
     }
 }

@@ -3,7 +3,7 @@ import ClusterSession
 import NodeAccess
 import NodeCalls
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 import Synchronization

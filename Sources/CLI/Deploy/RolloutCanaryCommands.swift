@@ -3,7 +3,7 @@ import ClusterSession
 import Grammar
 import Localization
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -60,7 +60,7 @@ struct RolloutPromoteCommand: RequestCommand {
 
     private static func hasLostRelease(_ canary: Service, in store: Store) -> Bool {
         canary.spec.canary != nil
-            && store.service(canary.id)?.userSpec.hasRelease(of: canary.userSpec) != true
+            && store.service(canary.id)?.userSpec.isSameRelease(as: canary.userSpec) != true
     }
 }
 

@@ -5,7 +5,7 @@ import Grammar
 import Localization
 import Operations
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -42,12 +42,12 @@ struct RolloutHistoryCommand: ScriptCommand {
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let store = snapshot.store
-            var records = StackHistory(of: name, in: store).evaluated(in: store, now: snapshot.now)
+            var records = StackLog(of: name, in: store, now: snapshot.now).entries
             if !records.isEmpty || store.services.contains(where: { $0.stack == name }) {
                 try snapshot.requireAccess(to: ["config"])
                 var mask = CredentialMask()
                 for index in records.indices where !showCredentials {
-                    records[index].changes = records[index].changes.map { mask.change($0) }
+                    records[index].summary = records[index].summary.map { mask.change($0) }
                 }
                 try output.print(
                     HistoryResponse(stack: name, records: records).response,
@@ -140,7 +140,7 @@ private func unpinnedRemarks(for specs: [ServiceSpec]) -> [CommandReport.Cell] {
 /// A stack's deployments as text or as JSON with the schema `skep.history/1`.
 struct HistoryResponse {
     let stack: String
-    let records: [StackRecord]
+    let records: [StackEntry]
 
     var response: CommandReport {
         var response = CommandReport(
@@ -149,11 +149,11 @@ struct HistoryResponse {
             titles: ["DEPLOY", "TIME", "OUTCOME", "BY", "FILES", "MESSAGE"]
         )
         response.facts = [.init(key: "Stack", value: .string(stack))]
-        response.remarks = unpinnedRemarks(for: records.flatMap { $0.services ?? [] })
+        response.remarks = unpinnedRemarks(for: records.flatMap { $0.services })
         response.rows = records.enumerated().reversed().map { index, record in
             let time = record.moment.toTheSecond
-            let earlier = records[..<index].last?.specsByName ?? [:]
-            let images = (record.services ?? []).filter {
+            let earlier = records[..<index].last?.specs ?? [:]
+            let images = record.services.filter {
                 earlier[$0.name]?.isSameRelease(as: $0) != true
             }.map {
                 "\($0.name): \(ImageMessages.short($0.task.container.image)), digest \($0.shortDigest)"
@@ -165,9 +165,9 @@ struct HistoryResponse {
                     "By": .string(record.author), "Files": .array(record.files.map { .string($0) }),
                     "Message": .string(record.message), "Outcome": .string(record.outcome.rawValue),
                     "RolledBack": .bool(records.isRolledBack(record)),
-                    "Changes": .array(record.changes.map { .string($0) }),
+                    "Changes": .array(record.summary.map { .string($0) }),
                     "Images": .object(
-                        (record.services ?? []).map {
+                        record.services.map {
                             .init(key: $0.name, value: .string($0.task.container.image))
                         }
                     ),
@@ -177,7 +177,7 @@ struct HistoryResponse {
                     .init(record.author),
                     .init(record.files.joined(separator: ", ")), .init(record.message),
                 ],
-                below: (record.changes + images).map { .init("    \($0)", .dim) }
+                below: (record.summary + images).map { .init("    \($0)", .dim) }
             )
         }
         return response

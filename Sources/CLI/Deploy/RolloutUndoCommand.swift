@@ -1,9 +1,11 @@
 import ArgumentParser
+import Basics
 import ClusterSession
 import Grammar
 import Localization
 import Operations
-import StackDeployment
+import Reports
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -56,7 +58,7 @@ struct UndoArguments: ParsableArguments {
     @Flag(help: "Replace all tasks at the same time, and keep the service's own rollback settings.")
     var allAtOnce = false
 
-    /// The console passes this, because a service can have the name of the selected stack.
+    /// Selects the stack if a service has the same name.
     @Flag(name: .customLong("stack"), help: .private)
     var isStack = false
 
@@ -85,7 +87,7 @@ struct UndoArguments: ParsableArguments {
     private func service(in snapshot: ClusterSnapshot, _ progress: ProgressLine) throws -> Service?
     {
         let store = snapshot.store
-        let hasHistory = store.configs.contains { $0.stack == name && StackRecord.isRecord($0) }
+        let hasHistory = store.configs.contains { $0.stack == name && StackEntry.isRecord($0) }
         let isUnfinished = DeploymentRecord(of: name, in: store) != nil
         if isStack || (to == nil ? isUnfinished : hasHistory) { return nil }
         // A removed stack keeps its history, and its name can be the prefix of another service.
@@ -93,5 +95,67 @@ struct UndoArguments: ParsableArguments {
         if let service = try? ServiceSelection(in: store, progress).one(name) { return service }
         if store.services.contains(where: { $0.stack == name }) { return nil }
         throw Failure("no such service or stack: \(name)")
+    }
+}
+
+extension ChangeWork {
+    func rollBack(stack: String, to target: StackRollbackRequest.Target, allAtOnce: Bool = false)
+        async throws -> CommandEnd
+    {
+        let snapshot = await session.snapshot()
+        let plan: StackRollbackPlan
+        do {
+            plan = try StackRollbackRequest(
+                stack,
+                to: target,
+                allAtOnce: allAtOnce,
+                accepting: accepted
+            ).plan(in: snapshot)
+        } catch {
+            throw failure(error, of: stack, now: snapshot.now)
+        }
+        try await preview(plan, in: snapshot.store)
+        if isDryRun { return .done }
+        try await progress.confirm("Roll back stack \(stack)?")
+        var work = StackWork(wait: wait, waits: waits)
+        work.wait.accepted = accepted
+        return try await output.finish(after: progress) {
+            try await work.undo(plan.rollback, checksImages: false)
+        }
+    }
+
+    /// Prints the plan with its risks, and throws if an old image is gone.
+    private func preview(_ plan: StackRollbackPlan, in store: Store) async throws {
+        progress.note(plan.headline.english)
+        for step in plan.steps.changes {
+            let line = step.line(in: store).english
+            if step.action == .remove { progress.warn(line) } else { progress.note(line) }
+        }
+        for note in plan.notes { progress.note(note.english) }
+        try await wait.checkImages(of: plan.steps.releases, accepting: accepted)
+        for warning in plan.warnings { progress.warn(warning.english) }
+        guard isDryRun || progress.needsConfirmation else { return }
+        let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
+            try await session.rehearse(plan.rollback.dryRun(accepting: accepted))
+        }
+        for warning in expected?.warnings ?? [] { progress.warn(warning.message) }
+    }
+
+    private func failure(_ rejection: StackRollbackRequest.Rejection, of stack: String, now: Moment)
+        -> any Error
+    {
+        let text = rejection.text(stack: stack).english
+        switch rejection {
+        case .notAdmitted(let refusal): return refusal
+        case .impossible: return Failure(text)
+        case .unclear(_, let choices):
+            for choice in choices {
+                let option = choice.release.map { " --to \($0)" } ?? ""
+                progress.warn(
+                    "skep rollout undo \(choice.name)\(option)  # \(choice.summary), released \(Age.text(now - choice.releasedAt)) ago"
+                )
+            }
+            return Failure("\(text). Run the commands above for the services that you mean.")
+        }
     }
 }

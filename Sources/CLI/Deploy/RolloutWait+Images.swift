@@ -1,7 +1,7 @@
 import ClusterSession
 import NodeAccess
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 
 // Whether the nodes can pull the images that a rollback returns to.
@@ -40,6 +40,7 @@ extension RolloutWait {
     func requestOptions(for command: ClusterCommand, isStackSpec: Bool) -> RequestOptions {
         // Apart from a stack's specs, only a rollback creates a service.
         let isCreation = if case .createService = command { true } else { false }
+        let isStackSpec = isStackSpec && command.spec != nil
         let startsTasks = isStackSpec || isCreation || command.startsRollback
         return RequestOptions(
             sendsRegistryAuth: sendsRegistryAuth && startsTasks,

@@ -3,7 +3,7 @@ import ClusterSession
 import Grammar
 import Operations
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -30,6 +30,9 @@ struct RolloutWait: Sendable {
     /// Whether the user's registry login goes with a stack's specs and with rollbacks.
     var sendsRegistryAuth = false
 
+    /// Returns true when a console's user has stopped the command.
+    var isStopped: @Sendable () -> Bool = { false }
+
     var automaticGates: [String] { gates.filter { $0 != RolloutOptions.manualGate } }
 
     /// The conditions that this command's options add to a canary.
@@ -51,9 +54,16 @@ struct RolloutWait: Sendable {
         var runner = OperationRunner(watch, timeout: timeout?.duration)
         // In read-only mode, a wait only observes.
         runner.isReadOnly = await session.writeGate.rejection != nil
-        let result = try await follow(&runner)
+        let result = try await follow(&runner, in: loop())
         if let rejection = runner.rejection { throw Failure(rejection) }
         return result
+    }
+
+    /// Stays only as long as a temporary change needs skep, for a command without `--wait`.
+    func supervise(_ watch: RolloutWatch) async throws -> RolloutResult {
+        var watch = watch
+        watch.endsWhenStuck = true
+        return try await wait(for: watch)
     }
 
     func wait(forUpdatesOf services: [Service]) async throws -> RolloutResult {
@@ -63,8 +73,21 @@ struct RolloutWait: Sendable {
         )
     }
 
+    /// The loop that sends the commands of a rollout and performs its effects.
+    func loop<Rollout: RolloutFollowing>() -> OperationLoop<Rollout> {
+        var loop = OperationLoop<Rollout>(session: session, progress: progress)
+        loop.interval = Self.interval
+        loop.isStopped = isStopped
+        loop.requestOptions = { requestOptions(for: $1, isStackSpec: $0.sendsStackSpecs) }
+        loop.perform = { effect, _ in await perform(effect) }
+        return loop
+    }
+
     /// Follows a rollout until it has an outcome, and runs the gates of its canaries.
-    func follow<Rollout: RolloutFollowing>(_ runner: inout OperationRunner<Rollout>) async throws
+    func follow<Rollout: RolloutFollowing>(
+        _ runner: inout OperationRunner<Rollout>,
+        in loop: OperationLoop<Rollout>
+    ) async throws
         -> RolloutResult
     {
         let start = ContinuousClock.now
@@ -74,10 +97,7 @@ struct RolloutWait: Sendable {
         // A rollback can remove the failed services, so their details are loaded first.
         var details: [ServiceID: [FailureDetails]]?
         var restored: [ServiceID: ServiceSpec] = [:]
-        var loop = OperationLoop<Rollout>(session: session, progress: progress)
-        loop.interval = Self.interval
-        loop.requestOptions = { requestOptions(for: $1, isStackSpec: $0.sendsStackSpecs) }
-        loop.perform = { effect, _ in await perform(effect) }
+        var loop = loop
         addConditions(to: &runner.operation.watch)
         loop.report = { runner, snapshot in
             // Each wave has a new watch.

@@ -69,7 +69,7 @@ struct SetImageCommand: RequestCommand {
         var rollout = arguments.canary.rollout
         rollout.gates = gates.gates
         rollout.hasProbe = probe.maxErrors != nil
-        var releases: [(service: Service, image: String, plan: CanaryPlan?)] = []
+        var releases: [(service: Service, image: ResolvedImage, plan: CanaryPlan?)] = []
         let known = ServiceSelection(in: store, work.progress)
         for request in arguments.images {
             let service = try known.one(request.service)
@@ -77,7 +77,7 @@ struct SetImageCommand: RequestCommand {
                 throw Failure("\(service.name) is listed more than once")
             }
             let image = await resolved(request.value, for: service, work)
-            let isNew = image != service.spec.task.container.image
+            let isNew = image.reference != service.spec.task.container.image
             releases.append(
                 (service, image, isNew ? try rollout.canaryPlan(labels: service.spec.labels) : nil)
             )
@@ -88,7 +88,7 @@ struct SetImageCommand: RequestCommand {
         }
         return releases.map {
             ServiceRequest(
-                .image($0.image, $0.plan, with: canaries),
+                .image($0.image.reference, $0.plan, with: canaries, platforms: $0.image.platforms),
                 of: $0.service.id,
                 by: .current()
             )
@@ -96,18 +96,19 @@ struct SetImageCommand: RequestCommand {
     }
 
     /// Adds the digest first, so that a tag that has not moved is no new release.
-    private func resolved(_ image: String, for service: Service, _ work: ChangeWork) async -> String
+    private func resolved(_ image: String, for service: Service, _ work: ChangeWork) async
+        -> ResolvedImage
     {
-        if noResolveImage { return image }
+        let unresolved = ResolvedImage(reference: image)
+        if noResolveImage { return unresolved }
         do {
-            return try await work.session.resolveImage(image, options: work.options)?.reference
-                ?? image
+            return try await work.session.resolveImage(image, options: work.options) ?? unresolved
         } catch {
             work.progress.warn("\(service.name): \(error.message)")
             // A node that pulled an image by digest has no tag for it.
             let running = service.spec.task.container.image
             return running.hasPrefix((ImageReference(image)?.familiar ?? image) + "@")
-                ? running : image
+                ? ResolvedImage(reference: running) : unresolved
         }
     }
 }

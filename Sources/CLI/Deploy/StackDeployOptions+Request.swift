@@ -1,7 +1,7 @@
 import Compose
 import Grammar
 import Operations
-import StackDeployment
+import Stacks
 
 extension StackDeployOptions {
     /// Loads the Compose files.

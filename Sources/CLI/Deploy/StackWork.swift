@@ -1,30 +1,32 @@
 import Basics
 import ClusterSession
-import Compose
+import Grammar
+import Localization
 import Operations
-import POSIX
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
-/// Deploys a stack and records the deployment in the swarm.
+/// Runs a ``StackDeployment`` for the shell and the console, with the same warnings and waits.
 struct StackWork: Sendable {
-    let session: any ClusterSession
-    let progress: ProgressLine
-
-    /// The result of a deployment.
     struct Outcome: Sendable {
-        var services: [ServiceWatch]
-        let index: PlanIndex
-        /// The deployment's number in the history, or `nil` if it was not recorded, such as when
-        /// there were no changes.
+        let stack: String
+        let result: RolloutResult
+        /// The number in the stack's history, or `nil` if the change was not recorded.
         let number: Int?
     }
 
+    var wait: RolloutWait
+    /// Whether to wait for the services, even if nothing else requires that.
+    var waits = false
+
+    private var session: any ClusterSession { wait.session }
+    private var progress: ProgressLine { wait.progress }
+
     /// Waits until a removed stack with this name has no tasks left.
     func waitForRemoval(of stack: String) async throws {
-        while true {
+        while !wait.isStopped() {
             let left = StackRemains(of: stack, in: await session.snapshot().store).count
             if left == 0 { return }
             progress.show("stack \(stack) is still being removed: \(left) tasks left to stop")
@@ -32,121 +34,179 @@ struct StackWork: Sendable {
         }
     }
 
-    /// Deploys the stack.
-    ///
-    /// - Parameters:
-    ///   - request: the stack, with its images resolved.
-    ///   - message: the message to record in the history.
-    /// - Returns: the outcome, with a rollout tracker for each service.
-    /// - Throws: the first error, or an error if the deployment was interrupted.
-    func deploy(_ request: StackRequest, message: String) async throws -> Outcome {
-        let before = await session.snapshot().store
-        var note = StackRecord(of: request, message, in: before)
-        await warnOfVolumes(request, in: before)
-        let sent = try await explainingFailure { () async throws(StackError) in
-            try await StackDeployer(session: session).send(
-                request,
-                isStopped: { Task.isCancelled },
-                report: report
-            )
-        }
-        note.deltas = request.deltas(sending: sent.map(\.spec), to: before)
-        let now = try await session.snapshot(
-            showing: sent.map(\.id),
-            without: request.pruned(in: before),
-            reporting: progress
+    /// Deploys a stack's files, whose images have been resolved.
+    func deploy(_ request: StackRequest) async throws -> Outcome {
+        var work = self
+        work.wait.gates = request.rollout.gates
+        // A staged deployment keeps each service with its data.
+        if !request.rollout.isStaged { await warnOfVolumes(request) }
+        let snapshot = await session.snapshot()
+        var deployment = try StackDeployment(
+            request,
+            in: snapshot,
+            owner: .current(),
+            describedBy: RolloutDescriber()
         )
-        let services = request.serviceNames.compactMap { now.store.service(named: $0) }
-        let specs = Dictionary(sent.map { ($0.id, $0.spec) }) { $1 }
-        let watches = services.map { service in
-            let spec = specs[service.id]
-            return ServiceWatch(service, after: spec == nil ? .presence : .change, now: now.now)
-                .expecting(spec ?? before.service(service.id)?.spec, of: service)
-        }
-        return Outcome(
-            services: watches,
-            index: PlanIndex(of: request.name.text, in: now.store),
-            number: await remember(note, of: request.name.text)
+        deployment.checksImages = true
+        return try await work.run(deployment)
+    }
+
+    /// Runs the plan that an interrupted deployment has recorded.
+    func resume(_ plan: DeploymentPlan, of stack: String) async throws -> Outcome {
+        var deployment = StackDeployment(
+            of: stack,
+            plan,
+            owner: .current(),
+            describedBy: RolloutDescriber()
         )
+        deployment.checksImages = true
+        return try await run(deployment)
+    }
+
+    /// Pass `checksImages` unless a preview has already checked them.
+    func undo(_ rollback: StackRollback, checksImages: Bool) async throws -> Outcome {
+        var deployment = StackDeployment(
+            rollback,
+            owner: .current(),
+            describedBy: RolloutDescriber()
+        )
+        deployment.checksImages = checksImages
+        deployment.plan.sendsRegistryAuth = wait.sendsRegistryAuth
+        deployment.plan.allowsNoEligibleNode = wait.allowsNoEligibleNode
+        deployment.plan.accepted = wait.accepted.map(\.description)
+        return try await run(deployment)
     }
 
     /// Warns about tasks that can start on another node than the one that has their data.
-    func warnOfVolumes(_ request: StackRequest, in store: Store) async {
+    private func warnOfVolumes(_ request: StackRequest) async {
+        let store = await session.snapshot().store
         // Do not delay a deployment with a forecast unless the stack has volumes.
         let services = request.serviceNames.compactMap { store.service(named: $0) }
         guard services.contains(where: \.spec.hasVolumes) else { return }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
-            try await session.rehearse(StackDryRun(request))
+            try await session.rehearse(request.dryRun)
         }
         for warning in expected?.warnings ?? [] where [.data, .unknown].contains(warning.kind) {
             progress.warn(warning.message)
         }
     }
 
-    @Sendable func report(_ event: StackEvent) {
-        if event.isComplaint { progress.warn(event.line) } else { progress.note(event.line) }
-    }
+    // MARK: - Running
 
-    func explainingFailure<Value>(_ work: () async throws(StackError) -> Value) async throws
-        -> Value
-    {
-        do { return try await work() } catch { throw failure(error) }
-    }
-
-    /// Prints the completed and skipped steps, and returns the error to report.
-    private func failure(_ error: StackError) -> Failure {
-        switch error {
-        case .halfDone(let reason, let made):
-            for step in made { progress.warn("completed before the failure: \(step.line)") }
-            return failure(reason)
-        case .stopped(let left, let unanswered):
-            for line in left { progress.warn("not applied: \(line)") }
-            if let unanswered {
-                progress.warn("may have been applied (no response): \(unanswered)")
-            }
-        case .dataChanged(_, _, let next):
-            return Failure("\(error.message). Use --renew to create \(next) as its replacement.")
-        default: break
-        }
-        return Failure(error.message)
-    }
-
-    /// Records the deployment in the history.
-    ///
-    /// A failure to record it is only a warning.
-    func remember(_ record: StackRecord, of stack: String) async -> Int? {
-        do throws(EngineError) {
-            return try await StackHistory.note(record, of: stack, in: session) { error in
-                progress.show("the cluster is unreachable: \(error.message)")
-                return await StackHistory.waitBeforeRetry()
-            }?.number
-        } catch {
-            progress.warn("cannot record the deployment in the history: \(error.message)")
-            return nil
-        }
-    }
-}
-
-extension StackRecord {
-    /// Creates the record of a deployment by the current user, before it is applied.
-    init(of request: StackRequest, _ message: String = "", in store: Store) {
-        self.init(
-            moment: .now,
-            author: OperationOwner.currentAuthor,
-            files: request.files,
-            message: message,
-            changes: StackPlan(request, in: store).items.filter(\.isRecorded).map(\.markedText)
+    private func run(_ deployment: StackDeployment) async throws -> Outcome {
+        try await session.writeGate.check()
+        var wait = wait
+        wait.sendsRegistryAuth = deployment.plan.sendsRegistryAuth
+        wait.accepted = deployment.plan.acceptances
+        var runner = OperationRunner(
+            deployment,
+            accepted: wait.accepted,
+            timeout: deployment.isStaged ? wait.timeout?.duration : nil
         )
+        var loop: OperationLoop<StackDeployment> = wait.loop()
+        loop.concurrentRequests = await session.snapshot().concurrentRequests
+        var printed = 0
+        loop.save = { deployment in
+            for message in deployment.messages[printed...] {
+                if message.isWarning {
+                    progress.warn(message.text)
+                } else {
+                    progress.note(message.text)
+                }
+            }
+            printed = deployment.messages.count
+        }
+
+        let result: RolloutResult
+        if deployment.isStaged {
+            result = try await follow(&runner, in: loop, wait)
+        } else {
+            try await send(&runner, in: loop)
+            result = try await waitForServices(of: runner.operation, wait)
+        }
+        if runner.number != nil, [.done, .failed].contains(result.outcome) {
+            let snapshot = await session.snapshot()
+            await session.storeOutcomes(of: deployment.stack, in: snapshot)
+        }
+        return Outcome(stack: deployment.stack, result: result, number: runner.number)
+    }
+
+    private func send(
+        _ runner: inout OperationRunner<StackDeployment>,
+        in loop: OperationLoop<StackDeployment>
+    ) async throws {
+        var loop = loop
+        loop.interval = .milliseconds(20)
+        loop.abandonsRequests = true
+        loop.report = { _, snapshot in progress.reportSilence(of: snapshot) }
+        do {
+            try await loop.run(&runner)
+        } catch {
+            throw runner.operation.error ?? error
+        }
+        if let error = runner.operation.error { throw error }
+    }
+
+    private func waitForServices(of deployment: StackDeployment, _ wait: RolloutWait) async throws
+        -> RolloutResult
+    {
+        let services = deployment.services
+        guard let rollback = deployment.rollback, !waits else {
+            return try await wait.follow(services, toEnd: waits)
+        }
+        // Another service that is already down must not keep the command running.
+        let restored = RolloutWatch(services.filter { rollback.sent[$0.name] != nil })
+        guard await wait.needsSupervision(restored) else {
+            return await wait.glance(at: RolloutWatch(services))
+        }
+        return try await wait.supervise(restored)
+    }
+
+    private func follow(
+        _ runner: inout OperationRunner<StackDeployment>,
+        in loop: OperationLoop<StackDeployment>,
+        _ wait: RolloutWait
+    ) async throws -> RolloutResult {
+        let stack = runner.stack
+        let choices =
+            "Run the same command again to resume the deployment, or skep rollout abort \(stack) to undo it."
+        var result: RolloutResult
+        do {
+            result = try await wait.follow(&runner, in: loop)
+        } catch {
+            if !runner.plan.waves.isEmpty { progress.warn(choices) }
+            throw error
+        }
+        if let failure = runner.failure { result.notes.append("skep: \(failure)") }
+        if let rollback = runner.rollback, rollback.isComplete { result.add(rollback) }
+        let now = result.snapshot.now
+        if runner.outcome != .done, runner.wave > 0,
+            let left = UnfinishedDeployment(of: stack, in: result.snapshot.store, now: now),
+            !left.record.isActive(at: now)
+        {
+            result.notes.append(choices)
+        }
+        return result
     }
 }
 
-extension StackPlan.Item {
-    /// Whether the item is a change for the history, which a timer's new credentials must not fill.
-    fileprivate var isRecorded: Bool {
-        switch change {
-        case .unchanged, .credentials, .fixed, .unreadable, .leftOver(isPruned: false), .refused:
-            false
-        case .add, .succeed, .change, .resume, .leftOver: true
+extension RolloutResult {
+    /// Adds what a complete rollback has restored.
+    fileprivate mutating func add(_ rollback: RollbackSender) {
+        isRolledBack = !rollback.isSuperseded
+        var summary = rollback.summary.map(\.english)
+        let stack = rollback.scope.stack
+        let failing = snapshot.store.services(of: .stack(stack)).filter { service in
+            let isUntouched =
+                rollback.scope.kept[service.name] == nil && rollback.sent[service.name] == nil
+            return isUntouched
+                && ReleaseHistory(of: service, in: snapshot.store, now: snapshot.now).current
+                    .outcome == .failed
         }
+        if !failing.isEmpty {
+            summary[0] =
+                "The deployment of stack \(stack) has ended. Still on a failed release: \(Amount.list(failing.map(\.name)))"
+        }
+        notes += summary
     }
 }

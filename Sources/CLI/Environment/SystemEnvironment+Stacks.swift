@@ -4,10 +4,9 @@ import Compose
 import Console
 import Localization
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
-import Synchronization
 
 // Planning, deployment and removal of stacks.
 extension SystemEnvironment {
@@ -48,124 +47,64 @@ extension SystemEnvironment {
         else {
             throw EngineError(status: 409, message: "the plan has expired: run the command again")
         }
-        return try StackDryRun(checkingImagesOf: request)
+        return try request.checkedDryRun()
     }
 
     func deployStack(
         _ operation: OperationID,
-        isStopped: @Sendable () -> Bool,
-        report: @Sendable (SafeText) -> Void
+        isStopped: @escaping @Sendable () -> Bool,
+        report: @escaping @Sendable (SafeText) -> Void
     ) async -> OperationEnd {
         guard let request = recall(operation) else {
             return .failed(
                 EngineError(status: 409, message: "the plan has expired: run the command again")
             )
         }
-        if request.rollout.isStaged || !request.rollout.automaticGates.isEmpty {
-            return await rollOut(request, isStopped: isStopped, report: report)
-        }
-        do throws(StackError) {
-            let deployer = StackDeployer(session: session)
-            let before = await session.snapshot().store
-            var record = StackRecord(of: request, in: before)
-            let sent = try await deployer.send(request, isStopped: isStopped) {
-                report(SafeText(sanitizing: $0.line))
-            }
-            record.deltas = request.deltas(sending: sent.map(\.spec), to: before)
-            await note(
-                record,
-                of: request,
-                showing: sent.map(\.id),
-                without: request.pruned(in: before)
+        let work = StackWork(
+            wait: RolloutWait(
+                session: session,
+                progress: .forwarding(to: report),
+                isStopped: isStopped
             )
-            return .done
-        } catch {
-            if case .halfDone(_, let made) = error {
-                remember(made, of: request.name.text, by: operation)
-            }
-            return Self.end(error)
-        }
-    }
-
-    /// Runs a deployment that needs a wait, as `skep deploy` does.
-    private func rollOut(_ request: StackRequest, isStopped: () -> Bool, report: (SafeText) -> Void)
-        async -> OperationEnd
-    {
-        let progress = ProgressLine.collecting()
-        let hasEnded = Mutex(false)
-        async let end = { [session] () async -> OperationEnd in
-            defer { hasEnded.withLock { $0 = true } }
-            do {
-                let wait = RolloutWait(session: session, progress: progress)
-                let (result, _) = try await StackWork(session: session, progress: progress).rollOut(
-                    request,
-                    message: "",
-                    waits: true,
-                    wait
-                )
-                for line in result.reasons + result.notes { progress.warn(line) }
-                return result.outcome == .done
-                    ? .done
-                    : .failed(
-                        EngineError(
-                            status: 400,
-                            message: result.notes.first ?? result.reasons.first ?? ""
-                        )
-                    )
-            } catch {
-                return .failed(EngineError(status: 400, message: "\(error)"))
-            }
-        }()
-        while !hasEnded.withLock({ $0 }) {
-            // Leaving the scope cancels the deployment and waits until it has unlocked the stack.
-            guard !isStopped(), (try? await Task.sleep(for: .milliseconds(200))) != nil else {
-                return .stopped(left: ["the remaining waves and steps"], unanswered: nil)
-            }
-            progress.takeLines().forEach(report)
-        }
-        progress.takeLines().forEach(report)
-        return await end
-    }
-
-    /// Records a deployment in the history.
-    ///
-    /// A failure to record it is ignored.
-    private func note(
-        _ record: StackRecord,
-        of request: StackRequest,
-        showing services: [ServiceID],
-        without gone: [ServiceID]
-    ) async {
-        guard (try? await session.snapshot(showing: services, without: gone)) != nil else { return }
-        _ = try? await StackHistory.note(record, of: request.name.text, in: session)
-    }
-
-    func takeBackStack(
-        _ operation: OperationID,
-        isStopped: @Sendable () -> Bool,
-        report: @Sendable (SafeText) -> Void
-    ) async -> OperationEnd {
-        guard let (name, steps) = madeSteps(of: operation) else {
-            return .failed(EngineError(status: 409, message: "the deployment is already undone"))
-        }
-        let progress = ProgressLine.collecting()
-        let work = RollbackWork(
-            request: StackRollbackRequest(name, to: .before(steps)),
-            wait: RolloutWait(session: session, progress: progress)
         )
-        defer { progress.takeLines().forEach(report) }
+        return await Self.end(reporting: work.wait.progress) {
+            try await work.waitForRemoval(of: request.name.text)
+            return try await work.deploy(request)
+        }
+    }
+
+    func rollBackStack(
+        _ rollback: StackRollback,
+        isStopped: @escaping @Sendable () -> Bool,
+        report: @escaping @Sendable (SafeText) -> Void
+    ) async -> OperationEnd {
+        let wait = RolloutWait(
+            session: session,
+            progress: .forwarding(to: report),
+            isStopped: isStopped
+        )
+        return await Self.end(reporting: wait.progress) {
+            try await StackWork(wait: wait, waits: true).undo(rollback, checksImages: true)
+        }
+    }
+
+    private static func end(
+        reporting progress: ProgressLine,
+        of change: () async throws -> StackWork.Outcome
+    ) async -> OperationEnd {
         do {
-            let plan = try await work.preview(withAllWarnings: false)
-            if isStopped() { throw CancellationError() }
-            try await work.send(plan)
-            for command in steps.objectCommands(in: await session.snapshot().store) {
-                _ = try await session.submitUnlessCanceled(command)
-            }
-            return .done
+            let result = try await change().result
+            for line in result.reasons + result.notes { progress.warn(line) }
+            if result.outcome.end == .done { return .done }
+            return .failed(
+                EngineError(status: 400, message: result.notes.first ?? result.reasons.first ?? "")
+            )
+        } catch let error as StackError {
+            return end(error)
         } catch is CancellationError {
-            return .stopped(left: ["the remaining steps"], unanswered: nil)
+            return .stopped(left: ["the remaining waves and steps"], unanswered: nil)
         } catch {
-            return .failed(error as? EngineError ?? EngineError(status: 400, message: "\(error)"))
+            return .failed(EngineError(status: 400, message: "\(error)"))
         }
     }
 
@@ -185,10 +124,10 @@ extension SystemEnvironment {
     }
 
     private static func end(_ error: StackError) -> OperationEnd {
-        if case .halfDone(_, let made) = error {
+        if case .partial(_, let completed) = error {
             return .halfDone(
                 EngineError(status: 400, message: error.message),
-                made: made.map { SafeText(sanitizing: $0.line) }
+                made: completed.map { SafeText(sanitizing: $0) }
             )
         }
         guard case .stopped(let left, let unanswered) = error else {

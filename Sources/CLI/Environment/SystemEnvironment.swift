@@ -6,7 +6,7 @@ import Curses
 import FoundationEssentials
 import NodeAccess
 import NodeCalls
-import StackDeployment
+import Stacks
 import SwarmModel
 import Synchronization
 import Theming
@@ -26,9 +26,6 @@ final class SystemEnvironment: ConsoleEnvironment {
     let shells = LeftShells()
     /// Planned deployments that await the user's confirmation.
     private let planned = Mutex<[OperationID: StackRequest]>([:])
-    /// The steps that failed deployments had completed.
-    private let made = Mutex<[OperationID: (name: String, steps: [CompletedStep])]>([:])
-
     /// The active theme, as the name or path that the user specified.
     private let worn: Mutex<String>
 
@@ -84,15 +81,6 @@ final class SystemEnvironment: ConsoleEnvironment {
     /// Removes and returns a planned deployment.
     func recall(_ operation: OperationID) -> StackRequest? {
         planned.withLock { $0.removeValue(forKey: operation) }
-    }
-
-    func remember(_ steps: [CompletedStep], of name: String, by operation: OperationID) {
-        made.withLock { $0[operation] = (name, steps) }
-    }
-
-    /// Removes and returns the completed steps of a failed deployment.
-    func madeSteps(of operation: OperationID) -> (name: String, steps: [CompletedStep])? {
-        made.withLock { $0.removeValue(forKey: operation) }
     }
 
     func browse(_ address: String) { Browser.show(address) }

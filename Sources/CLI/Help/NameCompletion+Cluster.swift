@@ -1,7 +1,7 @@
 import Grammar
 import ClusterSession
 import EngineClient
-import StackDeployment
+import Stacks
 import SwarmStore
 import Synchronization
 

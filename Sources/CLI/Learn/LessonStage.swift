@@ -6,7 +6,7 @@ import ConsoleLoop
 import FoundationEssentials
 import Hosting
 import Lessons
-import StackDeployment
+import Stacks
 import SwarmModel
 
 /// A lesson's cluster and directory, and the actions that run on them outside the console.

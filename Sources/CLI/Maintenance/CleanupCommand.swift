@@ -3,7 +3,7 @@ import ClusterSession
 import Localization
 import NodeAccess
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

@@ -6,7 +6,7 @@ import Grammar
 import Localization
 import Operations
 import POSIX
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

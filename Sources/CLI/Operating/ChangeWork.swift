@@ -3,7 +3,7 @@ import ClusterSession
 import Localization
 import Operations
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

@@ -3,7 +3,7 @@ import ClusterSession
 import Localization
 import NodeAccess
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -167,10 +167,9 @@ struct ClaimWork: Sendable {
             progress.note("Keeping service \(name), which was changed after this deployment")
         }
         if isDryRun { return .done }
-        var wait = RolloutWait(session: nodes.session, progress: progress)
+        var wait = work.wait
         wait.gates = gates
-        let (result, _) = try await StackWork(session: nodes.session, progress: progress)
-            .deploy(plan, of: record.stack, isForced: false, wait)
+        let result = try await StackWork(wait: wait).resume(plan, of: record.stack).result
         for line in result.reasons + result.notes { progress.warn(line) }
         if result.outcome == .done { progress.note("stack \(record.stack) is deployed") }
         return result.outcome.end

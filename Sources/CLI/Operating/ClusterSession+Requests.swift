@@ -1,7 +1,7 @@
 import ClusterSession
 import Localization
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 
 extension ChangePlan {

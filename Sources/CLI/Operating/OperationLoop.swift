@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import Operations
 import POSIX
-import StackDeployment
+import Stacks
 import SwarmModel
 import Synchronization
 
@@ -25,6 +25,11 @@ struct OperationLoop<Work: ClusterOperation> {
     /// Runs after each step, instead of showing the operation's status.
     var report: ((inout OperationRunner<Work>, ClusterSnapshot) async -> Void)?
 
+    /// Returns true to interrupt the operation once its current commands have their responses.
+    var isStopped: @Sendable () -> Bool = { false }
+    /// Whether a cancellation ends the wait for the responses to the commands in flight.
+    var abandonsRequests = false
+
     /// Runs an operation that needs no effects, and returns its final state.
     @discardableResult
     func run(_ operation: Work, accepting accepted: [RiskAcceptance] = []) async throws -> Work {
@@ -42,8 +47,9 @@ struct OperationLoop<Work: ClusterOperation> {
         var effects = EffectTasks()
         var interruption: (any Error)?
         var lastError: String?
+        var removesOrphans = true
         repeat {
-            if Task.isCancelled, interruption == nil {
+            if Task.isCancelled || isStopped(), interruption == nil {
                 interruption = CancellationError()
                 runner.stop(.interrupted)
             }
@@ -59,10 +65,13 @@ struct OperationLoop<Work: ClusterOperation> {
                 runner.stop(.interrupted)
             }
             let options = commands.map { requestOptions(runner.operation, $0.command) }
-            for result in await send(commands, options: options) {
+            for result in await send(commands, options: options, removesOrphans: removesOrphans) {
                 runner.receive(result, now: await session.snapshot().now)
             }
-            if let error = runner.lastError, error != lastError, runner.rejection == nil {
+            if commands.first?.command.service != nil { removesOrphans = false }
+            if let error = runner.lastError, error != lastError, runner.rejection == nil,
+                !Task.isCancelled
+            {
                 progress.note("retrying after an error: \(error)")
             }
             lastError = runner.lastError
@@ -70,7 +79,8 @@ struct OperationLoop<Work: ClusterOperation> {
             effects.update(to: runner.effects) { [perform, work = runner.operation] in
                 await perform($0, work)
             }
-            if !runner.isOver { await pause(interval ?? snapshot.pollingInterval) }
+            let canContinue = !commands.isEmpty && !runner.awaitsResult
+            if !runner.isOver, !canContinue { await pause(interval ?? snapshot.pollingInterval) }
         } while !runner.isOver
         await effects.stop()
         if let interruption { throw interruption }
@@ -83,18 +93,22 @@ struct OperationLoop<Work: ClusterOperation> {
     }
 
     /// An unstructured task is not canceled, so an interrupted operation can still clean up.
-    private func send(_ commands: [AdmittedCommand], options: [RequestOptions]) async -> [Result<
+    private func send(
+        _ commands: [AdmittedCommand],
+        options: [RequestOptions],
+        removesOrphans: Bool
+    ) async -> [Result<
         CommandOutcome, EngineError
     >] {
         if commands.isEmpty { return [] }
-        return await Task { [session, progress, concurrentRequests] in
+        let requests = Task { [session, progress, concurrentRequests] in
             await Array(commands.indices).mapAtOnce(atMost: concurrentRequests) {
                 index -> Result<CommandOutcome, EngineError> in
                 do throws(EngineError) {
                     let outcome = try await session.send(
                         commands[index],
                         options: options[index],
-                        removesOrphans: index == 0
+                        removesOrphans: removesOrphans && index == 0
                     )
                     if commands[index].command.startsRollback {
                         outcome.warnings.forEach(progress.warnOnce)
@@ -104,7 +118,9 @@ struct OperationLoop<Work: ClusterOperation> {
                     return .failure(error)
                 }
             }
-        }.value
+        }
+        guard abandonsRequests, !Task.isCancelled else { return await requests.value }
+        return await requests.valueUnlessCanceled ?? commands.map { _ in .failure(.canceled) }
     }
 }
 

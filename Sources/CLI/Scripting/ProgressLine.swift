@@ -10,8 +10,8 @@ final class ProgressLine: Sendable {
         /// The latest progress text.
         var status = SafeText()
         var isDrawn = false
-        /// The lines to collect instead of printing them, or `nil` to print.
-        var collected: [SafeText]?
+        /// Receives the lines instead of stderr.
+        var destination: (@Sendable (SafeText) -> Void)?
         /// The permanent lines, for a command that has no report of its own.
         var messages: [SafeText] = []
         var hasReport = false
@@ -53,14 +53,11 @@ final class ProgressLine: Sendable {
     }
 
     /// Creates a destination that prints nothing, for work that runs in the console.
-    static func collecting() -> ProgressLine {
+    static func forwarding(to destination: @escaping @Sendable (SafeText) -> Void) -> ProgressLine {
         let progress = ProgressLine()
-        progress.state.withLock { $0.collected = [] }
+        progress.state.withLock { $0.destination = destination }
         return progress
     }
-
-    /// Removes and returns the collected lines.
-    func takeLines() -> [SafeText] { state.withLock { exchange(&$0.collected, with: []) ?? [] } }
 
     /// The permanent lines so far, or `nil` once the command has printed a report.
     var unreported: [SafeText]? { state.withLock { $0.hasReport ? nil : $0.messages } }
@@ -78,7 +75,7 @@ final class ProgressLine: Sendable {
             if isQuiet { return }
             if let console {
                 console.show(text, fraction: fraction)
-            } else if terminal.isCapable, state.collected == nil {
+            } else if terminal.isCapable, state.destination == nil {
                 draw(&state)
             } else {
                 write(text, &state)
@@ -88,7 +85,7 @@ final class ProgressLine: Sendable {
 
     /// Shows `text` on a terminal, and otherwise prints the `changes` since the last call.
     func show(_ text: String, changes: [String]) {
-        if console != nil || terminal.isCapable, state.withLock({ $0.collected == nil }) {
+        if console != nil || terminal.isCapable, state.withLock({ $0.destination == nil }) {
             return show(text)
         }
         state.withLock { state in
@@ -151,7 +148,9 @@ final class ProgressLine: Sendable {
     private func write(_ line: SafeText, _ state: inout State, isWarning: Bool = false) {
         if let console {
             console.print(line.string, isWarning: isWarning)
-        } else if state.collected?.append(line) == nil {
+        } else if let destination = state.destination {
+            destination(line)
+        } else {
             StandardOutput.writeError(TerminalText(line) + "\n")
         }
     }

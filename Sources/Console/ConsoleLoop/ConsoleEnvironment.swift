@@ -5,7 +5,8 @@ package import Console
 import DockerCommands
 import Localization
 package import NodeCalls
-import StackDeployment
+package import Operations
+import Stacks
 package import SwarmModel
 
 /// The host services that the console needs in addition to a cluster and a terminal.
@@ -58,15 +59,15 @@ package protocol ConsoleEnvironment: Sendable {
     /// response.
     func deployStack(
         _ operation: OperationID,
-        isStopped: @Sendable () -> Bool,
-        report: @Sendable (SafeText) -> Void
+        isStopped: @escaping @Sendable () -> Bool,
+        report: @escaping @Sendable (SafeText) -> Void
     ) async -> OperationEnd
 
-    /// Removes the objects that a failed deployment created.
-    func takeBackStack(
-        _ operation: OperationID,
-        isStopped: @Sendable () -> Bool,
-        report: @Sendable (SafeText) -> Void
+    /// Runs the undo that a dialog has shown, and waits for its services.
+    func rollBackStack(
+        _ rollback: StackRollback,
+        isStopped: @escaping @Sendable () -> Bool,
+        report: @escaping @Sendable (SafeText) -> Void
     ) async -> OperationEnd
 
     /// Removes a stack, except for its named volumes.

@@ -3,7 +3,7 @@ import ClusterSession
 import Console
 import Localization
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

@@ -158,7 +158,7 @@ private struct ConsoleCaller: DockerCaller {
 
     /// Runs a multi-step operation and collects its progress lines.
     private func output(
-        of work: (@Sendable (SafeText) -> Void) async -> OperationEnd
+        of work: (@escaping @Sendable (SafeText) -> Void) async -> OperationEnd
     ) async throws(CommandFailure) -> ShellRun.Outcome {
         let lines = Mutex<[String]>([])
         let end = await work { line in lines.withLock { $0.append(line.string) } }

@@ -4,7 +4,7 @@ import ClusterSession
 import Console
 import NodeCalls
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 
 // Reads the history and writes the report, which is too slow for the loop of the console.

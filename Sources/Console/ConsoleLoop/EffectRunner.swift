@@ -5,7 +5,7 @@ import ClusterSession
 import Console
 import Localization
 import NodeCalls
-import StackDeployment
+import Stacks
 import SwarmModel
 
 /// Performs the side effects that the console model requests, running slow ones concurrently with
@@ -116,9 +116,9 @@ struct EffectRunner {
             start(id) { [environment] isStopped, report in
                 await environment.deployStack(id, isStopped: isStopped, report: report)
             }
-        case .takeBackStack(let id, let deployment):
+        case .rollBackStack(let rollback, let id):
             start(id) { [environment] isStopped, report in
-                await environment.takeBackStack(deployment, isStopped: isStopped, report: report)
+                await environment.rollBackStack(rollback, isStopped: isStopped, report: report)
             }
         case .removeStack(let name, let id):
             start(id) { [environment] isStopped, report in

@@ -34,7 +34,9 @@ extension EffectRunner {
     mutating func start(
         _ id: OperationID,
         _ body:
-            @escaping @Sendable (@Sendable () -> Bool, @Sendable (SafeText) -> Void) async ->
+            @escaping @Sendable (
+                @escaping @Sendable () -> Bool, @escaping @Sendable (SafeText) -> Void
+            ) async ->
             OperationEnd
     ) {
         works = works.filter { !$0.value.request.hasEnded }

@@ -243,6 +243,11 @@ extension Agents {
             let backOff = DurationRange(.milliseconds(100), .seconds(8))
             return expectRegistration(slot, within: backOff, now: now)
         }
+        if store.rules >= .fifth, let stop = session.poweredOffAt,
+            session.registeredAt.map({ $0 <= stop }) ?? true
+        {
+            reportEndedTasks(of: session, before: stop, &store, now: now)
+        }
         sessions[slot]?.isConnected = true
         sessions[slot]?.standing = .ready
         _ = startEpoch(slot)
@@ -260,6 +265,22 @@ extension Agents {
         }
         releaseReports(of: slot, now: now)
         for container in sessions[slot]?.containers ?? [] { queueReport(container, at: now) }
+    }
+
+    /// A restarted engine gives a new time to each ended task whose container is gone, as all are here.
+    ///
+    /// - Source: swarmkit `agent/exec/controller.go`, `Do`.
+    private func reportEndedTasks(
+        of session: NodeSession,
+        before stop: Moment,
+        _ store: inout Store,
+        now: Moment
+    ) {
+        for var task in store.tasks(on: session.node)
+        where task.isDead && task.status.container != nil && task.meta.updatedAt <= stop {
+            task.status.timestamp = now + (session.clockOffset ?? .zero)
+            store.update(task)
+        }
     }
 
     /// Whether an agent may open a session.

@@ -38,6 +38,7 @@ extension Store {
         service.updateStatus = status
         service.spec = previous
         service.specVersion = service.previousSpecVersion
+        if rules >= .fifth { service.restoreRegistryAuth() }
         service.previousSpec = nil
         service.previousSpecVersion = nil
         put(service)

@@ -140,6 +140,11 @@ extension Store {
             unmarked.meta = before.meta
             guard unmarked != before else { return }
         }
+        rewrite(service)
+    }
+
+    /// Stores a service with a new version, even if it is unchanged.
+    package mutating func rewrite(_ service: Service) {
         let (before, after) = serviceTable.put(service, stamp)
         changes.append(.service(before: before, after: after))
     }

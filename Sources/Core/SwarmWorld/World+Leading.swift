@@ -20,6 +20,12 @@ extension World {
         wasLed = true
         allocator = Allocator()
         allocator.restore(from: store)
+        if !isFirst, !asSubstitute, rules >= .fifth {
+            // swarmkit: manager/allocator/network.go, `allocateServices`.
+            for service in store.services where service.endpoint?.virtualIPs.isEmpty == false {
+                store.rewrite(service)
+            }
+        }
         if asSubstitute {
             scheduler.standIn(forLeaderOf: store)
         } else {

@@ -73,6 +73,7 @@ extension World {
         service.previousSpecVersion = service.specVersion
         service.spec = previous
         service.specVersion = previousVersion
+        if rules >= .fifth { service.restoreRegistryAuth() }
         service.updateStatus = UpdateStatus(
             state: .rollbackStarted,
             startedAt: now,
@@ -89,6 +90,7 @@ extension World {
     ) throws(EngineError) -> CommandOutcome {
         var service = try existing(id)
         guard service.registryAuth?.checksum != checksum else { return CommandOutcome() }
+        service.previousRegistryAuth = service.registryAuth
         service.registryAuth = RegistryAuthRevision(
             checksum: checksum,
             specVersion: service.specVersion ?? 0

@@ -1,4 +1,4 @@
-import StackDeployment
+import Stacks
 package import Basics
 import ClusterSession
 import EngineClient

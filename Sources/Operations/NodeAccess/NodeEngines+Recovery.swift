@@ -3,7 +3,7 @@ import ClusterSession
 package import EngineClient
 import NodeCalls
 package import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

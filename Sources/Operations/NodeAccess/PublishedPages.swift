@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import EngineServer
 import PortBalancing
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 import Synchronization

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Operations
 import SwarmModel
 import Testing
 
@@ -96,20 +97,15 @@ struct StackPageTests {
         #expect(driver.text.contains("u to revert the applied steps"))
         _ = driver.takeEffects()
         driver.type("u")
-        #expect(driver.text.contains("Revert the partial deployment of stack s"))
         #expect(
-            driver.dialog?.contents.lines.map(\.text.string).suffix(2) == [
-                "  Creating secret s_key", "  Creating network s_n",
-            ]
+            driver.dialog?.change
+                == .rollBackStack(StackRollbackRequest("s", to: .beforeUnfinished))
         )
-        driver.type("s<enter>")
-        #expect(driver.takeEffects().last == .takeBackStack(OperationID(number: 2), of: id))
-        driver.type("u")
-        #expect(driver.text.contains("the deployment has already been reverted"))
+        driver.type("<esc>")
         driver.type("r")
         #expect(
             driver.takeEffects()
-                == [.planStack(StackCall(files: ["a.yml"], name: "s"), OperationID(number: 3))]
+                == [.planStack(StackCall(files: ["a.yml"], name: "s"), OperationID(number: 2))]
         )
     }
 }

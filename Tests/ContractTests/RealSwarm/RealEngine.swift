@@ -4,7 +4,9 @@ import Compose
 import EngineClient
 import Foundation
 import ProgramKit
-import StackDeployment
+import Stacks
+import Operations
+@testable import CLI
 import SwarmModel
 import Synchronization
 
@@ -241,9 +243,20 @@ struct RealEngine {
         }
         return try await withSession { session in
             let lines = ReportedLines()
-            try await StackDeployer(session: session).deploy(stack, as: name) {
-                lines.append($0.line)
-            }
+            let request = try await StackRequest(stack, as: name).lookedUp(in: session)
+            var deployment = try await StackDeployment(
+                request,
+                in: session.snapshot(),
+                owner: .current(),
+                describedBy: nil
+            )
+            deployment.isRecorded = false
+            let result = try await OperationLoop(
+                session: session,
+                progress: ProgressLine(isQuiet: true)
+            ).run(deployment)
+            if let error = result.error { throw error }
+            for message in result.messages { lines.append(message.text) }
             return lines.all
         }
     }

@@ -12,7 +12,11 @@ protocol SimulatedJob {
     /// Takes one step, and returns the job that continues, or `nil` when the work has ended.
     func step(_ snapshot: ClusterSnapshot, _ requests: inout [Request], _ reports: inout [Report])
         -> (any SimulatedJob)?
-    mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment)
+    mutating func receive(
+        _ result: Result<CommandOutcome, EngineError>,
+        of command: ClusterCommand,
+        now: Moment
+    )
     mutating func stop(_ reason: StopReason)
 }
 
@@ -39,7 +43,11 @@ struct SentChange: SimulatedJob {
         }
     }
 
-    mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+    mutating func receive(
+        _ result: Result<CommandOutcome, EngineError>,
+        of command: ClusterCommand,
+        now: Moment
+    ) {
         isAccepted = (try? result.get()) != nil
     }
 
@@ -76,8 +84,12 @@ struct RunningJob<Work: ClusterOperation>: SimulatedJob {
         return job.runner.isOver ? nil : job
     }
 
-    mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
-        runner.receive(result, now: now)
+    mutating func receive(
+        _ result: Result<CommandOutcome, EngineError>,
+        of command: ClusterCommand,
+        now: Moment
+    ) {
+        runner.receive(result, of: command, now: now)
     }
 
     mutating func stop(_ reason: StopReason) {

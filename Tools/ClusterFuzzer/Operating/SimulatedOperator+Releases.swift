@@ -50,22 +50,21 @@ extension SimulatedOperator {
             }
             var plan = DeploymentPlan(waves: waves)
             plan.isAtomic = true
-            deploy(StagedDeployment(of: Self.stack, plan, owner: owner, describedBy: nil), now)
+            deploy(StackDeployment(of: Self.stack, plan, owner: owner, describedBy: nil), now)
         case .undoDeployment:
-            guard DeploymentRecord(of: Self.stack, in: store) != nil else { break }
-            let rollback = StackRollback(aborting: Self.stack, owner: owner, describedBy: nil)
-            add(
-                RunningJob(rollback) { before, after, _ in Self.reports(from: before, to: after) },
-                now
-            )
+            let request = StackRollbackRequest(Self.stack, to: .beforeUnfinished)
+            guard DeploymentRecord(of: Self.stack, in: store) != nil,
+                let plan = try? request.plan(in: snapshot)
+            else { break }
+            deploy(StackDeployment(plan.rollback, owner: owner, describedBy: nil), now)
         }
         return []
     }
 
-    private mutating func deploy(_ deployment: StagedDeployment, _ now: Moment) {
+    private mutating func deploy(_ deployment: StackDeployment, _ now: Moment) {
         let job = RunningJob(deployment) { before, after, _ in
             var reports: [Report] = []
-            if after.progress.wave > before.progress.wave {
+            if after.wave > before.wave {
                 reports.append(.waveStarted(after: after.services.map(\.id)))
             }
             return reports + Self.reports(from: before.rollback, to: after.rollback)
@@ -73,7 +72,8 @@ extension SimulatedOperator {
         add(job, now)
     }
 
-    private static func reports(from before: StackRollback?, to after: StackRollback?) -> [Report] {
+    private static func reports(from before: RollbackSender?, to after: RollbackSender?) -> [Report]
+    {
         guard let after, after.isComplete, before?.isComplete != true else { return [] }
         return [
             .deploymentUndone(

@@ -269,8 +269,13 @@ struct SimulatedOperator {
         return Array(requests.prefix(left))
     }
 
-    mutating func receive(_ result: Result<CommandOutcome, EngineError>, job id: Int, now: Moment) {
-        jobs[id]?.job.receive(result, now: now)
+    mutating func receive(
+        _ result: Result<CommandOutcome, EngineError>,
+        of command: ClusterCommand,
+        job id: Int,
+        now: Moment
+    ) {
+        jobs[id]?.job.receive(result, of: command, now: now)
     }
 
     // MARK: - Steps

@@ -193,7 +193,9 @@ package struct Simulator {
         guard case .response(let id, let result) = effect,
             let request = outstanding.removeValue(forKey: id)
         else { return nil }
-        if let job = jobs.removeValue(forKey: id) { user.receive(result, job: job, now: world.now) }
+        if let job = jobs.removeValue(forKey: id) {
+            user.receive(result, of: request.command, job: job, now: world.now)
+        }
         // A request that failed after a delay may still have been committed.
         if case .failure = result, request.id != sent?.id { uncertain.append(request) }
         return Answered(request: request, result: result)

@@ -1,5 +1,5 @@
 import Compose
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

@@ -30,7 +30,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Undo the completed steps of a failed deployment.
     ///
     /// Progress is reported as for a deployment.
-    case takeBackStack(OperationID, of: OperationID)
+    case rollBackStack(StackRollback, OperationID)
     /// Remove all objects of a stack.
     ///
     /// Progress is reported as for a deployment.

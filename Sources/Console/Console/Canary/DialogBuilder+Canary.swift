@@ -4,7 +4,7 @@ import ClusterSession
 import Localization
 import Operations
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 
 // The dialogs that start, promote and abort a canary.
@@ -88,7 +88,7 @@ extension DialogBuilder {
             let deployment = UnfinishedDeployment(of: name, in: store, now: cluster.snapshot.now),
             !deployment.hasLaterCanary
         {
-            return undoContents(deployment)
+            return rollbackContents(StackRollbackRequest(name, to: .beforeUnfinished))
         }
         let title: LocalizedText = "Abort the canary of \(cluster.name(of: subject))"
         return contents(
@@ -96,41 +96,5 @@ extension DialogBuilder {
             verb: "Abort",
             CanaryRequest(.abort, of: subject).plan(in: cluster.snapshot)
         )
-    }
-
-    private func undoContents(_ deployment: UnfinishedDeployment) -> DialogContent {
-        let record = deployment.record
-        var contents = DialogContent(
-            title: "Undo the unfinished deployment of stack \(record.stack)",
-            docker: "skep rollout abort \(record.stack)",
-            verb: "Undo"
-        )
-        let progress = record.progress
-        contents.addLine(
-            "\(progress.author) started it at \(progress.startedAt.toTheSecond.rfc3339).",
-            .dim
-        )
-        if record.isActive(at: cluster.snapshot.now) {
-            contents.warn("The deployment is still running, and will be stopped.")
-        }
-        do {
-            let steps = try StackRollbackRequest(record.stack, to: .beforeUnfinished).plan(
-                in: cluster.snapshot
-            ).steps
-            for step in steps.changes {
-                if step.action == .remove {
-                    contents.warn(step.line(in: store))
-                } else {
-                    contents.addLine(step.line(in: store))
-                }
-            }
-            for sentence in steps.kept.sentences { contents.warn(sentence) }
-        } catch {
-            contents.rejection = error.text(stack: record.stack)
-        }
-        contents.action = .subcommand(
-            SubcommandCall(["rollout", "abort", "--", record.stack], title: contents.title)
-        )
-        return contents
     }
 }

@@ -58,8 +58,7 @@ indirect enum Change: Hashable, Sendable {
     case removeObject(ObjectReference)
     case removeStack(String)
     case deployStack(OperationID, StackCall)
-    /// Undoes the completed steps of a failed deployment.
-    case takeBackStack(OperationID, name: String, made: [SafeText])
+    case rollBackStack(StackRollbackRequest)
     case createFromFile(FileObjectKind, name: String, path: String)
     case createNetwork(String)
     case editSpec(ObjectReference, SpecEdit)
@@ -106,7 +105,7 @@ indirect enum Change: Hashable, Sendable {
         case .removeObject(let reference): reference
         case .removeStack(let name): .stack(name)
         case .docker(let change): change.subject
-        case .addNode, .deployStack, .takeBackStack, .createFromFile, .createNetwork, .fault,
+        case .addNode, .deployStack, .rollBackStack, .createFromFile, .createNetwork, .fault,
             .rotateToken,
             .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage, .cleanup,
             .chooseRollback, .maintenance, .moveVolume, .subcommand, .answer, .quit:
@@ -182,7 +181,7 @@ enum ConfirmedAction: Hashable, Sendable {
     case commands([ClusterCommand])
     case removeStack(String)
     case deployStack(OperationID)
-    case takeBackStack(OperationID)
+    case rollBackStack(StackRollback)
     case createFromFile(FileObjectKind, name: String, path: String)
     case changeSpec(ObjectReference, version: UInt64, SpecEdit)
     case rotateData(DataRotation)
@@ -213,7 +212,7 @@ enum AlternativeAction: Hashable, Sendable {
     /// Pulls the new image on the nodes before the update starts.
     case pullFirst(PullOrder)
     /// A rollback that replaces all tasks at the same time.
-    case allAtOnce(ServiceID, to: Int?, command: QuotedCommand)
+    indirect case allAtOnce(Change, command: QuotedCommand)
 
     /// The button label.
     var verb: LocalizedText {
@@ -237,14 +236,14 @@ enum AlternativeAction: Hashable, Sendable {
         case .safeDrain(let id, _):
             .safeDrain(id, parallelism: ConsoleModel.drainParallelism, stopsBoundServices: true)
         case .pullFirst(let order): .storage(.pull(order))
-        case .allAtOnce(let id, let number, _): .rollback(id, to: number, allAtOnce: true)
+        case .allAtOnce(let change, _): change
         }
     }
 
     /// The equivalent docker commands.
     var docker: QuotedCommand {
         switch self {
-        case .safeDrain(_, let docker), .allAtOnce(_, _, let docker): docker
+        case .safeDrain(_, let docker), .allAtOnce(_, let docker): docker
         case .pullFirst(let order): "docker pull \(order.image)"
         }
     }

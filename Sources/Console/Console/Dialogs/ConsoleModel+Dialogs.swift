@@ -217,7 +217,7 @@ extension ConsoleModel {
         -> [ConsoleEffect]
     {
         let contents = part.contents
-        if case .takeBackStack(let plan) = action { stacks.markUndone(plan) }
+        if case .rollBackStack(let rollback) = action { stacks.markUndone(rollback.stack) }
         guard let plan = contents.plan else {
             return [action?.effect(record(part, dialog))].compactMap(\.self)
         }
@@ -370,7 +370,7 @@ extension ConfirmedAction {
     /// Whether this is a multi-step operation that can be stopped between steps.
     fileprivate var hasSteps: Bool {
         switch self {
-        case .removeStack, .rotateData, .takeBackStack: true
+        case .removeStack, .rotateData, .rollBackStack: true
         default: false
         }
     }
@@ -383,7 +383,7 @@ extension ConfirmedAction {
             .ask, .subcommand, .answer, .quit:
             nil
         case .removeStack(let name): .removeStack(name: name, id)
-        case .takeBackStack(let operation): .takeBackStack(id, of: operation)
+        case .rollBackStack(let rollback): .rollBackStack(rollback, id)
         case .branch(let moment): .branch(moment, id)
         case .createFromFile(let kind, let name, let path):
             .createFromFile(kind, name: name, path: path, id)

@@ -97,7 +97,7 @@ extension DialogBuilder {
         case .safeDrain(let node, _): resources = [.node(node)]
         case .cleanup(let node?): resources = [.availability(node)]
         // These plan each of their steps, or change no existing object of the swarm.
-        case .deployStack, .takeBackStack, .rebalance, .cleanup(nil), .storage, .subcommand,
+        case .deployStack, .rollBackStack, .rebalance, .cleanup(nil), .storage, .subcommand,
             .answer, .createFromFile, .branch, .quit, .ask:
             break
         }

@@ -98,8 +98,7 @@ struct DialogBuilder {
         case .removeObject(let reference): removeContents(reference)
         case .removeStack(let name): removeStackContents(name)
         case .deployStack(let operation, let call): deployContents(operation, call)
-        case .takeBackStack(let operation, let name, let made):
-            takeBackContents(operation, name: name, made: made)
+        case .rollBackStack(let request): rollbackContents(request)
         case .createFromFile(let kind, let name, let path):
             createContents(kind, name: name, path: path)
         case .createNetwork(let name): createNetworkContents(name)

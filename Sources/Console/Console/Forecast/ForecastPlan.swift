@@ -12,6 +12,7 @@ package enum DryRun: Hashable, Sendable {
     case safeDrain(NodeID, parallelism: UInt64, stopsBoundServices: Bool = false)
     case rebalance(RebalancePlan)
     case rotation(DataRotation)
+    case rollback(StackRollback)
     /// The removal of temporary changes, for one node or the whole cluster.
     case cleanup(NodeID?)
     /// A stack deployment, whose plan is stored outside the console model under the given operation
@@ -33,6 +34,7 @@ package enum DryRun: Hashable, Sendable {
         case .rebalance(let plan): OperationDryRun { _ in Rebalance(plan) }
         case .rotation(let rotation): RotationDryRun(rotation)
         case .cleanup(let node): OperationDryRun { MarkerCleanup(node, in: $0) }
+        case .rollback(let rollback): rollback.dryRun()
         case .deployment: nil
         }
     }
@@ -65,7 +67,6 @@ enum ForecastOmission: Hashable, Sendable {
     /// The result depends on the digest that the registry returns.
     case registry
     /// The steps are known only to the deployment that is being reverted.
-    case revert
 
     var text: LocalizedText {
         switch self {
@@ -73,7 +74,6 @@ enum ForecastOmission: Hashable, Sendable {
         case .isKnown: "No forecast: the cluster returns to its state at that time."
         case .unreadable: "No forecast: skep cannot parse the edited spec."
         case .registry: "Expected result: unknown until the registry returns the digest."
-        case .revert: "Expected result: unknown. skep cannot simulate the revert."
         }
     }
 }
@@ -140,7 +140,7 @@ extension DialogItem {
         case .cleanup(let node)?: return .rehearsal(.cleanup(node))
         case .createFromFile?, .storage?: return .without(.nothingMoves)
         case .branch?: return .without(.isKnown)
-        case .takeBackStack?: return .without(.revert)
+        case .rollBackStack(let rollback)?: return .rehearsal(.rollback(rollback))
         }
     }
 

@@ -3,7 +3,7 @@ import Cells
 import Localization
 import Operations
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -91,11 +91,11 @@ extension ConsoleModel {
         guard case .stack(let name) = subject, let cluster else {
             return subject.service.map { ask(.rollback($0, to: number), origin: origin) } ?? []
         }
-        var options = number.map { ["--to=\($0)"] } ?? []
+        var target = number.map(StackRollbackRequest.Target.deployment) ?? .previous
         do {
             let plan = try StackRollbackRequest(name).plan(in: cluster.snapshot)
             // The usual target keeps the settings that have changed since.
-            if case .restoring(let usual) = plan.kind, usual.number == number { options = [] }
+            if plan.deployment == number { target = .previous }
         } catch {
             if number == nil, case .unclear(let reason, let choices) = error {
                 return ask(
@@ -106,12 +106,6 @@ extension ConsoleModel {
                 )
             }
         }
-        if cluster.store.service(named: name) != nil { options.append("--stack") }
-        var call = SubcommandCall(
-            ["rollout", "undo", "--wait"] + options + ["--", name],
-            title: "Roll back stack \(name)"
-        )
-        call.needsConfirmation = true
-        return begin(call, origin: origin)
+        return ask(.rollBackStack(StackRollbackRequest(name, to: target)), origin: origin)
     }
 }

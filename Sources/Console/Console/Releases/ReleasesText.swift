@@ -4,7 +4,7 @@ import ClusterSession
 import Localization
 import Operations
 import Reports
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -95,15 +95,13 @@ struct ReleasesText {
 
     private mutating func addDeployments(of stack: String) {
         let (store, now) = (cluster.store, cluster.snapshot.now)
-        let history = StackHistory(of: stack, in: store)
-        let records = history.evaluated(in: store, now: now)
+        let records = StackLog(of: stack, in: store, now: now).entries
         let undo = try? StackRollbackRequest(stack).plan(in: cluster.snapshot)
-        let target: Int? =
-            if case .restoring(let record)? = undo?.kind { record.number } else { nil }
+        let target = undo?.deployment
         let services = store.services(of: .stack(stack))
         rows = records.enumerated().reversed().map { index, record in
-            let earlier = records[..<index].last?.specsByName ?? [:]
-            let images = (record.services ?? []).filter {
+            let earlier = records[..<index].last?.specs ?? [:]
+            let images = record.services.filter {
                 earlier[$0.name]?.isSameRelease(as: $0) != true
             }
             .map { ImageMessages.short($0.task.container.image) }.uniqued()
@@ -130,11 +128,11 @@ struct ReleasesText {
         }
     }
 
-    private func changes(from services: [Service], to record: StackRecord) -> [Line] {
-        guard let specs = record.services else {
+    private func changes(from services: [Service], to record: StackEntry) -> [Line] {
+        guard let recorded = record.specs else {
             return [Line("  The specs of this deployment were not stored.", .warn)]
         }
-        let (recorded, running) = (record.specsByName, Set(services.map(\.name)))
+        let running = Set(services.map(\.name))
         let changed = services.flatMap { service -> [Line] in
             guard let spec = recorded[service.name] else {
                 return [Line("  \(service.name) is removed", .removed)]
@@ -144,7 +142,7 @@ struct ReleasesText {
             }.map { $0.line(of: service.name) }
         }
         return changed
-            + specs.filter { !running.contains($0.name) }.map {
+            + record.services.filter { !running.contains($0.name) }.map {
                 Line("  \($0.name) is created", .added)
             }
     }

@@ -1,8 +1,9 @@
 import Basics
 import Cells
 import Localization
+import Operations
 import Reports
-import StackDeployment
+import Stacks
 
 /// The services to roll back, if it is unclear which of them a stack's last deployment changed.
 struct RollbackChecklist: Hashable, Sendable {
@@ -42,7 +43,9 @@ struct RollbackChecklist: Hashable, Sendable {
         let selected = choices.filter(\.isSelected)
         contents.lines = table.lines
         contents.addLine("\(selected.count) of \(choices.count) selected. Space: select · ↑↓: move")
-        if !selected.isEmpty { contents.action = .ask(selected.map { .rollback($0.service) }) }
+        if !selected.isEmpty {
+            contents.action = .ask(selected.map { .rollback($0.service, to: $0.release) })
+        }
         return contents
     }
 }

@@ -69,8 +69,7 @@ extension DialogBuilder {
         } else if isFasterAllAtOnce(rollback, of: service, to: number) {
             let target: [QuotedCommand] = number.map { ["--to \($0)"] } ?? []
             contents.alternative = .allAtOnce(
-                service.id,
-                to: number,
+                .rollback(service.id, to: number, allAtOnce: true),
                 command: .joining(["skep rollout undo \(service.name) --all-at-once"] + target)
             )
         }

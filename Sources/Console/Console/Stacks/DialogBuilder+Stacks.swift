@@ -1,6 +1,8 @@
 import Basics
 import Cells
+import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -17,24 +19,42 @@ extension DialogBuilder {
         return contents
     }
 
-    /// Builds the dialog that reverts a failed deployment.
-    ///
-    /// Created objects are removed and updated objects are restored.
-    func takeBackContents(
-        _ operation: OperationID,
-        name: String,
-        made: [SafeText]
-    ) -> DialogContent {
+    func rollbackContents(_ request: StackRollbackRequest) -> DialogContent {
+        let stack = request.stack
+        let lock = DeploymentRecord(of: stack, in: store)
         var contents = DialogContent(
-            title: "Revert the partial deployment of stack \(name)",
-            docker: "",
-            verb: "Revert"
+            title: "Roll back stack \(stack)",
+            docker: request.command(hasLock: lock != nil),
+            verb: "Roll back"
         )
-        contents.isDestructive = true
-        contents.confirmName = name
-        contents.addLine("These steps are reverted, in this order:")
-        for line in made.reversed() { contents.lines.append(Line("  " + line)) }
-        contents.action = .takeBackStack(operation)
+        let plan: StackRollbackPlan
+        do {
+            plan = try request.plan(in: cluster.snapshot)
+        } catch {
+            contents.rejection = error.text(stack: stack)
+            return contents
+        }
+        contents.addLine(plan.headline)
+        if lock?.isActive(at: cluster.snapshot.now) == true {
+            contents.warn("The deployment is still running, and will be stopped.")
+        }
+        for step in plan.steps.changes {
+            if step.action == .remove {
+                contents.warn(step.line(in: store))
+            } else {
+                contents.addLine(step.line(in: store))
+            }
+        }
+        for warning in plan.warnings + plan.steps.kept.sentences { contents.warn(warning) }
+        contents.action = .rollBackStack(plan.rollback)
+        if !request.allAtOnce, request.target != .beforeUnfinished, !plan.steps.releases.isEmpty {
+            var faster = request
+            faster.allAtOnce = true
+            contents.alternative = .allAtOnce(
+                .rollBackStack(faster),
+                command: faster.command(hasLock: false)
+            )
+        }
         return contents
     }
 
@@ -81,5 +101,16 @@ extension DialogBuilder {
     private func users(of reference: ObjectReference, outside stack: String) -> [String] {
         cluster.usage.users(of: reference).compactMap { store.service($0) }
             .filter { $0.stack != stack }.map(\.name)
+    }
+}
+
+extension StackRollbackRequest {
+    fileprivate func command(hasLock: Bool) -> QuotedCommand {
+        if target == .beforeUnfinished, hasLock { return "skep rollout abort \(stack)" }
+        var command: QuotedCommand = "skep rollout undo \(stack)"
+        if case .deployment(let number) = target {
+            command = .joining([command, "--to \(number)"])
+        }
+        return allAtOnce ? .joining([command, "--all-at-once"]) : command
     }
 }

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 
@@ -20,7 +21,11 @@ struct StackFeature: ConsoleFeature {
     }
 
     mutating func markStopped(_ id: OperationID) { plans[id]?.isStopped = true }
-    mutating func markUndone(_ id: OperationID) { plans[id]?.isTakenBack = true }
+    mutating func markUndone(_ stack: String) {
+        for (id, plan) in plans where plan.name == stack && plan.end != nil {
+            plans[id]?.isTakenBack = true
+        }
+    }
 }
 
 extension ConsoleModel {
@@ -102,8 +107,8 @@ extension ConsoleModel {
     }
 
     mutating func askToTakeBack() -> [ConsoleEffect] {
-        guard let (id, plan) = shownPlan, case .halfDone(_, let made)? = plan.end else { return [] }
-        return ask(.takeBackStack(id, name: plan.name, made: made))
+        guard let (_, plan) = shownPlan, case .halfDone? = plan.end else { return [] }
+        return ask(.rollBackStack(StackRollbackRequest(plan.name, to: .beforeUnfinished)))
     }
 
     mutating func beginDeployment(_ id: OperationID) -> [ConsoleEffect] {

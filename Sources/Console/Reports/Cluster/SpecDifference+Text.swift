@@ -5,16 +5,6 @@ package import SwarmModel
 import SwarmStore
 
 extension SpecDifference {
-    /// The old value, or "none" if it is empty.
-    package var oldText: String { old.isEmpty ? localized("none") : old }
-    package var newText: String { new.isEmpty ? localized("none") : new }
-
-    /// The field with both values, unless they look like credentials.
-    package var summary: String {
-        let shown = withoutCredentials
-        return "\(field) \(shown.oldText) → \(shown.newText)"
-    }
-
     /// The summary without the values of an environment variable.
     var maskedSummary: String {
         guard field.hasPrefix("environment") else { return summary }

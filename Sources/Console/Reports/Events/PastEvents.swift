@@ -3,7 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
-import StackDeployment
+import Stacks
 package import SwarmModel
 import SwarmStore
 
@@ -18,12 +18,12 @@ package struct PastEvents {
     package private(set) var events: [ClusterEvent] = []
     private let cluster: ClusterState
     private let start: Moment
-    private var stacks: [String: StackHistory] = [:]
+    private var stacks: [String: [StackEntry]] = [:]
 
     package init(_ cluster: ClusterState, since start: Moment, _ known: [EngineEvent]) {
         (self.cluster, self.start) = (cluster, start)
         for name in cluster.stacks.names {
-            stacks[name] = StackHistory(of: name, in: cluster.store)
+            stacks[name] = StackEntry.all(of: name, in: cluster.store)
         }
         for service in cluster.store.services {
             addReleases(of: service)
@@ -188,7 +188,7 @@ package struct PastEvents {
     }
 
     private mutating func addDeployments(of stack: String) {
-        for record in stacks[stack]?.records ?? [] {
+        for record in stacks[stack] ?? [] {
             let message = record.message.isEmpty ? "" : ": \(record.message)"
             add(
                 "stack \(stack): deployment \(record.number)\(message)\(Self.by(record.author))",

@@ -1,7 +1,7 @@
 package import Basics
 package import ClusterSession
 package import Operations
-package import StackDeployment
+import Stacks
 package import SwarmModel
 import SwarmStore
 
@@ -18,7 +18,7 @@ package struct ServiceReleases {
     package let entries: [Entry]
 
     /// A caller that reads many services passes the history of their `stack`, which is slow to decode.
-    package init(of service: Service, in snapshot: ClusterSnapshot, stack: StackHistory? = nil) {
+    package init(of service: Service, in snapshot: ClusterSnapshot, stack: [StackEntry]? = nil) {
         history = ReleaseHistory(of: service, in: snapshot.store, now: snapshot.now)
         var latest = service.meta.createdAt
         entries = history.releases.map { release in
@@ -31,8 +31,9 @@ package struct ServiceReleases {
                     author: release.author
                 )
             }
-            let creator = (stack ?? service.stack.map { StackHistory(of: $0, in: snapshot.store) })?
-                .creator(of: service.name)
+            let creator =
+                (stack ?? service.stack.map { StackEntry.all(of: $0, in: snapshot.store) })?
+                .last { $0.hasCreated(service.name) }?.author
             return Entry(
                 release: release,
                 start: release.startedAt ?? service.meta.createdAt,

@@ -15,3 +15,19 @@ package struct RegistryAuthRevision: Hashable, Codable, Sendable {
         credentials.utf8.reduce(0) { $0 &* 31 &+ UInt16($1) }
     }
 }
+
+extension Service {
+    /// Selects the credentials of the spec that a rollback has restored, of which they are a part.
+    ///
+    /// - Source: swarmkit `manager/controlapi/service.go`, `UpdateService`.
+    package mutating func restoreRegistryAuth() {
+        let version = specVersion ?? 0
+        let known = [registryAuth, previousRegistryAuth].compactMap(\.self)
+        let restored = known.filter { $0.specVersion <= version }.max {
+            $0.specVersion < $1.specVersion
+        }
+        guard restored != registryAuth else { return }
+        previousRegistryAuth = registryAuth
+        registryAuth = restored
+    }
+}

@@ -35,6 +35,7 @@ package struct Service: Hashable, Codable, Sendable {
     ///
     /// The Engine API does not return registry credentials.
     package var registryAuth: RegistryAuthRevision?
+    package var previousRegistryAuth: RegistryAuthRevision?
 
     package init(id: ServiceID, spec: ServiceSpec, specVersion: UInt64? = 0) {
         self.id = id

@@ -21,7 +21,11 @@ package enum RuleVersion: Int, Codable, Comparable, Sendable {
     /// Nodes have all of dockerd's built-in log drivers.
     case fourth = 4
 
-    package static let newest = fourth
+    /// A new leader rewrites the services that have a virtual IP, a restarted engine reports its
+    /// ended tasks again, and a rollback restores the earlier registry credentials.
+    case fifth = 5
+
+    package static let newest = fifth
 
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
 }

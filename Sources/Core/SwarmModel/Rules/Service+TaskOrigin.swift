@@ -11,6 +11,12 @@ extension Service {
             return false
         }
         if let own = task.specVersion, let current = specVersion { return own < current }
+        // A scale has created this task, whatever time an election has given the service.
+        if let before = previousSpec?.mode.replicas, let after = spec.mode.replicas, after > before,
+            task.slot > before
+        {
+            return false
+        }
         // Address allocation also writes the service, but within a second.
         return previousSpec != nil && specChangedAt - task.meta.createdAt > .seconds(1)
     }

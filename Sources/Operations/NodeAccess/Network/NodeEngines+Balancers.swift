@@ -3,7 +3,7 @@ import ClusterSession
 import EngineClient
 import NodeCalls
 import Operations
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

@@ -3,7 +3,7 @@ import ClusterSession
 import EngineClient
 package import NodeCalls
 package import Operations
-import StackDeployment
+import Stacks
 package import SwarmModel
 import SwarmStore
 

@@ -3,7 +3,7 @@ package import ClusterSession
 import EngineClient
 import Localization
 package import Operations
-import StackDeployment
+import Stacks
 package import SwarmModel
 import SwarmStore
 
@@ -87,16 +87,19 @@ package struct BuildCheck: Sendable {
     {
         if copies.contains(.rebuilt) { return .gone("its tag now points to another build") }
         let reason: String
+        var isDenied = false
         switch registry {
         case .resolved, .unregistered: return .available
         case .missing: reason = "the registry no longer has it"
-        case .unknown(let error): reason = "the registry lookup failed (\(error))"
+        case .unknown(let error):
+            reason = "the registry lookup failed (\(error))"
+            isDenied = error.contains(#/(?i)unauthorized|denied|forbidden|credentials|authenticat/#)
         }
         let missing = copies.count { $0 != .present }
         if missing == 0 { return .available }
         // The service can have credentials that this user lacks. An image that was built on its
         // node has no digest.
-        if copies.allSatisfy({ $0 == .absent }), registry == .missing || !isPinned {
+        if copies.allSatisfy({ $0 == .absent }), registry == .missing || (!isPinned && !isDenied) {
             return .gone("no node has the image, and \(reason)")
         }
         return .unknown(

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import EngineClient
 import NodeCalls
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

@@ -1,6 +1,6 @@
 import Basics
 import ClusterSession
-import StackDeployment
+import Stacks
 import SwarmModel
 import SwarmStore
 

@@ -145,7 +145,7 @@ package struct RolloutOptions: Hashable, Sendable {
 
     package init() {}
 
-    /// Whether the deployment is a ``StagedDeployment``.
+    /// Whether the deployment is a ``StackDeployment``.
     package var isStaged: Bool { isOrdered || isAtomic }
     package var automaticGates: [String] { gates.filter { $0 != Self.manualGate } }
 

@@ -88,7 +88,9 @@ extension ServiceSpec {
     /// The role that a service gets in a canary of this spec.
     package func canaryRole(replacing service: Service) -> CanaryState.Role? {
         let isRunningCanary = service.spec.canary.map { $0.role == nil } ?? false
-        if !mode.isSameKind(as: .global), isRunningCanary || !task.runsSame(as: service.spec.task) {
+        if !mode.isSameKind(as: .global),
+            isRunningCanary || !task.runsSameContainers(as: service.spec.task)
+        {
             return nil
         }
         return isSameRelease(as: service.userSpec) && !service.spec.hasUnpromotedRelease

@@ -32,8 +32,13 @@ package struct ServiceCanary: Sendable {
         var template = TemplateComparison(service.spec.task)
         for slot in store.shownSlots(of: service.id) {
             var (hasOld, hasNew, start) = (false, false, Moment?.none)
-            for task in store.tasks(of: service.id, shownIn: slot)
-            where task.desiredState != .remove && (task.isLive || task.meta.version > state.since) {
+            let tasks = store.tasks(of: service.id, shownIn: slot)
+            // An engine restart gives a new version to a task that had ended before the canary.
+            let lastUnchanged = tasks.filter { $0.meta.version <= state.since }.map(
+                \.meta.createdAt
+            ).max()
+            for task in tasks where task.desiredState != .remove {
+                if task.isDead, let lastUnchanged, task.meta.createdAt <= lastUnchanged { continue }
                 let isNew =
                     state.hasNewTasks(at: state.step) && template.matches(task)
                     && !service.wantsOtherEndpoint(than: task)
@@ -140,9 +145,4 @@ extension Service {
             }
         }
     }
-}
-
-extension SwarmTask {
-    /// When a running task started.
-    package var startTime: Moment { milestones.running ?? status.timestamp }
 }

@@ -1,5 +1,6 @@
 import Basics
 import SwarmModel
+import SwarmStore
 
 /// The evidence that a service is a server, although a new release exits with code 0.
 struct EarlierRuns {
@@ -21,36 +22,27 @@ struct EarlierRuns {
     ///
     /// An older release counts if it outlasted the last completed run, so that a server stays a
     /// server after a second bad release or a rollback.
-    func ranUntilReplaced(now: Moment) -> Bool {
+    func ranUntilReplaced(in store: Store, now: Moment) -> Bool {
         guard let lastRelease = outdated.last?.spec.value else { return false }
         if areRunning { return true }
-        let lastRun = tasks.last { $0.state == .complete }?.lifetime ?? .zero
+        let lastRun =
+            tasks.last { $0.state == .complete }.map { store.lifetime(of: $0, now: now) } ?? .zero
         for slot in Dictionary(grouping: tasks, by: \.slotKey).values {
             for (task, next) in zip(slot, slot.dropFirst())
             where task.state == .shutdown || task.state == .running {
                 let release = task.spec.value
-                guard !release.runsSame(as: next.spec.value),
-                    release.runsSame(as: lastRelease) || task.lifetime > lastRun
+                let lifetime = store.lifetime(of: task, now: now)
+                guard !release.runsSameContainers(as: next.spec.value),
+                    release.runsSameContainers(as: lastRelease) || lifetime > lastRun
                 else { continue }
                 // Swarm also shuts down a task that only waits for its restart delay.
                 let failures = slot.count { $0.hasError && $0.spec == task.spec }
-                if failures == 0 ? task.status.container != nil : task.hasLasted(now: now) {
+                let crashLifetime = ReleaseHealth.stableUptime + (release.restart?.delay ?? .zero)
+                if failures == 0 ? task.status.container != nil : lifetime >= crashLifetime {
                     return true
                 }
             }
         }
         return false
-    }
-}
-
-extension SwarmTask {
-    /// The time from the creation to the latest state.
-    fileprivate var lifetime: Duration { status.timestamp - meta.createdAt }
-
-    /// Whether the task has lasted longer than one in a crash loop.
-    fileprivate func hasLasted(now: Moment) -> Bool {
-        let end = isDead ? status.timestamp : now
-        return end - meta.createdAt - ReleaseHealth.stableUptime >= spec.value.restart?.delay
-            ?? .zero
     }
 }

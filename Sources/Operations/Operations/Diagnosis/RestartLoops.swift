@@ -99,7 +99,7 @@ package struct RestartLoops: Sendable {
         // A slot that gets no further task has left the loop.
         guard tasks.contains(where: \.isDesired) else { return nil }
         let listed = tasks.filter { $0.endedByItself && RolloutTracker.isClean($0, for: service) }
-            .map { Run(created: $0.meta.createdAt, ended: $0.endTime) }
+            .map { Run(created: $0.meta.createdAt, ended: store.endTime(of: $0)) }
         let runs = (deleted[service.id]?[task.slotKey] ?? []) + listed
         guard let last = runs.last else { return nil }
         if let previous = runs.dropLast().last { return (previous.ended, last.ended) }
@@ -112,6 +112,4 @@ package struct RestartLoops: Sendable {
 extension SwarmTask {
     /// Whether the task failed or completed and is restarted for that, as opposed to being shut down.
     var endedByItself: Bool { state == .failed || state == .complete && hasFailed }
-
-    var endTime: Moment { milestones.ended ?? status.timestamp }
 }

@@ -29,6 +29,8 @@ package struct ServiceDiagnosis: Sendable {
         case paused
 
         package init?(of service: Service, standstill: RolloutTracker.Standstill?) {
+            // A job has no updater, so the status of its rollback never ends.
+            if service.spec.mode.isJob { return nil }
             let state = service.updateStatus?.state
             if service.spec.canary != nil, state?.isPaused != true,
                 service.spec.isPausedByOperator || state?.isActive != true

@@ -60,7 +60,7 @@ package struct ShortHistory {
     /// last sees the task alive.
     func exitTime(ofDeleted task: SwarmTask) -> Moment? {
         guard RolloutTracker.isClean(task, for: service) else { return nil }
-        if task.endedByItself { return task.endTime }
+        if task.endedByItself { return store.endTime(of: task) }
         guard task.isDesired, task.isLive, task.state >= .ready,
             task.nodeID.flatMap({ store.node($0) })?.keepsTasks == true
         else { return nil }

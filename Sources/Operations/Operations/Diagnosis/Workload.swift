@@ -43,11 +43,14 @@ package struct Workload: Hashable, Sendable {
     package private(set) var evidence: Evidence
 
     /// Classifies a spec that has not run yet.
-    package init(of spec: ServiceSpec) { self.init(of: spec, service: nil, tasks: [], now: .zero) }
+    package init(of spec: ServiceSpec) {
+        (kind, evidence) =
+            Self.declared(by: spec) ?? Self.observed(of: spec, uptime: nil, lastRun: nil)
+    }
 
     /// Classifies a service, in O(1) if its restart condition is `any`.
     package init(of service: Service, in store: Store, now: Moment) {
-        self.init(of: service.spec, service: service, tasks: store.tasks(of: service.id), now: now)
+        self.init(of: service.spec, service: service, in: store, now: now)
     }
 
     /// Classifies a new spec with the tasks of the service that has its name.
@@ -56,7 +59,7 @@ package struct Workload: Hashable, Sendable {
         self.init(
             of: spec,
             service: service,
-            tasks: service.map { store.tasks(of: $0.id) } ?? [],
+            in: store,
             now: now
         )
     }
@@ -64,14 +67,16 @@ package struct Workload: Hashable, Sendable {
     private init(
         of spec: ServiceSpec,
         service: Service?,
-        tasks: @autoclosure () -> [SwarmTask],
+        in store: Store,
         now: Moment
     ) {
-        (kind, evidence) = Self.declared(by: spec) ?? Self.observed(in: tasks(), of: spec, now: now)
+        func tasks() -> [SwarmTask] { service.map { store.tasks(of: $0.id) } ?? [] }
+        (kind, evidence) =
+            Self.declared(by: spec) ?? Self.observed(in: tasks(), of: spec, store, now: now)
         guard kind == .oneShot, isGuess, let service else { return }
         // A migration that hangs is replaced too, so one replaced task does not outweigh its name.
         if evidence == .name, spec.mode.replicas ?? .max <= 1 { return }
-        if EarlierRuns(of: service, among: tasks()).ranUntilReplaced(now: now) {
+        if EarlierRuns(of: service, among: tasks()).ranUntilReplaced(in: store, now: now) {
             (kind, evidence) = (.server, .replacedRun)
         }
     }
@@ -104,13 +109,25 @@ package struct Workload: Hashable, Sendable {
         return words.contains(where: oneShotNames.contains) ? (.oneShot, .name) : nil
     }
 
-    private static func observed(in tasks: [SwarmTask], of spec: ServiceSpec, now: Moment)
+    private static func observed(
+        in tasks: [SwarmTask],
+        of spec: ServiceSpec,
+        _ store: Store,
+        now: Moment
+    ) -> (Kind, Evidence) {
+        let uptime = tasks.filter { $0.state == .running }.map { now - $0.statusTime }.max()
+        let run = tasks.filter { $0.state == .complete }
+            .max { $0.meta.createdAt < $1.meta.createdAt }
+        return observed(
+            of: spec,
+            uptime: uptime,
+            lastRun: run.map { store.lifetime(of: $0, now: now) }
+        )
+    }
+
+    private static func observed(of spec: ServiceSpec, uptime: Duration?, lastRun run: Duration?)
         -> (Kind, Evidence)
     {
-        let uptime = tasks.filter { $0.state == .running }.map { now - $0.status.timestamp }.max()
-        let run = tasks.filter { $0.state == .complete }
-            .max { $0.status.timestamp < $1.status.timestamp }
-            .map { $0.status.timestamp - $0.meta.createdAt }
         if max(uptime ?? .zero, run ?? .zero) >= longestRun { return (.server, .longRun) }
         let container = spec.task.container
         if let check = container.healthCheck, container.hasHealthCheck,

@@ -254,9 +254,9 @@ package struct TaskMove: Sendable {
         }
         var spec = service.userSpec
         let hasNewRelease = store.tasks(of: service.id).contains {
-            $0.isDesired && !$0.spec.value.runsSame(as: spec.task)
+            $0.isDesired && !$0.spec.value.runsSameContainers(as: spec.task)
         }
-        if hasNewRelease || service.previousSpec?.task.runsSame(as: spec.task) == false {
+        if hasNewRelease || service.previousSpec?.task.runsSameContainers(as: spec.task) == false {
             spec = UpdatePause.supervised(spec, of: service, in: store, now: now)
         }
         return service.updating(to: spec)

@@ -114,7 +114,7 @@ struct TaskEvents: Sendable {
     private func life(of task: SwarmTask, in store: Store) -> Life {
         let ports = store.service(task.serviceID)?.spec.endpoint?.ports ?? []
         let isNew = initial?.service(task.serviceID).map {
-            task.spec.value.runsSame(as: $0.userSpec.task) == $0.isRollingOut
+            task.spec.value.runsSameContainers(as: $0.userSpec.task) == $0.isRollingOut
         }
         return Life(
             task: task,

@@ -41,7 +41,10 @@ extension Array where Element: HistoryEntry {
 
     /// Whether a later rollback has returned to an entry before this one.
     package func isRolledBack(_ entry: Element) -> Bool {
-        contains { $0.number > entry.number && $0.restores ?? .max < entry.number }
+        contains { later in
+            guard let restored = later.restores else { return false }
+            return restored < entry.number && entry.number < later.number
+        }
     }
 
     /// Whether a rollback may choose the entry.
@@ -74,6 +77,10 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     /// The user who deployed the release, if they used skep.
     package internal(set) var author: String?
     var canary: UnpromotedCanary?
+    /// Set if Swarm may have forgotten other releases directly before this one.
+    var followsGap: Bool?
+    /// Set if the release began before ``startedAt``, because Swarm has removed its first tasks.
+    var isStartLost: Bool?
 }
 
 /// The parts of a spec that can change without a new release.
@@ -117,25 +124,21 @@ extension ServiceSpec {
 
     package var hasVolumes: Bool { task.container.mounts.contains { $0.kind == .volume } }
 
+    /// Compares the task templates and the ports, ignoring the defaults that an engine fills in.
     package func isSameRelease(as other: ServiceSpec) -> Bool {
-        var own = task
-        own.forceUpdate = other.task.forceUpdate
-        return own.equals(other.task)
-            && endpoint ?? EndpointSpec() == other.endpoint ?? EndpointSpec()
-    }
-
-    /// Compares two specs, ignoring the defaults that an engine fills in.
-    package func hasNoDifferences(from other: ServiceSpec) -> Bool {
-        SpecDifference.between(self, other) { $0.description }.isEmpty
-    }
-
-    /// Compares two releases, ignoring the defaults that an engine fills in.
-    package func hasRelease(of other: ServiceSpec) -> Bool {
-        if isSameRelease(as: other) { return true }
-        var expected = withRelease(of: other)
-        expected.labels = labels
+        guard task.container.image == other.task.container.image else { return false }
+        var expected = self
+        expected.task = other.task
+        expected.endpoint = other.endpoint
         expected.task.forceUpdate = task.forceUpdate
-        return hasNoDifferences(from: expected)
+        let hasSamePorts = (endpoint ?? EndpointSpec()) == (other.endpoint ?? EndpointSpec())
+        if hasSamePorts, task.equals(expected.task) { return true }
+        return isSameSpec(as: expected)
+    }
+
+    /// Compares all fields, ignoring the defaults that an engine fills in.
+    package func isSameSpec(as other: ServiceSpec) -> Bool {
+        SpecDifference.between(self, other) { $0.description }.isEmpty
     }
 
     /// Returns these settings with the task template and the ports of another spec.
@@ -154,7 +157,7 @@ extension TaskSpec {
     ///
     /// Placement is ignored, because a task that was moved by a drain or rebalance keeps the
     /// temporary constraint.
-    func runsSame(as other: TaskSpec) -> Bool {
+    func runsSameContainers(as other: TaskSpec) -> Bool {
         var own = self
         (own.forceUpdate, own.placement) = (other.forceUpdate, other.placement)
         return own.equals(other)
@@ -182,7 +185,7 @@ struct TemplateComparison {
 
     mutating func matches(_ task: SwarmTask) -> Bool {
         if let last, last.spec === task.spec { return last.matches }
-        let matches = task.spec.value.runsSame(as: template)
+        let matches = task.spec.value.runsSameContainers(as: template)
         last = (task.spec, matches)
         return matches
     }

@@ -22,6 +22,7 @@ struct ReleaseHealth {
     /// Whether a slot still had an older task when the next release began.
     private(set) var hasMissedSlot = false
     private let workload: Workload
+    private let store: Store
 
     var isHealthy: Bool { stableSlots > failingSlots }
     var isFailing: Bool { failingSlots > 0 && !isHealthy }
@@ -38,6 +39,7 @@ struct ReleaseHealth {
         now: Moment
     ) {
         self.workload = workload
+        self.store = store
         let template = release.spec.task
         let constraints = template.placement.parsedConstraints
         var comparison = TemplateComparison(template)
@@ -60,7 +62,7 @@ struct ReleaseHealth {
             }
             if !tasks.isEmpty { count(tasks, monitor: monitor, now: now) }
             guard let end,
-                let last = Self.task(at: end, among: store.tasks(of: service.id, shownIn: slot))
+                let last = task(at: end, among: store.tasks(of: service.id, shownIn: slot))
             else { continue }
             if !belongs(last), last.meta.createdAt < release.startedAt ?? end {
                 hasMissedSlot = true
@@ -69,14 +71,14 @@ struct ReleaseHealth {
     }
 
     /// The newest task of a slot at that time, unless it had already ended.
-    private static func task(at time: Moment, among tasks: some Sequence<SwarmTask>) -> SwarmTask? {
+    private func task(at time: Moment, among tasks: some Sequence<SwarmTask>) -> SwarmTask? {
         let earlier = tasks.filter { $0.meta.createdAt < time && $0.nodeID != nil }
         guard let task = earlier.max(by: { $0.meta.createdAt < $1.meta.createdAt }) else {
             return nil
         }
         let hadEnded =
             task.isDead
-            ? task.status.timestamp <= time : !task.isDesired && task.meta.updatedAt <= time
+            ? store.endTime(of: task) <= time : !task.isDesired && task.meta.updatedAt <= time
         return hadEnded ? nil : task
     }
 
@@ -103,12 +105,13 @@ struct ReleaseHealth {
     ) -> Bool {
         guard task.isLive || task.status.container != nil else { return false }
         if task.state == .complete, !isFailure(task) { return true }
-        let end = task.isDead ? task.status.timestamp : now
-        guard let start = task.milestones.running else {
+        let end = task.isDead ? store.endTime(of: task) : now
+        guard task.milestones.running != nil else {
             let isClean = task.state == .shutdown && failures == 0
             return task.isDead
                 && end - task.meta.createdAt >= (isClean ? monitor : Self.stableLifetime)
         }
+        let start = task.startTime
         if task.state == .shutdown, failures == 0, end - start >= .seconds(1) { return true }
         let isSuspect = isFailure(task) || failures > 1
         return end - start >= (isSuspect ? max(monitor, Self.stableUptime) : monitor)

@@ -65,7 +65,9 @@ package struct ReleaseHistory: Sendable {
 
     /// The release to return to if a rollout that starts now is aborted.
     var stable: Release {
-        current.outcome == .failed || isUnfinished ? previousGood ?? current : current
+        let isUnproven = isUnfinished && current.restores == nil
+        guard current.outcome == .failed || isUnproven else { return current }
+        return previousGood ?? current
     }
 
     /// Finds the release that a canary recorded at its start, unless it has turned out to fail.
@@ -119,6 +121,32 @@ package struct ReleaseHistory: Sendable {
             return false
         }
         return last.canary == .open || last.outcome == .failed && current.outcome != .failed
+    }
+
+    /// Whether the current release runs, so that a wrong rollback would make things worse.
+    var isWorking: Bool {
+        current.outcome != .failed && currentHealth.hasRunningTask && !currentHealth.isFailing
+    }
+
+    /// Whether Swarm may have forgotten a release between two known ones.
+    func mayLackRelease(between first: Release, and last: Release) -> Bool {
+        let end = origin(of: last).number
+        return releases.contains {
+            $0.followsGap == true && $0.number > first.number && $0.number <= end
+        }
+    }
+
+    /// When a release was first deployed.
+    func start(of release: Release, of service: Service) -> Moment {
+        let first = origin(of: release).number
+        // If Swarm has removed its tasks, only the start of the next release is known.
+        let start = releases.filter { $0.number >= first }.compactMap(\.startedAt).first
+        guard first > 1, let start else { return service.meta.createdAt }
+        return min(start, service.lastUpdate)
+    }
+
+    func release(before release: Release) -> Release? {
+        earlier.last { $0.number < release.number }
     }
 
     package func lastGood(before release: Release) -> Release? {

@@ -107,7 +107,7 @@ package struct ReleaseRecord: Codable, Sendable {
     {
         guard releases.count > 1, var last = releases.last, service.previousSpec == nil,
             configs(of: service.id, in: store).isEmpty,
-            last.spec.hasNoDifferences(from: service.userSpec)
+            last.spec.isSameSpec(as: service.userSpec)
         else { return nil }
         last.spec = service.userSpec
         return Self(releases: releases.dropLast() + [last], now: now).creation(
@@ -141,7 +141,7 @@ package struct ReleaseRecord: Codable, Sendable {
         guard let service = store.service(id), !service.spec.hasUnpromotedRelease,
             let config = configs(of: id, in: store).last, config.spec.labels[convergedLabel] == nil,
             let next = Self(of: id, in: store)?.next, next.restores == nil,
-            next.spec.hasRelease(of: service.userSpec), !store.hasOutdatedTasks(service)
+            next.spec.isSameRelease(as: service.userSpec), !store.hasOutdatedTasks(service)
         else { return nil }
         var labels = config.spec.labels
         labels[convergedLabel] = "true"
@@ -169,7 +169,7 @@ package struct ReleaseRecord: Codable, Sendable {
     ///
     /// It is the newest missing number, so that all later releases count as rolled back.
     private func forgottenNumber(of spec: ServiceSpec) -> Int? {
-        guard !releases.contains(where: { $0.spec.hasRelease(of: spec) }) else { return nil }
+        guard !releases.contains(where: { $0.spec.isSameRelease(as: spec) }) else { return nil }
         let known = releases.map(\.number)
         return known.map { $0 - 1 }.last { $0 > 0 && !known.contains($0) }
     }

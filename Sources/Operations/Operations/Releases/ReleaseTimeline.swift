@@ -46,17 +46,53 @@ struct ReleaseTimeline {
             if isRollback, releases.isEmpty { observe(current, since: nil) }
             observe(previous, since: nil)
             noteCanary(in: service.previousSpec)
-            start = min(start ?? service.meta.updatedAt, service.meta.updatedAt)
+            // An automatic rollback keeps the start time of the update that it undoes.
+            let latest = isRollback ? service.meta.updatedAt : service.lastUpdate
+            start = min(start ?? latest, latest)
         }
         let count = releases.count
         observe(current, since: start, isRollback: isRollback)
         noteCanary(in: service.spec)
+        noteLostEvidence()
         var release = releases.removeLast()
         guard releases.count == count, let last = releases.indices.last else { return release }
         if previous != nil { release.initialSettings = ServiceSettings(current) }
         // Only an automatic rollback leaves no previous spec (UPD-61).
         if isRollback, service.previousSpec == nil { releases[last].outcome = .failed }
         return release
+    }
+
+    /// Marks the new releases of other clients whose predecessor or start Swarm no longer shows.
+    ///
+    /// Swarm removes the oldest tasks of a slot first, and a good release has run in every slot. A
+    /// remaining task therefore shows that no later good release is missing.
+    private mutating func noteLostEvidence() {
+        let unrecorded = releases.indices.dropFirst(max(1, record?.releases.count ?? 0))
+        for index in unrecorded {
+            let release = releases[index]
+            let replacedPrevious = index == releases.count - 1 && previous != nil
+            if replacedPrevious || release.number == record?.next?.number || release.restores != nil
+            {
+                continue
+            }
+
+            let tasks = store.tasks(of: service.id)
+            var predecessor = TemplateComparison(releases[index - 1].spec.task)
+            let isContinuous = tasks.contains { task in
+                if let record, task.meta.createdAt < record.writtenAt { return true }
+                guard let start = release.startedAt else { return false }
+                return task.meta.createdAt <= start && predecessor.matches(task)
+            }
+            if !isContinuous { releases[index].followsGap = true }
+
+            var own = TemplateComparison(release.spec.task)
+            let oldest = Dictionary(grouping: tasks, by: \.slotKey).values.compactMap { slot in
+                slot.min { $0.meta.createdAt < $1.meta.createdAt }
+            }
+            if release.startedAt == nil || oldest.contains(where: { own.matches($0) }) {
+                releases[index].isStartLost = true
+            }
+        }
     }
 
     /// Whether a spec can only come from the update that skep recorded last, so that it was applied.
@@ -81,7 +117,7 @@ struct ReleaseTimeline {
             next.restores != nil || next.outcome == .succeeded
         else { return nil }
         if let change = shown.first(where: { !$0.isSameRelease(as: last.spec) }) {
-            return next.spec.hasRelease(of: change) ? nil : next.spec
+            return next.spec.isSameRelease(as: change) ? nil : next.spec
         }
         if next.outcome == .succeeded { return next.spec }
         // Only new tasks show that another client has deployed the undone release again.
@@ -115,7 +151,7 @@ struct ReleaseTimeline {
         }
         for task in tasks.sorted(by: { order($0) < order($1) }) {
             if comparison?.matches(task) == true { continue }
-            let spec = known.first { $0.task.runsSame(as: task.spec.value) }
+            let spec = known.first { $0.task.runsSameContainers(as: task.spec.value) }
             runs.append((spec ?? specInferred(from: task), task.meta.createdAt))
             comparison = TemplateComparison(task.spec.value)
         }
@@ -140,7 +176,7 @@ struct ReleaseTimeline {
             return
         }
         var number = (releases.last?.number ?? 0) + 1
-        if let next = record?.next, next.number == number, !next.spec.hasRelease(of: spec) {
+        if let next = record?.next, next.number == number, !next.spec.isSameRelease(as: spec) {
             // A forgotten release keeps its number, because its stack can return to it.
             number += 1
         }

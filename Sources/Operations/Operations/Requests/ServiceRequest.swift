@@ -16,7 +16,7 @@ package struct ServiceRequest: ChangeRequest {
         /// Replaces every task.
         case restart
         /// Releases an image, as a canary together with the named services if there is a plan.
-        case image(String, CanaryPlan? = nil, with: [String] = [])
+        case image(String, CanaryPlan? = nil, with: [String] = [], platforms: [Platform] = [])
         /// Releases an image whose digest the session has yet to look up.
         case unresolvedImage(String)
         case environment([KeyEdit])
@@ -57,14 +57,17 @@ package struct ServiceRequest: ChangeRequest {
             spec.task.forceUpdate += 1
             draft.update(service, to: spec)
             draft.result = "restarting \(service.name)"
-        case .image(let image, nil, _) where image == spec.task.container.image:
+        case .image(let image, nil, _, _) where image == spec.task.container.image:
             draft.result = "\(service.name) already has this image"
-        case .image(let image, nil, _), .unresolvedImage(let image):
+        case .image(let image, nil, _, let platforms):
+            spec.use(ResolvedImage(reference: image, platforms: platforms))
+            draft.update(service, to: spec)
+        case .unresolvedImage(let image):
             spec.task.container.image = image
             draft.update(service, to: spec)
-        case .image(let image, let plan?, let names):
+        case .image(let image, let plan?, let names, let platforms):
             spec = service.userSpec
-            spec.task.container.image = image
+            spec.use(ResolvedImage(reference: image, platforms: platforms))
             spec = spec.startingCanary(
                 plan,
                 with: names,
@@ -223,15 +226,33 @@ extension ChangeDraft {
             }
             guard number == nil else { return }
             if let skipped = rollback.skippedText { details.append(skipped) }
-            if let gap = service.gapWarning(
-                returningTo: rollback.spec,
-                in: store,
-                now: snapshot.now
-            ) {
-                warnings.append(gap)
+            let history = rollback.history
+            guard service.spec.canary == nil,
+                history.mayLackRelease(between: rollback.target, and: history.current)
+            else { return }
+            if history.isWorking {
+                rejection = Rollback.Rejection.uncertainTarget(rollback.target.number).text(
+                    service: service.name
+                )
+            } else {
+                warnings.append(Rollback.gapWarning(for: service.name))
             }
         } catch {
             rejection = error.text(service: service.name)
         }
+    }
+}
+
+extension ServiceSpec {
+    /// Sets an image together with its platforms, as `docker service update --image` does.
+    ///
+    /// - Source: moby `client/service_create.go`, `resolveContainerSpecImage`.
+    package mutating func use(_ image: ResolvedImage) {
+        task.container.image = image.reference
+        if image.platforms.isEmpty || task.placement.platforms.allowsSameNodes(as: image.platforms)
+        {
+            return
+        }
+        task.placement.platforms = image.platforms
     }
 }

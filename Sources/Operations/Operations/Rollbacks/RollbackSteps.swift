@@ -5,7 +5,7 @@ package import SwarmModel
 package import SwarmStore
 
 /// The services of a stack that a rollback covers.
-package struct RollbackScope: Sendable {
+package struct RollbackScope: Hashable, Sendable {
     /// Why a rollback leaves a service as it is.
     package enum KeepReason: CaseIterable, Sendable {
         case laterRelease, job, noGoodRelease, addedByOtherClient
@@ -43,7 +43,7 @@ package struct RollbackScope: Sendable {
 
 /// The commands that take the live cluster to the state in a ``RollbackScope``.
 ///
-/// A preview shows them, and ``StackRollback`` derives them again before each attempt to send them.
+/// A preview shows them, and ``RollbackSender`` derives them again before each attempt to send them.
 package struct RollbackSteps: Sendable {
     package struct Step: Sendable {
         package enum Action: Sendable {
@@ -113,19 +113,19 @@ package struct RollbackSteps: Sendable {
     /// Whether the spec would give the release of a canary or a paused update to every task (G3).
     private func wouldAdvance(_ service: Service, with spec: ServiceSpec) -> Bool {
         guard service.spec.hasUnpromotedRelease || service.spec.isPausedByOperator,
-            service.userSpec.hasRelease(of: spec)
+            service.userSpec.isSameRelease(as: spec)
         else { return false }
         let releases = ReleaseHistory(of: service, in: store, now: now).releases
-        return !releases.contains { releases.isGood($0) && $0.spec.hasRelease(of: spec) }
+        return !releases.contains { releases.isGood($0) && $0.spec.isSameRelease(as: spec) }
     }
 
     private mutating func restore(_ service: Service, to earlier: ServiceSpec) {
         let current = service.userSpec
         guard var spec = earlier.withoutRerun(replacing: service, in: store, now: now) else {
-            if !current.hasRelease(of: earlier) { kept[service.name] = .job }
+            if !current.isSameRelease(as: earlier) { kept[service.name] = .job }
             return
         }
-        guard current.hasRelease(of: spec) else {
+        guard current.isSameRelease(as: spec) else {
             spec = spec.replacingPendingTasks(of: service, in: store)
             let step = Step(
                 action: .restore,
@@ -136,7 +136,7 @@ package struct RollbackSteps: Sendable {
         }
         spec.task = current.task
         let isHeld = service.spec.canary != nil || service.spec.isPausedByOperator
-        if isHeld || !current.hasNoDifferences(from: spec) {
+        if isHeld || !current.isSameSpec(as: spec) {
             all.append(Step(action: .restore, spec: spec, command: service.updating(to: spec)))
         } else if service.hasPausedRollback || service.isRolledBackBySwarm {
             // Any update continues a paused one, and resets the status (UPD-64).

@@ -3,7 +3,7 @@ package import SwarmModel
 import SwarmStore
 
 /// The state that a rollback returns one service to.
-package struct ServiceBaseline: Codable, Sendable {
+package struct ServiceBaseline: Hashable, Codable, Sendable {
     package let name: String
     /// The last good spec, or `nil` if the deployment created the service.
     package private(set) var spec: ServiceSpec?
@@ -29,16 +29,9 @@ package struct ServiceBaseline: Codable, Sendable {
 
     /// The baseline of a service that a deployment is about to change.
     init(before target: ServiceSpec, in store: Store, now: Moment) {
-        let service = store.service(named: target.name)
-        let spec = service.map { service in
-            if let approved = service.approvedRelease(in: store, now: now) { return approved.spec }
-            let history = ReleaseHistory(of: service, in: store, now: now)
-            let stable = history.stable
-            return stable.number == history.current.number
-                ? service.userSpec : history.spec(restoring: stable)
-        }
-        self.init(target.name, spec)
-        if let service {
+        let change = ServiceChange(target.name, sending: target, in: store, now: now)
+        self.init(target.name, change.lastGood ?? change.before)
+        if let service = store.service(named: target.name) {
             images.append(service.spec.task.container.image)
             add(service.userSpec)
         }
@@ -77,7 +70,8 @@ package struct ServiceBaseline: Codable, Sendable {
         guard releases != nil else { return false }
         let current = service.userSpec
         return !knownReleases.contains {
-            current.hasRelease(of: $0) || current.hasRelease(of: $0.adapted(to: service, in: store))
+            current.isSameRelease(as: $0)
+                || current.isSameRelease(as: $0.adapted(to: service, in: store))
         }
     }
 
@@ -87,7 +81,7 @@ package struct ServiceBaseline: Codable, Sendable {
             return false
         }
         return ReleaseHistory(of: service, in: store, now: now).releases.contains { release in
-            release.canary != nil && releases?.contains(where: release.spec.hasRelease) == true
+            release.canary != nil && releases?.contains(where: release.spec.isSameRelease) == true
         }
     }
 
@@ -97,14 +91,5 @@ package struct ServiceBaseline: Codable, Sendable {
         var restored = service.userSpec
         sent.revert(&restored, to: spec)
         return restored.withRelease(of: spec)
-    }
-
-    /// What the deployment has changed, or `nil` if that no longer applies.
-    func delta(in store: Store) -> ServiceDelta? {
-        guard var after = store.service(named: name)?.userSpec, !isSuperseded(in: store) else {
-            return nil
-        }
-        sent?.apply(to: &after)
-        return ServiceDelta(before: spec, after: after)
     }
 }

@@ -36,7 +36,7 @@ enum HeldRelease {
         let isStuck = store.tasks(of: service.id).contains { task in
             let isUnschedulable = task.state == .pending && task.errorText != nil
             return task.isDesired && (isUnschedulable || task.isStalled(at: now))
-                && task.spec.value.runsSame(as: service.spec.task)
+                && task.spec.value.runsSameContainers(as: service.spec.task)
         }
         return isStuck
             || ReleaseHistory(of: service, in: store, now: now).currentHealth.isFailing
@@ -59,10 +59,10 @@ enum HeldRelease {
         if stopsService || undoesRestart || endsPause { return false }
         var retried = current
         retried.update = desired.update
-        guard retried.hasNoDifferences(from: current), desired.hasRelease(of: current) else {
+        guard retried.isSameSpec(as: current), desired.isSameRelease(as: current) else {
             return false
         }
-        return !spec.withoutMarker.hasNoDifferences(from: current)
+        return !spec.withoutMarker.isSameSpec(as: current)
     }
 
     func refusal(for name: String) -> Refusal {

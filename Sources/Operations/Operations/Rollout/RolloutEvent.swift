@@ -7,8 +7,6 @@ package enum RolloutEvent: Hashable, Sendable {
     case failed(TaskFailure)
     /// The state of the service changed.
     case turned(service: String, ServiceWatch.State)
-    /// A step of a ``StagedDeployment``.
-    case note(String)
 
     /// Whether the event ends the wait, and is therefore reported with full details.
     package var isReason: Bool {
@@ -24,7 +22,6 @@ package enum RolloutEvent: Hashable, Sendable {
             "\(location) runs\(node.isEmpty ? "" : " on \(node)") (\(count) of \(desired))"
         case .failed(let failure): "\(failure.message)"
         case .turned(let service, let state): "\(service): \(state.message)"
-        case .note(let text): text
         }
     }
 }

@@ -32,6 +32,7 @@ package struct RolloutSupervisor: ClusterOperation {
     ///
     /// A paused update needs an operator.
     package private(set) var isOver = true
+    private var ignored: Set<ServiceID> = []
     private var nextCheck = Moment(nanoseconds: .min)
     package var canaries = CanarySupervisor()
 
@@ -43,9 +44,16 @@ package struct RolloutSupervisor: ClusterOperation {
     /// Supervises the service if skep has temporarily changed its update config for a pause, an
     /// update, a rollback or a canary.
     package mutating func add(_ service: Service) {
-        guard service.isSupervised else { return }
+        guard service.isSupervised, !ignored.contains(service.id) else { return }
         services.insert(service.id)
         isOver = false
+    }
+
+    /// Leaves a service's temporary changes to the next command.
+    mutating func ignore(_ service: ServiceID) {
+        ignored.insert(service)
+        services.remove(service)
+        if services.isEmpty { isOver = true }
     }
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {

@@ -120,10 +120,12 @@ package struct RolloutTracker: Sendable {
     /// preferred.
     private static func oldImage(of service: Service, _ tasks: [SwarmTask]) -> String? {
         let previous = service.previousSpec?.task
-        guard previous?.runsSame(as: service.spec.task) == true else {
+        guard previous?.runsSameContainers(as: service.spec.task) == true else {
             return previous?.container.image
         }
-        let old = tasks.first { $0.isDesired && !$0.spec.value.runsSame(as: service.spec.task) }
+        let old = tasks.first {
+            $0.isDesired && !$0.spec.value.runsSameContainers(as: service.spec.task)
+        }
         return old?.image ?? previous?.container.image
     }
 

@@ -16,6 +16,8 @@ package struct RolloutWatch: Sendable {
     /// Whether the watch ends when the canaries have reached their current step.
     package var stopsAtCanaryStep = false
 
+    /// Whether a crash loop or a task without a node ends the watch, although Swarm keeps trying.
+    package var endsWhenStuck = false
     package var events: [RolloutEvent] = []
     /// Why the wait ended without an outcome.
     ///
@@ -98,8 +100,29 @@ package struct RolloutWatch: Sendable {
         for canary in Canary.all(of: current, in: snapshot.store, now: snapshot.now) {
             for member in canary.members { canaries[member.service.id] = canary }
         }
-        return services.indices.flatMap {
+        let events = services.indices.flatMap {
             services[$0].look(at: snapshot, canary: canaries[services[$0].id])
+        }
+        if endsWhenStuck { failStuckServices(in: snapshot) }
+        return events
+    }
+
+    private mutating func failStuckServices(in snapshot: ClusterSnapshot) {
+        let store = snapshot.store
+        for (index, watch) in services.enumerated()
+        where !watch.state.isOver && !watch.isRollingBack {
+            guard let service = store.service(watch.id),
+                RolloutSupervisor.action(for: service, in: store, now: snapshot.now) == nil
+            else { continue }
+            let unplaced = store.tasks(of: service.id).first { task in
+                task.isDesired && task.isRefused
+                    && snapshot.now - task.meta.createdAt > StuckTask.limit
+            }
+            guard let reason = watch.crashLoop(in: store) ?? unplaced?.status.error else {
+                continue
+            }
+            services[index].fail(reason)
+            supervisor.ignore(service.id)
         }
     }
 
@@ -131,15 +154,7 @@ package struct RolloutWatch: Sendable {
             let stopped = services.first { $0.state.isOver && $0.state != .done }
             return stopped.map { "\($0.name): \($0.state.message)" }
         }
-        for service in services where !service.state.isOver && !service.isRollingBack {
-            guard store.service(service.id)?.spec.task.restart?.maxAttempts ?? 0 == 0,
-                let last = service.failures.last,
-                service.failures.count(where: { $0.location == last.location })
-                    >= TaskFailure.crashLoop
-            else { continue }
-            return "a task keeps failing: \(last.message)"
-        }
-        return nil
+        return services.compactMap { $0.crashLoop(in: store) }.first
     }
 
     /// A one-line progress summary of the unfinished services.
@@ -160,6 +175,15 @@ package struct RolloutWatch: Sendable {
 }
 
 extension ServiceWatch {
+    /// Describes a slot that keeps failing, and that Swarm would restart forever.
+    fileprivate func crashLoop(in store: Store) -> String? {
+        let limit = store.service(id)?.spec.task.restart?.maxAttempts ?? 0
+        guard !state.isOver, !isRollingBack, limit == 0, let last = failures.last,
+            failures.count(where: { $0.location == last.location }) >= TaskFailure.crashLoop
+        else { return nil }
+        return "a task keeps failing: \(last.message)"
+    }
+
     /// The name and replica count, such as `web 3/5`.
     fileprivate var tally: String { "\(name) \(up)/\(desired)" }
 }

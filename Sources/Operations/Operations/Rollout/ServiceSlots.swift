@@ -56,7 +56,7 @@ struct ServiceSlots: Sendable {
         }
         if let task = running.last {
             up += 1
-            lastUp = max(lastUp ?? .zero, task.milestones.running ?? task.status.timestamp)
+            lastUp = max(lastUp ?? .zero, task.startTime)
         }
     }
 

@@ -145,7 +145,7 @@ package struct ServiceWatch: Sendable {
             return self
         }
         var watch = self
-        watch.isReplaced = !service.userSpec.hasRelease(of: requested)
+        watch.isReplaced = !service.userSpec.isSameRelease(as: requested)
         return watch
     }
 

@@ -69,7 +69,7 @@ extension Store {
     func stalledTask(of service: Service, now: Moment) -> TaskFailure? {
         guard tally(of: service.id).withStartError > 0 else { return nil }
         return tasks(of: service.id).first {
-            $0.isStalled(at: now) && $0.spec.value.runsSame(as: service.spec.task)
+            $0.isStalled(at: now) && $0.spec.value.runsSameContainers(as: service.spec.task)
         }.map { TaskFailure($0, in: self) }
     }
 }

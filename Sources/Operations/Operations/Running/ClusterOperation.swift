@@ -33,6 +33,11 @@ package protocol ClusterOperation: Sendable {
     mutating func observe(_ snapshot: ClusterSnapshot)
     /// Reports the result of one command.
     mutating func receive(_ result: Result<CommandOutcome, EngineError>)
+    /// Replaces ``receive(_:)`` in an operation that tracks its commands itself.
+    mutating func receive(_ result: Result<CommandOutcome, EngineError>, of command: ClusterCommand)
+        -> NextStep
+    /// Whether a docker command makes the same change, so that skep only warns of Swarm's behavior.
+    func followsDocker(_ command: ClusterCommand) -> Bool
     /// Reports the result of one of the ``effects``.
     mutating func finish(_ effect: OperationEffect, _ result: OperationEffect.Result, now: Moment)
     /// Makes the operation end early. It can take further steps to leave the cluster safe.
@@ -48,6 +53,15 @@ extension ClusterOperation {
     package var obstacles: [String] { [] }
 
     package mutating func observe(_ snapshot: ClusterSnapshot) {}
+    package func followsDocker(_ command: ClusterCommand) -> Bool { false }
+
+    package mutating func receive(
+        _ result: Result<CommandOutcome, EngineError>,
+        of command: ClusterCommand
+    ) -> NextStep {
+        receive(result)
+        return .later
+    }
 
     package mutating func receive(_ result: Result<CommandOutcome, EngineError>) {
         if case .failure(let error) = result, error.isPermanent { stop(.failed(error.message)) }
@@ -58,6 +72,13 @@ extension ClusterOperation {
         _ result: OperationEffect.Result,
         now: Moment
     ) {}
+}
+
+/// When an operation takes its next step after a response.
+package enum NextStep: Sendable {
+    case now
+    /// Once a snapshot shows the change, or after a pause if the command has failed.
+    case later
 }
 
 /// Work that an operation needs from its front end, because it is not a request to the managers.

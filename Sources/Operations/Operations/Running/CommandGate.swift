@@ -26,9 +26,18 @@ struct CommandGate: Sendable {
         blockedUntil = now + Self.retryDelay
     }
 
+    /// Records a response that the operation does not wait to see or to retry.
+    mutating func release(_ command: ClusterCommand) {
+        inFlight = max(0, inFlight - 1)
+        if !hasFailed { lastError = nil }
+        if let index = sent.firstIndex(of: command) { sent.remove(at: index) }
+    }
+
+    var isEmpty: Bool { sent.isEmpty }
+
     func isOpen(_ store: Store, now: Moment) -> Bool {
         guard inFlight == 0 else { return false }
-        return now >= blockedUntil || !hasFailed && sent.allSatisfy { $0.isVisible(in: store) }
+        return now >= blockedUntil || (!hasFailed && sent.allSatisfy { $0.isVisible(in: store) })
     }
 
     /// Records the commands as sent and returns them.
@@ -42,13 +51,15 @@ struct CommandGate: Sendable {
 }
 
 extension ClusterCommand {
-    fileprivate func isVisible(in store: Store) -> Bool {
+    func isVisible(in store: Store) -> Bool {
         switch self {
         case .updateNode(let id, let version, _): store.node(id)?.meta.version != version
         case .updateService(let id, let version, _), .rollbackService(let id, let version):
             store.service(id)?.meta.version != version
         case .updateConfig(let id, let version, _): store.config(id)?.meta.version != version
         case .createConfig(let spec): store.config(named: spec.name) != nil
+        case .createSecret(let spec): store.secret(named: spec.name) != nil
+        case .updateSecret(let id, let version, _): store.secret(id)?.meta.version != version
         case .createService(let spec): store.service(named: spec.name) != nil
         case .removeService(let id): store.service(id) == nil
         case .createNetwork(let spec): store.network(named: spec.name) != nil

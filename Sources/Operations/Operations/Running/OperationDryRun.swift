@@ -6,8 +6,9 @@ package import SwarmStore
 /// Runs an operation on a copy of the cluster to forecast its result.
 package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
     private let accepted: [RiskAcceptance]
-    private let makeOperation: @Sendable (Store) -> Operation?
+    private let makeOperation: @Sendable (Store) throws -> Operation?
     private var runner: OperationRunner<Operation>?
+    private var rejections: [String] = []
     private var hasBegun = false
 
     /// - Parameters:
@@ -15,7 +16,7 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
     ///   - makeOperation: Creates the operation for the copy, or returns `nil` if its object is gone.
     package init(
         accepted: [RiskAcceptance] = [],
-        _ makeOperation: @escaping @Sendable (Store) -> Operation?
+        _ makeOperation: @escaping @Sendable (Store) throws -> Operation?
     ) {
         self.accepted = accepted
         self.makeOperation = makeOperation
@@ -23,7 +24,11 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
 
     package mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
         if !hasBegun {
-            runner = makeOperation(store).map { OperationRunner($0, accepted: accepted) }
+            do {
+                runner = try makeOperation(store).map { OperationRunner($0, accepted: accepted) }
+            } catch {
+                rejections = ["\(error)"]
+            }
             hasBegun = true
         }
         return runner?.step(ClusterSnapshot(of: store, now: now)).map(\.command) ?? []
@@ -36,7 +41,7 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
     package var isThrough: Bool { runner.map { $0.isOver || $0.needsDecision } ?? hasBegun }
     /// The polling interval, which matches the console's.
     package var pause: Duration? { .seconds(1) }
-    package var obstacles: [String] { runner?.obstacles ?? [] }
+    package var obstacles: [String] { runner?.obstacles ?? rejections }
 }
 
 extension ClusterSnapshot {
@@ -50,4 +55,11 @@ extension ClusterSnapshot {
             managers: ManagersSummary(nodes: store.nodes)
         )
     }
+}
+
+extension OperationOwner {
+    package static let dryRun = OperationOwner(
+        author: "dry run",
+        startedAt: WallTime(nanoseconds: 0)
+    )
 }

@@ -19,6 +19,8 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
     private let accepted: [RiskAcceptance]
     private let timeout: Duration?
     private var gate = CommandGate()
+    /// ``Admission`` can change a command before it is sent.
+    private var unanswered: [(planned: ClusterCommand, sent: ClusterCommand)] = []
     private var startedAt: WallTime?
     private var lastProgress: (status: String, time: WallTime)?
     private var cleanupDeadline: WallTime?
@@ -41,6 +43,9 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
 
     /// Whether the operation has ended, or has used up its time for cleaning up.
     package var isOver: Bool { operation.isOver || isAbandoned }
+    /// Whether the operation waits to see or to retry one of its last commands.
+    package var awaitsResult: Bool { !gate.isEmpty }
+
     /// Why the last commands failed.
     ///
     /// The runner tries again.
@@ -48,7 +53,7 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
 
     /// Returns the commands to send now.
     ///
-    /// Call ``receive(_:now:)`` once for each of them.
+    /// Call ``receive(_:of:now:)`` once for each of them.
     ///
     /// - Parameters:
     ///   - snapshot: The latest state of the cluster.
@@ -63,24 +68,47 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
         let canSend = !isReadOnly && snapshot.lostContact == nil
         guard canSend, gate.isOpen(snapshot.store, now: snapshot.now) else { return [] }
         let commands = gate.send(operation.step(snapshot), now: snapshot.now)
-        let requester = Requester(operation.claim ?? .rollout, accepting: accepted)
         var admitted: [AdmittedCommand] = []
         for command in commands {
+            let requester = Requester(
+                operation.claim ?? .rollout,
+                accepting: accepted,
+                followsDocker: operation.followsDocker(command)
+            )
             do {
-                admitted += try ChangePlan([command], by: requester, in: snapshot).admitted()
+                let allowed = try ChangePlan([command], by: requester, in: snapshot).admitted()
+                admitted += allowed
+                unanswered += allowed.map { (command, $0.command) }
             } catch {
-                receive(.failure(error.engineError), now: snapshot.now)
+                deliver(.failure(error.engineError), of: command, now: snapshot.now)
             }
         }
         return admitted
     }
 
-    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+    /// Reports a response. Pass its `command` if responses can arrive in another order.
+    package mutating func receive(
+        _ result: Result<CommandOutcome, EngineError>,
+        of command: ClusterCommand? = nil,
+        now: Moment
+    ) {
+        guard let index = unanswered.firstIndex(where: { command == nil || $0.sent == command })
+        else { return }
+        deliver(result, of: unanswered.remove(at: index).planned, now: now)
+    }
+
+    private mutating func deliver(
+        _ result: Result<CommandOutcome, EngineError>,
+        of command: ClusterCommand,
+        now: Moment
+    ) {
         if case .failure(let error) = result, error.isPermanent {
             rejection = rejection ?? error.message
         }
-        gate.receive(result, now: now)
-        operation.receive(result)
+        switch operation.receive(result, of: command) {
+        case .now: gate.release(command)
+        case .later: gate.receive(result, now: now)
+        }
     }
 
     package mutating func stop(_ reason: StopReason) {

@@ -124,7 +124,7 @@ struct VolumePin {
             }
             let writers = tasks.filter { task in
                 task.state >= .running && task.state != .rejected
-                    && working.contains { $0.spec.task.runsSame(as: task.spec.value) }
+                    && working.contains { $0.spec.task.runsSameContainers(as: task.spec.value) }
             }
             if let home = writers.max(by: { $0.meta.createdAt < $1.meta.createdAt })?.nodeID {
                 homes.append(home)

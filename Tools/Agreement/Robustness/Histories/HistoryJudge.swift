@@ -1,4 +1,5 @@
 import Basics
+import UndoKit
 
 /// Knows which action made each release, and checks that no other action reverts it (G2, G4, G9).
 struct HistoryJudge {
@@ -9,6 +10,11 @@ struct HistoryJudge {
         let output: String
         let before: ObservedCluster
         let after: ObservedCluster
+
+        var hasRefused: Bool { code == 1 && before.tags == after.tags }
+
+        /// A failing service may return to the best release that skep knows (G2).
+        var hasWarnedOfGap: Bool { !before.isWorking && output.contains("may have forgotten") }
 
         func violation(_ check: GuaranteeViolation.Check, _ detail: String) -> GuaranteeViolation {
             GuaranteeViolation(check, by: ShellStep(step.command), detail)
@@ -24,15 +30,6 @@ struct HistoryJudge {
         var awaitsPromotion = false
     }
 
-    private struct UndoTarget {
-        let releases: [String: String]
-        /// The releases that the deployment asked for, which a retry asks for again.
-        let requested: [String: String]
-        let isRecorded: Bool
-        /// Whether docker has repeated the deployment, which can erase all traces of the releases.
-        var isRetried = false
-    }
-
     /// The number of the current action.
     private var action = 0
     /// The releases of each service that have not been rolled back, oldest first.
@@ -46,10 +43,13 @@ struct HistoryJudge {
     private var undone: Set<Int> = []
     /// Only Swarm's task history tells skep about the actions up to this one.
     private var forgotten = 0
-    /// The releases that an undo must restore now, because the last action was a plain deployment.
-    private var undoTarget: UndoTarget?
+    /// Has the deployments since the last canary, removal or loss of records, which it does not cover.
+    private var model = UndoModel()
 
-    mutating func noteLostRecords() { forgotten = action }
+    mutating func noteLostRecords() {
+        forgotten = action
+        model = UndoModel()
+    }
 
     mutating func check(_ seen: Observation) throws(GuaranteeViolation) {
         action += 1
@@ -154,7 +154,7 @@ struct HistoryJudge {
         if let skipped = known[index...].dropFirst().dropLast().last(where: {
             !mayRevert($0) && !$0.awaitsPromotion && $0.tag != old?.release
         }),
-            skipped.action > forgotten, !undone.contains(skipped.action)
+            skipped.action > forgotten, !undone.contains(skipped.action), !seen.hasWarnedOfGap
         {
             throw seen.violation(
                 .rollbackTooFar,
@@ -219,15 +219,47 @@ struct HistoryJudge {
         {
             throw seen.violation(.falseSuccess, "it exited with 0, and restored nothing")
         }
-        guard step.reverts == .lastDeployment, let undoTarget, tags != undoTarget.releases else {
-            return
-        }
-        let mayRefuse = undoTarget.isRetried || seen.output.contains("skep rollout undo shop_")
-        if !undoTarget.isRecorded, seen.code == 1, mayRefuse { return }
+        guard step.reverts == .lastDeployment, !model.isEmpty else { return }
+        let prediction = model.predictUndo(of: seen.before.modelStack)
+        if seen.after.modelStack == prediction.stack { return }
+        if prediction.involvesOtherClient, seen.hasRefused || seen.hasWarnedOfGap { return }
+        let expected = prediction.stack.map { "\($0):\($1.tag)" }.sorted().joined(separator: " ")
         throw seen.violation(
             .noProgress,
-            "it exited with \(seen.code), and did not restore the releases before the last deployment"
+            "it exited with \(seen.code), and the rule gives \(expected)"
         )
+    }
+
+    private mutating func updateModel(_ seen: Observation) {
+        let step = seen.step
+        let before = seen.before.modelStack
+        let after = seen.after.modelStack
+        let prediction = model.predictUndo(of: before)
+        let hasCanary = (seen.before.services + seen.after.services).contains(where: \.isHeld)
+        let isComplete = step.releases.allSatisfy { name, tag in after[name]?.tag == tag }
+        let isRepeated = before == after && isComplete && !(step.isSkep && step.isDeployment)
+        let hasKnownStart = !model.isEmpty || (seen.before.isWorking && unrepaired.isEmpty)
+        let isRolledBack = step.reverts != .nothing && seen.code != 0
+        let recreates = after.keys.contains {
+            before[$0] == nil && !step.command.contains("--prune")
+        }
+
+        if step.reverts == .lastDeployment, after == prediction.stack, after != before {
+            model.undo(as: prediction)
+        } else if isRepeated, step.reverts == .nothing || seen.code == 1 {
+            return
+        } else if step.releases.isEmpty || before == after || hasCanary || isRolledBack || recreates
+            || !hasKnownStart
+        {
+            model = UndoModel()
+        } else {
+            model.deploy(
+                from: before,
+                to: after,
+                isRecorded: step.isSkep && step.isDeployment,
+                isComplete: isComplete
+            )
+        }
     }
 
     private mutating func record(_ seen: Observation, reverted: Set<Int>) {
@@ -242,21 +274,7 @@ struct HistoryJudge {
                 releases[service.shortName]?[last].awaitsPromotion = false
             }
         }
-        let isPlain =
-            step.isDeployment && before.isWorking && unrepaired.isEmpty
-            && before.tags.keys == after.tags.keys
-        if step.isDeployment, !step.isSkep, before.tags == after.tags,
-            undoTarget?.requested == step.releases
-        {
-            undoTarget?.isRetried = true
-        } else {
-            let target = UndoTarget(
-                releases: before.tags,
-                requested: step.releases,
-                isRecorded: step.isSkep
-            )
-            undoTarget = isPlain && before.tags != after.tags ? target : nil
-        }
+        updateModel(seen)
         if step.reverts == .lastDeployment, before.tags != after.tags {
             undone.formUnion(reverted.max().map { [$0] } ?? [])
         }
@@ -276,6 +294,8 @@ extension ObservedCluster {
     fileprivate var tags: [String: String] {
         Dictionary(services.map { ($0.shortName, $0.release) }) { $1 }
     }
+
+    fileprivate var modelStack: UndoModel.Stack { tags.mapValues { UndoModel.Service(tag: $0) } }
 
     fileprivate var isWorking: Bool { services.allSatisfy(works) }
 

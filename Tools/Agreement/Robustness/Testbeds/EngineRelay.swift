@@ -106,7 +106,15 @@ final class EngineRelay: Sendable {
         let name = image.prefix { $0 != "@" }.utf8.suffix(32)
         let digits = name.map { String(format: "%02x", $0) }.joined()
         let digest = String(repeating: "0", count: 64 - digits.count) + digits
-        return Self.response(status: 200, #"{"Descriptor": {"digest": "sha256:\#(digest)"}}"#)
+        // The docker CLI before 29.7 stores the variants and attestations of an image as platforms.
+        let platforms = [
+            ("linux", "amd64"), ("linux", "amd64"), ("linux", "arm64"), ("unknown", "unknown"),
+        ]
+        .map { #"{"os": "\#($0)", "architecture": "\#($1)"}"# }.joined(separator: ", ")
+        return Self.response(
+            status: 200,
+            #"{"Descriptor": {"digest": "sha256:\#(digest)"}, "Platforms": [\#(platforms)]}"#
+        )
     }
 
     static func response(status: Int, _ json: String, headers: String = "") -> Data {

@@ -1,0 +1,90 @@
+package import Basics
+package import SwarmModel
+package import SwarmStore
+
+/// One numbered change to a stack, stored in the swarm as a config of the stack.
+///
+/// Every operator can read it there, and `docker stack rm` removes it with the stack. It contains
+/// the service specs, which name secrets but never contain their data.
+package struct StackEntry: HistoryEntry, Hashable, Sendable {
+    enum Format: Sendable {
+        /// The entry was written before its changes were sent.
+        case writtenFirst
+        /// Release 0.3.0 writes an entry after its changes, without their last good specs.
+        case writtenLast
+        /// Earlier releases store only the resulting specs.
+        case resultOnly
+    }
+
+    /// The sequence number within the stack, starting at 1.
+    package var number = 0
+    package var moment: WallTime
+    /// The user who deployed, as identified by their machine.
+    package var author: String
+    /// The Compose files, as the user specified them.
+    package var files: [String] = []
+    package var message = ""
+    /// The changes as text, one per line.
+    package var summary: [String] = []
+    /// All services after the entry by name, or `nil` if they were not stored or use a newer format.
+    package var specs: [String: ServiceSpec]?
+    /// The stored outcome. A ``StackLog`` fills in a missing one.
+    package var outcome = ReleaseOutcome.incomplete
+    /// For an undo, the number of the entry whose state it returns to.
+    package var restores: Int?
+
+    var format = Format.writtenFirst
+    var changes: [ServiceChange] = []
+    /// The IDs of the services whose changes the engine has accepted, by name.
+    ///
+    /// It is `nil` until skep has stopped sending. The ID of a removed service is empty.
+    var accepted: [String: String]?
+    /// Whether some changes never reached the cluster. A ``StackLog`` omits those.
+    var isPartial = false
+    /// The names of the networks that the specs refer to by ID.
+    var networks: [String: String] = [:]
+    /// The cluster time at which the entry was written.
+    var createdAt = Moment.zero
+
+    init(by owner: OperationOwner) {
+        moment = owner.startedAt
+        author = owner.author
+    }
+
+    /// The stored entries of a stack, oldest first.
+    package static func all(of stack: String, in store: Store) -> [StackEntry] {
+        store.configs { $0.stack == stack && isRecord($0) }
+            .compactMap { StackEntry($0, in: store) }
+            .sorted { $0.number < $1.number }
+    }
+
+    /// All services after the entry, sorted by name.
+    package var services: [ServiceSpec] { (specs ?? [:]).values.sorted { $0.name < $1.name } }
+
+    var specsBefore: [String: ServiceSpec] {
+        var earlier = specs ?? [:]
+        for change in changes { earlier[change.name] = change.before }
+        return earlier
+    }
+
+    package func hasCreated(_ service: String) -> Bool {
+        if format == .resultOnly { return summary.contains("+ service \(service)") }
+        return changes.contains { $0.name == service && $0.before == nil }
+    }
+
+    /// Whether someone has removed and created a service since this entry.
+    func isOlder(than service: Service) -> Bool {
+        if let id = accepted?[service.name] { return id != service.id.description }
+        if format == .writtenFirst, hasCreated(service.name) { return false }
+        return service.meta.createdAt > createdAt
+    }
+
+    mutating func transformSpecs(_ transform: (ServiceSpec) -> ServiceSpec) {
+        specs = specs?.mapValues(transform)
+        for (index, change) in changes.enumerated() {
+            changes[index].before = change.before.map(transform)
+            changes[index].sent = change.sent.map(transform)
+            changes[index].lastGood = change.lastGood.map(transform)
+        }
+    }
+}

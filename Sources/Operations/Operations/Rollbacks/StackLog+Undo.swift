@@ -1,0 +1,288 @@
+import Basics
+import Localization
+import SwarmModel
+import SwarmStore
+
+// The only code that chooses what a stack returns to.
+extension StackLog {
+    typealias Rejection = StackRollbackRequest.Rejection
+
+    /// The entries that an undo has reverted so far, and the state that they leave.
+    private struct Undo {
+        var state: StackState
+        var remaining: [StackEntry]
+        var destination = StackRollback.Destination.beforeOtherClient
+        var restores: Int
+        /// Another client's entry is a guess, and a guess never removes a service.
+        var removesServices = true
+
+        mutating func revertLastEntry() {
+            guard let entry = remaining.popLast() else { return }
+            state.revert(entry.changes)
+            destination = .beforeDeployment(entry.number)
+            restores = entry.number - 1
+        }
+    }
+
+    /// Reverts the entries that a target selects, and returns each service to its last good release.
+    func undo(_ target: StackRollbackRequest.Target) throws(Rejection) -> StackRollback {
+        var undo = Undo(state: StackState(of: services), remaining: inEffect, restores: lastNumber)
+        let unfinished = UnfinishedDeployment(of: stack, in: store, now: now)
+        switch target {
+        case .deployment(let number):
+            let entry = try entry(number)
+            undo.state.revert(changes(since: entry))
+            undo.destination = .deployment(number, at: entry.moment)
+            undo.restores = number
+            return try rollback(after: undo)
+        case .beforeUnfinished:
+            if let unfinished { return abort(unfinished.record.progress, unfinished.scope) }
+            guard inEffect.last?.isPartial == true else {
+                throw .impossible("it has no unfinished deployment")
+            }
+            undo.revertLastEntry()
+            return try rollback(after: undo)
+        case .previous:
+            guard let unfinished, unfinished.released.isEmpty else {
+                try revertNewestEntry(&undo)
+                try revertFailedEntries(&undo)
+                return try lastGoodState(after: undo)
+            }
+            return try rollback(of: unfinished, &undo)
+        }
+    }
+
+    /// Reverts the waves that a deployment has started, whose last good specs are in its lock.
+    func abort(_ progress: DeploymentRecord.Progress, _ scope: RollbackScope) -> StackRollback {
+        let first = entries.first { $0.number == progress.firstEntry }
+        return StackRollback(
+            scope: scope,
+            destination: .beforeUnfinished(
+                OperationOwner(author: progress.author, startedAt: progress.startedAt)
+            ),
+            restores: first.map { $0.number - 1 } ?? lastNumber,
+            isAbort: true
+        )
+    }
+
+    // MARK: - Selecting the entries
+
+    private func revertNewestEntry(_ undo: inout Undo) throws(Rejection) {
+        if let other = UnrecordedDeployment(in: undo.state, after: inEffect.last, of: self) {
+            undo.removesServices = false
+            try revert(other, &undo)
+            guard
+                other.changes.contains(where: { !$0.isEmpty && ($0.before ?? $0.lastGood) != nil })
+            else {
+                throw question("its last deployment has left nothing that skep can restore", undo)
+            }
+        } else {
+            guard let last = inEffect.last else { throw noEarlierDeployment }
+            _ = try specs(of: last)
+            undo.revertLastEntry()
+        }
+    }
+
+    private func revertFailedEntries(_ undo: inout Undo) throws(Rejection) {
+        // Each round goes back by at least one entry or release, of which there are few.
+        for _ in 0..<(Self.length + ReleaseRecord.maximumReleases) {
+            if let other = UnrecordedDeployment(
+                in: undo.state,
+                after: undo.remaining.last,
+                of: self
+            ) {
+                guard other.hasFailed else { return }
+                try revert(other, &undo)
+            } else if let entry = undo.remaining.last, hasFailed(entry) {
+                // The first deployment of a stack is better than no stack.
+                if entry.specsBefore.isEmpty, !entry.isPartial || !undo.removesServices { return }
+                undo.revertLastEntry()
+            } else {
+                return
+            }
+        }
+    }
+
+    private func revert(_ other: UnrecordedDeployment, _ undo: inout Undo) throws(Rejection) {
+        undo.state.revert(other.changes)
+        guard other.possibleMembers.isEmpty else {
+            throw question(
+                "it is unclear whether its last deployment includes \(Amount.list(other.possibleMembers))",
+                undo
+            )
+        }
+    }
+
+    /// Applies the rule to a deployment that still has the stack's lock.
+    private func rollback(of unfinished: UnfinishedDeployment, _ undo: inout Undo) throws(Rejection)
+        -> StackRollback
+    {
+        guard !unfinished.removesWorkingStack else {
+            throw .impossible(
+                "it has no earlier release, and its services work. Deploy it again to finish its first deployment."
+            )
+        }
+        let progress = unfinished.record.progress
+        let abort = abort(progress, unfinished.scope)
+        // Only the lock has the changes of an earlier release's deployment, or of an interrupted undo.
+        guard progress.isUndoing != true, inEffect.contains(where: { $0.number > abort.restores })
+        else { return abort }
+        while let entry = undo.remaining.last, entry.number > abort.restores {
+            undo.revertLastEntry()
+        }
+        try revertFailedEntries(&undo)
+        if undo.state.specs.isEmpty { return abort }
+
+        var rollback = try lastGoodState(after: undo)
+        rollback.destination = abort.destination
+        rollback.scope.baselines.removeAll { progress.jobs.contains($0.name) }
+        for job in progress.jobs { rollback.scope.kept[job] = .job }
+        rollback.scope.includeCanaries(in: store, now: now)
+        return rollback
+    }
+
+    private func entry(_ number: Int) throws(Rejection) -> StackEntry {
+        guard let entry = entries.first(where: { $0.number == number }) else {
+            let known = entries.map { "\($0.number)" }.joined(separator: ", ")
+            throw .impossible(
+                "deployment \(number) is not in its history (available: \(known.isEmpty ? "none" : known))"
+            )
+        }
+        // A first deployment that the engine rejected has no services.
+        if try specs(of: entry).isEmpty { throw noEarlierDeployment }
+        return entry
+    }
+
+    private func specs(of entry: StackEntry) throws(Rejection) -> [String: ServiceSpec] {
+        guard let specs = entry.specs else {
+            throw .impossible(
+                "the service specs of deployment \(entry.number) were not saved. Deploy the files again."
+            )
+        }
+        return specs
+    }
+
+    private func changes(since entry: StackEntry) -> [ServiceChange] {
+        let removed = entry.services.filter { histories[$0.name] == nil }
+        return services.map { ServiceChange($0.name, from: entry.specs?[$0.name], to: $0.userSpec) }
+            + removed.map { ServiceChange($0.name, from: $0, to: nil) }
+    }
+
+    // MARK: - The result
+
+    /// Adds the checks that apply when skep, and not the user, has chosen the state.
+    private func lastGoodState(after undo: Undo) throws(Rejection) -> StackRollback {
+        var rollback = try rollback(after: undo)
+        let removed = rollback.scope.baselines.count { $0.spec == nil }
+        if removed == services.count, rollback.scope.recreated.isEmpty { throw noEarlierDeployment }
+
+        var result = undo.state.specs
+        for baseline in rollback.scope.baselines { result[baseline.name] = baseline.spec }
+        if let good = undo.remaining.last,
+            result.allSatisfy({ name, spec in good.specs?[name]?.isSameRelease(as: spec) == true })
+        {
+            rollback.destination = .deployment(good.number, at: good.moment)
+            rollback.restores = good.number
+        }
+
+        // With only an entry to go by, the other services' later releases are no known combination.
+        let good = undo.remaining.last
+        let isEntry =
+            good.map { rollback.destination == .deployment($0.number, at: $0.moment) } ?? false
+        let mixed = rollback.uncertain.filter { name in
+            guard !isEntry, let spec = result[name] else { return false }
+            return good?.specs?[name]?.isSameRelease(as: spec) == true
+        }
+        let working = rollback.uncertain.filter { histories[$0]?.isWorking == true }
+        if working.isEmpty, mixed.isEmpty { return rollback }
+        let names = Amount.list((working + mixed).uniqued())
+        guard let number = good?.number, isEntry || !mixed.isEmpty else {
+            throw question("Swarm may have forgotten the last good release of \(names)", undo)
+        }
+        throw .impossible(
+            "Swarm may have forgotten the last good release of \(names). To return to deployment \(number), run skep rollout undo \(stack) --to \(number)"
+        )
+    }
+
+    private func rollback(after undo: Undo) throws(Rejection) -> StackRollback {
+        var rollback = StackRollback(
+            scope: RollbackScope(stack: stack),
+            destination: undo.destination,
+            restores: undo.restores
+        )
+        for names in entries.map(\.networks) + histories.values.map(\.networks) {
+            rollback.scope.networks.merge(names) { _, newer in newer }
+        }
+        for name in undo.state.changed.sorted() {
+            if histories[name] != nil, let service = store.service(named: name) {
+                try add(service, to: &rollback, after: undo)
+            } else if let spec = undo.state.specs[name] {
+                rollback.scope.recreated.append(spec)
+            }
+        }
+        return rollback
+    }
+
+    private func add(_ service: Service, to rollback: inout StackRollback, after undo: Undo)
+        throws(Rejection)
+    {
+        let name = service.name
+        let live = service.userSpec
+        var spec = undo.state.specs[name]
+        if let change = undo.state.reverted[name], spec?.isSameRelease(as: live) != true {
+            if let reason = keepReason(for: service, change, after: undo) {
+                rollback.scope.kept[name] = reason
+                return
+            }
+            if let good = change.lastGood {
+                spec = (spec ?? live).withRelease(of: good)
+                if change.isUncertain, !good.isSameRelease(as: live) {
+                    rollback.uncertain.append(name)
+                }
+            } else if spec != nil, !Workload(of: service, in: store, now: now).exits {
+                // The other services' earlier releases never ran together with this one.
+                throw question("no earlier release of \(name) is known to be good", undo)
+            }
+        }
+        rollback.scope.baselines.append(ServiceBaseline(returning: service, to: spec))
+    }
+
+    /// Returns why a service stays, although a reverted entry has added it.
+    private func keepReason(for service: Service, _ change: ServiceChange, after undo: Undo)
+        -> RollbackScope.KeepReason?
+    {
+        guard change.before == nil else { return nil }
+        if change.isRecreated {
+            let isFailing = histories[service.name]?.current.outcome == .failed
+            return isFailing && change.lastGood != nil ? nil : .noGoodRelease
+        }
+        if case .deployment = undo.destination { return nil }
+        let creator = entries.last { $0.hasCreated(service.name) }
+        return undo.removesServices && creator?.isOlder(than: service) == false
+            ? nil : .addedByOtherClient
+    }
+
+    private var noEarlierDeployment: Rejection {
+        .impossible(
+            "it has no earlier good deployment. Run skep rollout history \(stack), and choose one with --to."
+        )
+    }
+
+    /// Lets the user choose among the services that can be rolled back alone.
+    private func question(_ reason: LocalizedText, _ undo: Undo) -> Rejection {
+        let choices = services.compactMap { service -> RollbackChoice? in
+            guard let history = histories[service.name],
+                !Workload(of: service, in: store, now: now).exits
+            else { return nil }
+            return RollbackChoice(
+                service,
+                history,
+                isSelected: undo.state.reverted[service.name] != nil
+            )
+        }
+        guard !choices.isEmpty else {
+            return .impossible("its services have no earlier good release")
+        }
+        return .unclear(reason, choices: choices.sorted { $0.releasedAt > $1.releasedAt })
+    }
+}

@@ -1,0 +1,136 @@
+import Basics
+import ClusterSession
+import Localization
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+import Testing
+import UndoKit
+
+@testable import Operations
+@testable import Stacks
+
+/// Plays every short history of a stack, and compares the undo after each with ``UndoModel``.
+struct UndoRuleTests {
+    enum Action: CaseIterable {
+        case deploy, crash, rejected, killed, prune, docker, dockerCrash, scale, election, undo
+    }
+
+    @Test(arguments: Action.allCases)
+    func `an undo follows the rule after up to two actions`(first: Action) throws {
+        try History().check(first, depth: 2)
+    }
+
+    struct Long {
+        @Test(arguments: Action.allCases)
+        func `an undo follows the rule after up to four actions`(first: Action) throws {
+            try History().check(first, depth: 4)
+        }
+    }
+
+    private struct History {
+        private var cluster: TestCluster
+        private var model = UndoModel()
+        private var actions: [Action] = []
+
+        init() throws {
+            cluster = try TestCluster(workers: 1)
+            try cluster.set(.drain, of: "node1")
+            let first = UndoModel.Service(tag: "0")
+            try cluster.deploy(request(["api": first, "cache": first, "web": first]))
+            cluster.run(.seconds(120))
+        }
+
+        private var live: UndoModel.Stack {
+            let services = cluster.world.store.services.map { service in
+                let tag = service.spec.task.container.image.trimmingPrefix("plain:")
+                let state = UndoModel.Service(
+                    tag: String(tag),
+                    replicas: Int(service.spec.mode.replicas ?? 0)
+                )
+                return (String(service.name.trimmingPrefix("s_")), state)
+            }
+            return Dictionary(uniqueKeysWithValues: services)
+        }
+
+        func check(_ action: Action, depth: Int) throws {
+            var history = self
+            try history.play(action)
+            guard depth > 1 else { return try history.undo() }
+            for next in Action.allCases { try history.check(next, depth: depth - 1) }
+        }
+
+        private mutating func play(_ action: Action) throws {
+            actions.append(action)
+            switch action {
+            case .scale:
+                let count = UInt64(actions.count + 2)
+                try cluster.docker(
+                    cluster.update("s_api") { $0.mode = .replicated(replicas: count) }
+                )
+            case .election: try cluster.restart("node1")
+            case .undo:
+                try undo()
+                cluster.run(.seconds(60))
+                try cluster.superviseAll(1)
+            default: try deploy(action)
+            }
+            cluster.run(.seconds(130))
+        }
+
+        private mutating func deploy(_ action: Action) throws {
+            let before = live
+            let tag = "\(actions.count)"
+            var file = before
+            file["api"]?.tag = tag
+            file["web"]?.tag = [.crash, .dockerCrash].contains(action) ? "crash" : tag
+            if action == .deploy { file["api"]?.replicas = 2 }
+            if action == .prune || action == .rejected {
+                file["cache"] = before["cache"] == nil ? UndoModel.Service(tag: tag) : nil
+            }
+            let isRecorded = action != .docker && action != .dockerCrash
+            if isRecorded {
+                try cluster.run(cluster.deployment(of: request(file))) { cluster, command in
+                    guard command.spec?.name == "s_web" else { return cluster.recorded(command) }
+                    if action == .killed { return nil }
+                    return action == .rejected
+                        ? .failure(EngineError(status: 403, message: "denied"))
+                        : cluster.recorded(command)
+                }
+            } else {
+                try cluster.deployWithDocker(request(file))
+            }
+            let isComplete = action != .killed && action != .rejected
+            if !isComplete { file["web"] = before["web"] }
+            try #require(live == file, "\(actions)")
+            model.deploy(from: before, to: file, isRecorded: isRecorded, isComplete: isComplete)
+        }
+
+        private mutating func undo() throws {
+            let prediction = model.predictUndo(of: live)
+            guard let undo = try? cluster.undo() else {
+                // A crash loop erases what docker did, and skep then asks (G2).
+                let mayAsk = prediction.involvesOtherClient && actions.contains(.dockerCrash)
+                try #require(
+                    prediction.stack == live || mayAsk,
+                    "\(actions): \(cluster.undoRejection)"
+                )
+                return
+            }
+            let isFailing = live["web"]?.tag == "crash"
+            try cluster.complete(undo)
+            if undo.rollback?.target.uncertain.isEmpty == false {
+                try #require(isFailing && actions.contains(.dockerCrash), "\(actions)")
+            }
+            try #require(live == prediction.stack, "\(actions)")
+            model.undo(as: prediction)
+        }
+
+        private func request(_ stack: UndoModel.Stack) throws -> StackRequest {
+            let services = stack.map { name, service in
+                "\(name): {image: 'plain:\(service.tag)', deploy: {replicas: \(service.replicas), restart_policy: {delay: 15s}}}"
+            }
+            return try cluster.request(services.sorted(), prune: true)
+        }
+    }
+}

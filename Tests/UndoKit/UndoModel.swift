@@ -1,0 +1,94 @@
+/// The rule for the undo of a stack, written without any of skep's code.
+///
+/// A release is a tag, and only the tag `crash` fails.
+package struct UndoModel: Sendable {
+    package struct Service: Hashable, Sendable {
+        package var tag: String
+        package var replicas: Int
+
+        package init(tag: String, replicas: Int = 1) {
+            self.tag = tag
+            self.replicas = replicas
+        }
+    }
+
+    package typealias Stack = [String: Service]
+
+    package struct Prediction: Sendable {
+        /// The stack after the undo, which is the live one if the undo must refuse.
+        package let stack: Stack
+        /// Whether skep depends on Swarm's short history, and so may ask instead.
+        package let involvesOtherClient: Bool
+        fileprivate let count: Int
+    }
+
+    private struct Entry {
+        let before: Stack
+        let sent: Stack
+        let isRecorded: Bool
+        let isComplete: Bool
+
+        var hasFailed: Bool {
+            !isComplete
+                || sent.contains { name, service in
+                    service.tag == "crash" && before[name]?.tag != "crash"
+                }
+        }
+    }
+
+    /// The entries that are in effect, after a first deployment that worked.
+    private var entries: [Entry] = []
+
+    package init() {}
+
+    package var isEmpty: Bool { entries.isEmpty }
+
+    /// Adds a deployment, where `sent` has only the changes that the engine accepted.
+    package mutating func deploy(
+        from before: Stack,
+        to sent: Stack,
+        isRecorded: Bool,
+        isComplete: Bool = true
+    ) {
+        entries.append(
+            Entry(before: before, sent: sent, isRecorded: isRecorded, isComplete: isComplete)
+        )
+    }
+
+    /// An undo takes the newest entry, and the failed entries directly before it.
+    package func predictUndo(of live: Stack) -> Prediction {
+        let taken = entries.suffix(1) + entries.dropLast().reversed().prefix(while: \.hasFailed)
+        var stack = live
+        for entry in taken {
+            let removesServices = entry.isRecorded && entries.last?.isRecorded == true
+            Self.revert(entry, in: &stack, removesServices: removesServices)
+        }
+        for (name, service) in stack where service.tag == "crash" && live[name]?.tag != "crash" {
+            let earlier = entries.dropLast(taken.count).compactMap { $0.before[name]?.tag }
+            guard let lastGood = earlier.last(where: { $0 != "crash" }) else {
+                return Prediction(stack: live, involvesOtherClient: false, count: 0)
+            }
+            stack[name]?.tag = lastGood
+        }
+        let needsOtherClient =
+            taken.contains { !$0.isRecorded } || entries.contains { !$0.isRecorded && $0.hasFailed }
+        return Prediction(stack: stack, involvesOtherClient: needsOtherClient, count: taken.count)
+    }
+
+    package mutating func undo(as prediction: Prediction) { entries.removeLast(prediction.count) }
+
+    /// Restores each value that is still what the entry sent.
+    private static func revert(_ entry: Entry, in stack: inout Stack, removesServices: Bool) {
+        for (name, before) in entry.before {
+            guard let sent = entry.sent[name] else {
+                stack[name] = stack[name] ?? before
+                continue
+            }
+            if stack[name]?.tag == sent.tag { stack[name]?.tag = before.tag }
+            if stack[name]?.replicas == sent.replicas { stack[name]?.replicas = before.replicas }
+        }
+        for (name, sent) in entry.sent where entry.before[name] == nil && removesServices {
+            if stack[name]?.tag == sent.tag { stack[name] = nil }
+        }
+    }
+}
