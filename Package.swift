@@ -93,6 +93,7 @@ let support = layer(
         library("Localization", ["Basics"]),
         library("YAMLText", ["CYAML"]),
         library("Ciphers", ["COpenSSL"]),
+        library("TarArchives", ["Ciphers"]),
         library("TLS", ["COpenSSL", "Ciphers", nioCore]),
     ]
 )
@@ -179,7 +180,7 @@ let operations = layer(
             session + nio + [
                 "Ciphers", "NodeCalls", "EngineAPI", "EngineClient", "EngineServer", "Localization",
                 "Operations",
-                "PortBalancing", "Stacks",
+                "PortBalancing", "Stacks", "TarArchives",
             ]
         ),
     ]
@@ -309,6 +310,7 @@ let suites: [Target] = [
     tests("Ciphers", ["Ciphers"]),
     tests("Localization", ["Localization"]),
     tests("TLS", nio + ["TLS", "Basics", "ProgramKit"]),
+    tests("TarArchives", ["TarArchives", "ContainerShell"]),
     tests("YAMLText", ["YAMLText"]),
 
     tests("Agents", ["Agents", "ClusterFuzzer"]),

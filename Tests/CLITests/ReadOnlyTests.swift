@@ -32,6 +32,8 @@ struct ReadOnlyTests {
         "restore": [["BACKUP"]],
         "operations resume": [["pause/paused_web"]],
         "operations cancel": [["pause/paused_web"]],
+        "volume backup": [["data", "-o", "data.tar"]],
+        "volume restore": [["data", "data.tar"]],
         "volume move": [["data", "--to", "node2", "--force"], ["data", "--abort"]],
     ]
 
@@ -110,6 +112,8 @@ struct ReadOnlyTests {
             "rollout promote": ["shop"], "rollout undo": ["shop_web", "--to", "9"],
             "pull": ["a", "--service", "missing"],
             "operations resume": ["canary/canary_web"],
+            "volume backup": ["missing", "-o", "data.tar"],
+            "volume restore": ["missing", "data.tar"],
             "volume move": ["missing", "--to", "node2"],
         ]
         // `exec` has no dry run, and nothing refuses a cleanup or a prune.

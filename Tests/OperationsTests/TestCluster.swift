@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import MirrorKit
 import Operations
+import Stacks
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -113,7 +114,8 @@ struct TestCluster {
             in: store,
             now: now
         )
-        if let write = bookkeeping.write { _ = send(write) }
+        let record = DataRecord.write(before: command, in: store, now: now)
+        for case let write? in [bookkeeping.write, record] { _ = send(write) }
         defer { for removal in bookkeeping.removals { _ = send(removal) } }
         return send(command)
     }

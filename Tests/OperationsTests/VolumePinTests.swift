@@ -117,6 +117,64 @@ struct VolumePinTests {
         #expect(try plan(.scale(2)).refusal == nil)
     }
 
+    @Test(arguments: [1, 2] as [UInt64])
+    mutating func `a service that skep scaled to 0 starts on its data again`(replicas: UInt64)
+        throws
+    {
+        try create(replicas: replicas)
+        for count in [0, replicas] { try run(.scale(count)) }
+        #expect(Set(nodes) == Set(homes))
+        #expect(try cluster.service().spec.marker == nil)
+    }
+
+    @Test mutating func `after docker's scale to 0, only the lists of all nodes show the data`()
+        throws
+    {
+        try create()
+        try cluster.docker(cluster.update { $0.mode = .replicated(replicas: 0) })
+        cluster.run(.seconds(60))
+        #expect(try plan(.scale(1)).warnings.contains { $0.english.contains("no longer lists") })
+        var lists: VolumeLists = [homes[0]: ["data"]]
+        func located() throws -> [NodeID]? {
+            try DataLocation(
+                of: cluster.service(),
+                lists: lists,
+                in: cluster.store,
+                now: cluster.now
+            ).nodes
+        }
+        #expect(try located() == nil)
+        for node in cluster.store.nodes where node.id != homes[0] { lists[node.id] = [] }
+        #expect(try located() == homes)
+    }
+
+    @Test mutating func `the pin of an update that has ended is listed, and blocks nothing`() throws
+    {
+        try create()
+        try cluster.skep(#require(plan(.image("plain:2.0")).admitted().first).command)
+        cluster.run(.seconds(60))
+        #expect(Claim.all(in: cluster.store, now: cluster.now).map(\.name) == ["pin/web"])
+        let other = try #require(cluster.store.nodes.first { $0.id != homes[0] })
+        _ = try VolumeMovePlan(volume: "data", to: other, in: cluster.store)
+        _ = try PinnedService.pin(cluster.service(), to: homes[0], in: cluster.store)
+        let scale = try #require(plan(.scale(2)).admitted().first?.command.spec)
+        #expect(scale.task.placement.constraints == [])
+    }
+
+    @Test mutating func `an atomic deployment adds readers of a volume`() throws {
+        try create { $0.task.container.mounts[0].readOnly = true }
+        let update = try cluster.update { spec in
+            spec.task.container.image = "plain:2.0"
+            spec.mode = .replicated(replicas: 3)
+        }
+        try cluster.skep(
+            ChangePlan([update], by: Requester(.deployment), in: cluster.snapshot).admitted()[0]
+                .command
+        )
+        try cluster.supervise()
+        #expect(nodes == homes + homes + homes)
+    }
+
     @Test mutating func `a scale cannot add a writer to a pinned volume`() throws {
         try create()
         try run(.image("plain:crash"))

@@ -140,7 +140,13 @@ extension RolloutWait {
         // A step can take several updates, so skep must stay until the first step is reached.
         let store = await session.snapshot().store
         let canaries = services.filter { store.service($0.id)?.spec.canary != nil }
-        guard !canaries.isEmpty else { return await glance(at: watch) }
+        guard !canaries.isEmpty else {
+            let pinned = services.filter {
+                $0.occasion == .change && store.service($0.id)?.spec.isPinnedForUpdate == true
+            }
+            return pinned.isEmpty
+                ? await glance(at: watch) : try await supervise(RolloutWatch(pinned))
+        }
         watch = RolloutWatch(canaries)
         watch.stopsAtCanaryStep = true
         return try await wait(for: watch)

@@ -41,7 +41,7 @@ struct LabelCommand: RequestCommand {
             return try await work.run(
                 "Label",
                 subject.node.map { [NodeRequest(.labels(edits), of: $0)] } ?? []
-            ) { _, _ in .done }
+            ) { _ in .done }
         }
     }
 }

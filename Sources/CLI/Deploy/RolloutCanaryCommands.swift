@@ -43,7 +43,7 @@ struct RolloutPromoteCommand: RequestCommand {
             return try await work.run(
                 "Promote",
                 [CanaryRequest(.promote(isFull: full), of: subject)]
-            ) { watch, _ in
+            ) { watch in
                 let store = await work.session.snapshot().store
                 for service in watch.services.compactMap({ snapshot.store.service($0.id) })
                 where Self.hasLostRelease(service, in: store) {

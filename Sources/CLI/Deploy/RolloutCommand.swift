@@ -105,7 +105,7 @@ struct RolloutPauseCommand: RequestCommand {
                 accepted: risks.accept,
                 isDryRun: options.isDryRun
             )
-            return try await work.run("Pause the update of", requests) { _, _ in .done }
+            return try await work.run("Pause the update of", requests) { _ in .done }
         }
     }
 }
@@ -142,8 +142,7 @@ struct RolloutResumeCommand: RequestCommand {
 extension ChangeWork {
     func resume(_ services: [Service], in before: ClusterSnapshot) async throws -> CommandEnd {
         try await run("Resume the update of", services.map { ServiceRequest(.resume, of: $0.id) }) {
-            watch,
-            _ in
+            watch in
             var watch = watch
             let store = await session.snapshot().store
             let rolledBack = services.filter {

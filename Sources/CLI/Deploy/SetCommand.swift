@@ -54,11 +54,10 @@ struct SetImageCommand: RequestCommand {
             work.wait.sendsRegistryAuth = registryAuth.isSet
             work.wait.gates = gates.gates
             return try await work.run("Update", requests(work, in: snapshot.store)) {
-                watch,
-                mustWait in
+                watch in
                 let result = try await work.wait.follow(
                     watch.services,
-                    toEnd: mustWait || probe.url != nil
+                    toEnd: work.waits || probe.url != nil
                 )
                 return try work.output.finish(result, after: work.progress)
             }

@@ -1,38 +1,60 @@
+import POSIX
+
 import Glibc
 
-/// Writes files that only their owner can read, for specs and commands that can contain passwords.
-enum PrivateFile {
-    /// Replaces a file atomically, so that a failure leaves the previous file intact.
-    ///
-    /// `check` gets the path of the complete new file, and throws to keep the previous one.
-    static func write(_ bytes: [UInt8], to path: String, check: (String) throws -> Void = { _ in })
-        throws
-    {
-        func failure() -> Failure {
-            let reason = String(cString: strerror(errno))
-            return Failure("cannot write \(path): \(reason)")
-        }
+/// A file that only its owner can read, and that gets its name only when it is complete.
+///
+/// A failure therefore leaves the previous file intact.
+final class PrivateFile: Sendable {
+    let descriptor: Int32
+    /// The path of the file while it is being written.
+    let draft: String
+    private let path: String
+
+    init(for path: String) throws(Failure) {
         var existing = stat()
         guard stat(path, &existing) != 0 || existing.st_mode & S_IFMT == S_IFREG else {
             throw Failure("cannot write \(path): it is not a regular file")
         }
-        var template = Array((path + ".XXXXXX").utf8CString)
+        var template = Array((path + ".partial-XXXXXX").utf8CString)
         let descriptor = mkstemp(&template)
-        guard descriptor >= 0, let file = fdopen(descriptor, "w") else { throw failure() }
-        defer { fclose(file) }
-        let draft = String(
+        guard descriptor >= 0 else { throw Self.failure(errno, writing: path) }
+        self.descriptor = descriptor
+        self.path = path
+        draft = String(
             decoding: template.dropLast().map { UInt8(truncatingIfNeeded: $0) },
             as: UTF8.self
         )
-        do {
-            guard fwrite(bytes, 1, bytes.count, file) == bytes.count, fflush(file) == 0,
-                fsync(descriptor) == 0
-            else { throw failure() }
-            try check(draft)
-            guard rename(draft, path) == 0 else { throw failure() }
-        } catch {
-            unlink(draft)
-            throw error
+    }
+
+    deinit {
+        close(descriptor)
+        unlink(draft)
+    }
+
+    /// `check` gets the path of the complete new file, and throws to keep the previous one.
+    static func write(_ bytes: [UInt8], to path: String, check: (String) throws -> Void = { _ in })
+        throws
+    {
+        let file = try PrivateFile(for: path)
+        try file.append(bytes)
+        try check(file.draft)
+        try file.commit()
+    }
+
+    func append(_ bytes: [UInt8]) throws(Failure) {
+        if let code = OutputFile.write(bytes, to: descriptor) {
+            throw Self.failure(code, writing: path)
         }
+    }
+
+    func commit() throws(Failure) {
+        guard fsync(descriptor) == 0, rename(draft, path) == 0 else {
+            throw Self.failure(errno, writing: path)
+        }
+    }
+
+    private static func failure(_ code: Int32, writing path: String) -> Failure {
+        Failure("cannot write \(path): \(String(cString: strerror(code)))")
     }
 }

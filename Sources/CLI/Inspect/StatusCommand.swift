@@ -4,9 +4,11 @@ import ClusterSession
 import Localization
 import NodeAccess
 import NodeCalls
+import Operations
 import POSIX
 import Reports
 import SwarmModel
+import SwarmStore
 
 /// `skep status`: lists the cluster's problems and their causes.
 struct StatusCommand: ScriptCommand {
@@ -47,16 +49,17 @@ struct StatusCommand: ScriptCommand {
             return .failed
         }
         try await run.run { session in
-            let cluster = await session.stateWithOutages()
+            var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
             func end(_ severity: ClusterFinding.Severity?) -> CommandEnd {
                 let isWrong = tellsByExitCode && severity ?? .note > .note
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
             if looksForRisks {
-                let network = await NodeEngines.using(session) {
-                    try? await $0.check(NetworkCall())
+                let (network, inventories) = await NodeEngines.using(session) { engines in
+                    (try? await engines.check(NetworkCall()), await engines.inventories())
                 }
+                cluster.inventories = inventories
                 let others = network.map { NetworkText($0, store: snapshot.store).findings }
                 let checks = SwarmChecks(cluster, adding: others ?? [])
                 let printing = PagePrinting(output: output, progress: progress)
@@ -64,8 +67,32 @@ struct StatusCommand: ScriptCommand {
                 return end(checks.severity)
             }
             let findings = ClusterFindings(cluster)
-            try output.print(Self.response(findings), after: progress)
+            var report = Self.response(findings)
+            let copies = await Self.volumeCopies(for: findings.all, in: cluster, session)
+            report.remarks.insert(contentsOf: copies.map { .init($0) }, at: 0)
+            try output.print(report, after: progress)
             return end(findings.severity)
+        }
+    }
+
+    /// Lists the copies of the volumes that a finding concerns, so that the user can choose one.
+    private static func volumeCopies(
+        for findings: [ClusterFinding],
+        in cluster: ClusterState,
+        _ session: any ClusterSession
+    ) async -> [String] {
+        let names = findings.filter { $0.kind == .volume }.flatMap {
+            cluster.store.service(named: $0.name)?.spec.namedVolumes ?? []
+        }
+        if names.isEmpty { return [] }
+        return await NodeEngines.using(session) { engines in
+            var cluster = cluster
+            cluster.inventories = await engines.inventories()
+            let copies = cluster.volumes.filter { names.contains($0.name) }
+            return cluster.describe(
+                copies,
+                sizes: await engines.volumeSizes(on: copies.map(\.node).uniqued())
+            )
         }
     }
 

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import NodeAccess
 import Operations
 import Reports
 import Stacks
@@ -24,16 +25,19 @@ struct ChangeWork: Sendable {
     /// - Parameters:
     ///   - verb: The first word of a console's question.
     ///   - requests: The requests.
-    ///   - finish: Replaces the usual wait. It also learns whether skep must stay to the end.
+    ///   - finish: Replaces the usual wait.
     /// - Returns: The exit code.
     /// - Throws: A rejection, a refusal or the engine's error.
     func run(
         _ verb: String,
         _ requests: [any ChangeRequest],
-        finish: ((RolloutWatch, _ mustWait: Bool) async throws -> CommandEnd)? = nil
+        finish: ((RolloutWatch) async throws -> CommandEnd)? = nil
     ) async throws -> CommandEnd {
         let before = await session.snapshot()
-        let plans = try requests.map { try $0.plan(in: before, accepting: accepted).checked() }
+        let lists = await volumeLists(for: requests, in: before)
+        let plans = try requests.map {
+            try $0.plan(in: before, accepting: accepted, lists: lists).checked()
+        }
         let rollbacks = plans.flatMap(\.draft.rollbacks)
         if !rollbacks.isEmpty {
             try await wait.checkImages(of: rollbacks.map(\.spec), accepting: accepted)
@@ -51,6 +55,7 @@ struct ChangeWork: Sendable {
                 plan,
                 of: request,
                 accepting: accepted,
+                lists: lists,
                 options: options,
                 progress
             ) {
@@ -59,10 +64,24 @@ struct ChangeWork: Sendable {
             if let result = plan.draft.result { progress.note(result) }
         }
         let watch = try await watch(plans.flatMap(\.draft.services), expecting: sent, requests)
-        let isTemporary = !rollbacks.isEmpty || plans.contains { !$0.pins.isEmpty }
-        let mustWait = await wait.needsSupervision(watch) && isTemporary || waits
-        if let finish { return try await finish(watch, mustWait) }
-        return try await output.finish(watch, waits: mustWait, wait)
+        if let finish { return try await finish(watch) }
+        let isTemporary = !rollbacks.isEmpty || sent.values.contains(where: \.isPinnedForUpdate)
+        guard !waits, isTemporary, await wait.needsSupervision(watch) else {
+            return try await output.finish(watch, waits: waits, wait)
+        }
+        return try await output.finish(wait.supervise(watch), after: progress)
+    }
+
+    /// Asks the nodes for their volumes only if a service's tasks no longer show where its data is.
+    private func volumeLists(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async
+        -> VolumeLists
+    {
+        let services = requests.compactMap { $0 as? ServiceRequest }.compactMap {
+            snapshot.store.service($0.id)
+        }
+        let locations = services.map { DataLocation(of: $0, in: snapshot.store, now: snapshot.now) }
+        guard locations.contains(where: { !$0.isObserved && $0.nodes != [] }) else { return [:] }
+        return await NodeEngines.using(session) { await $0.volumeLists() }
     }
 
     private func preview(_ plans: [ChangePlan], in store: Store) async -> CommandEnd {

@@ -60,6 +60,14 @@ struct ClaimWork: Sendable {
             let only = node?.marker?.run?.service.flatMap { store.service($0) }
             return try await RebalanceWork(service: only?.name, change: options).run(nodes)
         case .volumeMove:
+            if let transfer = service?.spec.marker?.transfer {
+                guard transfer.stage == .restored else {
+                    throw Failure(
+                        "the file of \(claim.name) is not stored in the swarm. Run its skep volume \(transfer.verb) command again, or skep operations cancel \(claim.name)."
+                    )
+                }
+                return try await cancel()
+            }
             guard let id = service?.spec.marker?.destination ?? node?.id,
                 let target = store.node(id)
             else { throw Failure("the node no longer exists") }
@@ -122,7 +130,8 @@ struct ClaimWork: Sendable {
         -> CommandEnd
     {
         guard let service, let node = claim.nodes.first,
-            let volume = DataUse.namedLocalVolumes(of: service.spec, on: node, in: store).first
+            let volume = service.spec.marker?.transfer?.volume
+                ?? DataUse.namedLocalVolumes(of: service.spec, on: node, in: store).first
         else { throw Failure("\(claim.subject) no longer has a local volume") }
         return try await NodeEngines.using(work.session) {
             try await body(

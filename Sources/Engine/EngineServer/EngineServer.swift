@@ -4,6 +4,7 @@ import Machines
 import NIOCore
 import NIOPosix
 import SwarmModel
+import Synchronization
 import TLS
 
 /// Serves the Engine API for a cluster session on any number of sockets.
@@ -31,6 +32,10 @@ package actor EngineServer {
     private let tls: ServerTLS?
     private let limits: ServerLimits
     private let count: ConnectionCount
+    /// The threads of stopped servers. A request's task can still use its channel after a stop, so
+    /// a thread is reused instead of shut down.
+    private static let idleGroups = Mutex<[MultiThreadedEventLoopGroup]>([])
+    private let connections = OpenChannels()
     private var group: MultiThreadedEventLoopGroup?
     private var executor: LoopExecutor?
     private var channels: [any Channel] = []
@@ -66,7 +71,9 @@ package actor EngineServer {
     /// - Throws: ``ListenError`` with a message for the user.
     package func start(_ listeners: [Listener]) async throws(ListenError) -> [ListenAddress] {
         // One thread is enough because slow work runs elsewhere.
-        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        let group =
+            Self.idleGroups.withLock { $0.popLast() }
+            ?? MultiThreadedEventLoopGroup(numberOfThreads: 1)
         self.group = group
         let executor = LoopExecutor(group.next())
         self.executor = executor
@@ -99,7 +106,8 @@ package actor EngineServer {
         for file in files { file.remove() }
         files = []
         executor?.close()
-        try? await group?.shutdownGracefully()
+        connections.closeAll()
+        if let group { Self.idleGroups.withLock { $0.append(group) } }
         group = nil
     }
 
@@ -126,8 +134,9 @@ package actor EngineServer {
         let bootstrap = ServerBootstrap(group: group)
             .serverChannelOption(ChannelOptions.backlog, value: 256)
             .childChannelOption(ChannelOptions.allowRemoteHalfClosure, value: true)
-            .childChannelInitializer { [count, limits] channel in
-                channel.eventLoop.makeCompletedFuture {
+            .childChannelInitializer { [count, limits, connections] channel in
+                connections.add(channel)
+                return channel.eventLoop.makeCompletedFuture {
                     if let secured {
                         let handler = try TLSHandler(secured)
                         try channel.pipeline.syncOperations.addHandler(handler)

@@ -24,10 +24,18 @@ package struct PrunePlan: Hashable, Sendable {
         package var tags: [String] = []
         /// All digests of an image.
         package var digests: [String] = []
+        /// Set if the user has selected this node's copy of a volume.
+        var selectedNode: NodeID?
 
         /// Returns the reason that a service now needs the item, or `nil` if none does.
         package func need(_ images: NeededImages, in store: Store) -> LocalizedText? {
-            switch kind {
+            if let selectedNode,
+                DataLocation.copy(of: name, on: selectedNode, in: store, now: store.now)?
+                    .isRemovable == true
+            {
+                return nil
+            }
+            return switch kind {
             case .image:
                 images.reason(toKeep: NodeDiskUsage.Image(id: id, tags: tags, digests: digests))
             case .volume: PrunePlan.need(ofVolume: name, images, in: store)
@@ -104,6 +112,23 @@ package struct PrunePlan: Hashable, Sendable {
             !diskUsage.values.contains { $0.volumes.contains { $0.name == name } }
         }
     }
+
+    /// Removes one node's copy of a volume, and the stopped containers of old tasks that hold it.
+    package init(removing volume: String, on node: NodeID, _ usage: NodeDiskUsage?) {
+        volumes = [volume]
+        let holders = (usage?.containers ?? []).filter {
+            $0.isStopped && $0.task != nil && $0.volumes.contains(volume)
+        }
+        var items = holders.map { Item(kind: .container, id: $0.id, name: $0.name, size: $0.size) }
+        let size = usage?.volumes.first { $0.name == volume }?.size
+        items.append(
+            Item(kind: .volume, id: volume, name: volume, size: size ?? 0, selectedNode: node)
+        )
+        shares = [Share(node: node, items: items, spared: [])]
+    }
+
+    /// The volume of a plan that removes only one copy.
+    package var singleVolume: String? { shares.first?.items.first { $0.selectedNode != nil }?.name }
 
     private static func share(
         _ held: NodeDiskUsage,

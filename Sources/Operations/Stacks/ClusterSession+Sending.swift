@@ -131,6 +131,10 @@ extension ClusterSession {
         } catch {
             writeError = error
         }
+        if let record = DataRecord.write(before: command, in: snapshot.store, now: snapshot.now) {
+            // Without the record, a later command says that the node is unknown.
+            _ = try? await perform(record)
+        }
         var outcome = try await send()
         // A conflict means that an earlier attempt or another skep has just written the record.
         if let writeError, writeError.status != 409 {
@@ -191,7 +195,8 @@ extension ClusterSession {
                 now: snapshot.now
             )
             .write
-            return (write.map { [$0] } ?? []) + [command]
+            let record = DataRecord.write(before: command, in: snapshot.store, now: snapshot.now)
+            return [write, record, command].compactMap(\.self)
         }
         return try await forecast(recorded)
     }

@@ -17,9 +17,10 @@ package struct RecordCleanup: Sendable {
 
     package init(_ extent: Extent, in snapshot: ClusterSnapshot) {
         let (store, now) = (snapshot.store, snapshot.now)
-        obstacles = Claim.all(in: store, now: now).map {
-            "\($0.description.english) needs skep's records. \($0.remedy.english)"
-        }
+        obstacles = Claim.all(in: store, now: now).filter { $0.kind != .pin || !$0.nodes.isEmpty }
+            .map {
+                "\($0.description.english) needs skep's records. \($0.remedy.english)"
+            }
         guard obstacles.isEmpty else { return }
         var configs = store.configs.filter(\.isInternal)
         if extent == .history {

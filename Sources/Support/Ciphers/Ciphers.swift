@@ -32,6 +32,13 @@ package enum SHA256 {
             _ = bytes.withUnsafeBytes { EVP_DigestUpdate(context, $0.baseAddress, $0.count) }
         }
 
+        /// The digest of the bytes so far.
+        package var digest: [UInt8] {
+            let copy = Hasher()
+            EVP_MD_CTX_copy_ex(copy.context, context)
+            return copy.finish()
+        }
+
         /// Returns the digest, after which the hasher must not be used.
         package func finish() -> [UInt8] {
             var digest = [UInt8](repeating: 0, count: 32)

@@ -146,6 +146,9 @@ final class RoundPlayer {
             try runner.run(step)
         }
         aim(keepingNode: false)
+        if [round.first.operation, round.second?.operation].contains("volume-restore") {
+            try runner.run(setting.backUpVolume())
+        }
     }
 
     /// Brings the stack file up to date with the last round, as its user would.

@@ -103,7 +103,7 @@ struct SimulatedOperator {
         case .release(let action): return perform(action, snapshot)
         case .moveVolume(let volume, let name):
             guard let node = NameBindings.node(name, in: store),
-                let plan = try? VolumeMovePlan(volume: volume, to: node, in: store),
+                let plan = Self.plan(of: volume, to: node, in: store),
                 ChangePlan(using: [.volumes(plan)], by: Requester(.volumeMove), in: snapshot)
                     .refusals.isEmpty
             else { break }
@@ -267,6 +267,12 @@ struct SimulatedOperator {
         requestsUntilCrash = left - requests.count
         if left <= requests.count { crash() }
         return Array(requests.prefix(left))
+    }
+
+    /// A move to the service's own node stands for a backup.
+    private static func plan(of volume: String, to node: Node, in store: Store) -> VolumeMovePlan? {
+        if let move = try? VolumeMovePlan(volume: volume, to: node, in: store) { return move }
+        return try? VolumeMovePlan(VolumeTransfer(of: volume, .backup), on: node, in: store)
     }
 
     mutating func receive(

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 
@@ -27,6 +28,17 @@ enum ViewCommands {
             counts: 0...3
         ) { model, call throws(CommandRejection) in
             if call.arguments.count > 1 {
+                if ["backup", "restore"].contains(call.word(0)) {
+                    let transfer = VolumeTransfer(
+                        of: call.word(1),
+                        call.word(0) == "backup" ? .backup : .restore
+                    )
+                    return try model.ask(
+                        .transferVolume(transfer, on: nil),
+                        input: call.arguments.dropFirst(2).first,
+                        call: call
+                    )
+                }
                 guard call.word(0) == "move" else {
                     throw CommandRejection("usage: volume move VOLUME [NODE]")
                 }

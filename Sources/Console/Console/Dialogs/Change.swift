@@ -71,6 +71,8 @@ indirect enum Change: Hashable, Sendable {
     /// Drains each node in turn, and runs the command in the dialog's field.
     case maintenance([NodeID])
     case moveVolume(String, from: NodeID?)
+    /// Backs up or restores a volume, with the file in the dialog's field.
+    case transferVolume(VolumeTransfer, on: NodeID?)
     /// Runs a subcommand that does not ask automatically. `lines` describe its effect, or its risks.
     case subcommand(SubcommandCall, lines: [LocalizedText] = [], isRisky: Bool = false)
     /// Answers the question of a running subcommand.
@@ -108,7 +110,8 @@ indirect enum Change: Hashable, Sendable {
         case .addNode, .deployStack, .rollBackStack, .createFromFile, .createNetwork, .fault,
             .rotateToken,
             .rotateUnlockKey, .lock, .rotateData, .branch, .rebalance, .storage, .cleanup,
-            .chooseRollback, .maintenance, .moveVolume, .subcommand, .answer, .quit:
+            .chooseRollback, .maintenance, .moveVolume, .transferVolume, .subcommand, .answer,
+            .quit:
             nil
         }
     }
@@ -118,7 +121,7 @@ indirect enum Change: Hashable, Sendable {
     /// Labels are a list that users add to, and replacing it would remove them all.
     var replacesInput: Bool {
         switch self {
-        case .scale, .image, .canary, .moveVolume: true
+        case .scale, .image, .canary, .moveVolume, .transferVolume: true
         case .flagged(let change, _): change.replacesInput
         default: false
         }

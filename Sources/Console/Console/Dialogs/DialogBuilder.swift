@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -45,6 +46,7 @@ struct DialogBuilder {
         case .image(let id), .canary(let id, _):
             return store.service(id).map { RowReader.shortImage($0.spec.task.container.image) }
                 ?? ""
+        case .transferVolume(let transfer, _): return transfer.volume + ".tar"
         case .moveVolume(let volume, _): return suggestedTarget(of: volume)
         default: return ""
         }
@@ -105,6 +107,8 @@ struct DialogBuilder {
         case .docker(let change): dockerContents(change)
         case .storage(let change): storageContents(change)
         case .maintenance(let nodes): maintenanceContents(nodes, input: input)
+        case .transferVolume(let transfer, let node):
+            transferContents(transfer, on: node, file: input)
         case .moveVolume(let volume, let source): moveContents(volume, from: source, input: input)
         case .subcommand(let call, let lines, let isRisky):
             subcommandContents(call, lines: lines, isRisky: isRisky)

@@ -78,6 +78,7 @@ extension ConsoleModel {
             default: return []
             }
         case .text(let page):
+            if case .checks = page.content { return cluster.nodes(asked: .all) }
             guard case .describe(.node(let node)) = page.content else { return [] }
             return [node]
         case .dashboard, .rollout, .logs: return []

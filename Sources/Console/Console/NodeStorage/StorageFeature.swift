@@ -39,9 +39,15 @@ extension ConsoleModel {
             case .describe(.image): return .all
             default: return nil
             }
-        case .table(let table): return table.kind == .images ? .all : nil
+        case .table(let table): return table.kind == .images || showsVolumeCopies ? .all : nil
         case .dashboard, .rollout, .logs: return nil
         }
+    }
+
+    /// Measuring volumes is slow, so the table has sizes only if there are copies to tell apart.
+    private var showsVolumeCopies: Bool {
+        guard case .volumes? = table?.kind else { return false }
+        return cluster?.duplicatedVolumes.isEmpty == false
     }
 
     /// Loads disk usage for the nodes on the screen, and cancels the request when they change.
@@ -63,7 +69,8 @@ extension ConsoleModel {
         var query = StorageQuery(nodes: nodes, runsCommands: !settings.isReadOnly)
         if case .text(let page) = pages.top.body, case .storage = page.content {
         } else {
-            query.measuresVolumes = false
+            query.measuresVolumes = showsVolumeCopies
+            if showsVolumeCopies { query.runsCommands = false }
         }
         return effects + [.askNodes(.storage(.list(query)), call)]
     }
@@ -99,7 +106,12 @@ extension ConsoleModel {
             storage.memory.held.note(nil, of: node)
         }
         cluster?.held = storage.memory.held
-        forEachTable { if $0.kind == .images { $0.isStale = true } }
+        forEachTable { table in
+            switch table.kind {
+            case .images, .volumes: table.isStale = true
+            default: break
+            }
+        }
         guard case .dialog(var dialog) = layer, let cluster else { return }
         let before = dialog.contents.dangers
         dialog.refresh(in: cluster)
@@ -226,10 +238,13 @@ extension ConsoleModel {
             Operation(
                 id: operation,
                 at: now,
-                title: localized("Prune").safe,
+                title: localized(
+                    plan.singleVolume.map { "Remove \(word: "volume") \($0)" } ?? "Prune"
+                ).safe,
                 origin: origin,
                 subject: Amount.count(plan.nodes.count, "node").safe,
-                docker: "docker system prune --all"
+                docker: plan.singleVolume.map { ("docker volume rm \($0)" as QuotedCommand).safe }
+                    ?? "docker system prune --all"
             )
         )
         let call = takeNodeCallID()
@@ -254,6 +269,10 @@ extension ConsoleModel {
             let state: Operation.State =
                 failures.first.map { .failed($0.safe) } ?? .done("")
             _ = operations.finish(operation, state, at: now)
+        }
+        if prune.plan?.singleVolume != nil, let failure = failures.first {
+            toast(failure.safe, .failure)
+            return []
         }
         toast(
             "pruned: \(freed) freed on \(Amount.count(prune.outcomes.count, "node"))",

@@ -1,6 +1,9 @@
 import Basics
 import Cells
+import ClusterSession
 import Localization
+import NodeCalls
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -28,10 +31,38 @@ extension DialogBuilder {
         case .volume(_, let node):
             contents.docker = contents.docker.commented("on \(cluster.nodeName(node))")
             contents.warn("the volume's data is permanently deleted")
+            addCopy(of: name, on: node, usedBy: Amount.list(users), to: &contents)
         default:
             if users.isEmpty { contents.addLine("No service uses it.") }
         }
         return contents
+    }
+
+    private func addCopy(
+        of name: String,
+        on node: NodeID,
+        usedBy users: String,
+        to contents: inout DialogContent
+    ) {
+        let copy = DataLocation.copy(of: name, on: node, in: store, now: cluster.snapshot.now)
+        switch copy {
+        case .outdated: contents.addLine("\(users) uses the copy on another node.")
+        case .leftBehind:
+            contents.warn("\(users) has left this data behind, and runs without it on another node")
+        case .unknown: contents.rejection = "skep cannot tell which copy \(users) needs"
+        case .inUse, .partial, nil: break
+        }
+        if copy?.isRemovable == true {
+            contents.rejection =
+                ChangePlan(using: [.disk(node)], in: cluster.snapshot).refusals.first?.reason
+        }
+        // A manager removes only its own volumes, and none that a stopped container holds.
+        guard !cluster.snapshot.source.isEmbedded,
+            copy != nil || store.volume(named: name, on: node) == nil
+        else { return }
+        contents.action = .storage(
+            .prune(PrunePlan(removing: name, on: node, cluster.held.nodes[node]))
+        )
     }
 
     private static func removal(of reference: ObjectReference) -> ClusterCommand? {

@@ -13,7 +13,7 @@ enum ObjectActions {
             hint: "describe",
             keys: [.character("d")],
             in: [.objects],
-            docker: "docker inspect --pretty ID"
+            docker: "docker inspect ID"
         ) { $0.describeSelection() },
         Action(
             "json",

@@ -1,6 +1,8 @@
 import Basics
 import Cells
 import Localization
+import NodeCalls
+import Operations
 import Reports
 import SwarmModel
 
@@ -46,11 +48,20 @@ extension RowReader {
         case .name: CellText(volume.name)
         case .node: CellText(cluster.nodeName(volume.node))
         case .driver: CellText(volume.driver, .dim)
+        case .status:
+            cluster.copy(volume).map { CellText($0.text.safe, $0 == .inUse ? .text : .warn) }
+                ?? .empty
+        case .size: size(of: volume).map { CellText(Amount.bytes($0)) } ?? .empty
+        case .users where cluster.copy(volume) == .outdated: CellText("0", .dim)
         case .users: users(of: .volume(name: volume.name, node: volume.node))
         case .labels: Self.labels(volume.labels)
         case .age: age(since: volume.createdAt)
         default: .empty
         }
+    }
+
+    private func size(of volume: Volume) -> Int64? {
+        cluster.held.nodes[volume.node]?.volumes.first { $0.name == volume.name }?.size
     }
 
     func users(of reference: ObjectReference) -> CellText {
@@ -61,6 +72,7 @@ extension RowReader {
     func sortKeyOfOther(_ column: ColumnID, of subject: RowSubject) -> SortKey {
         switch (column, subject) {
         case (.age, _): return .number(shownMoment(of: subject)?.nanoseconds ?? 0)
+        case (.size, .volume(let volume)): return .number(size(of: volume) ?? 0)
         case (.size, .config(let config)): return .number(Int64(config.size ?? 0))
         case (.size, .secret(let secret)): return .number(Int64(secret.size ?? 0))
         default: return .text(cell(column, of: subject).text.string)
@@ -83,6 +95,8 @@ extension TableKind {
         var columns = [
             Column(.name, "NAME", rank: 0),
             Column(.node, "NODE", maximum: 24, rank: 0),
+            Column(.status, "STATUS", rank: 0),
+            Column(.size, "SIZE", alignment: .trailing, rank: 1),
             Column(.driver, "DRIVER", rank: 3),
             Column(.users, "SERVICES", alignment: .trailing, rank: 1),
             labels,

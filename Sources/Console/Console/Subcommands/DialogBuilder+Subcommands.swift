@@ -43,6 +43,39 @@ extension DialogBuilder {
         return contents
     }
 
+    func transferContents(_ transfer: VolumeTransfer, on node: NodeID?, file: String)
+        -> DialogContent
+    {
+        let volume = transfer.volume
+        let isBackup = transfer.stage == .backup
+        var contents = DialogContent(
+            title: isBackup ? "Back up volume \(volume)" : "Restore volume \(volume)",
+            docker: "",
+            verb: "Continue"
+        )
+        contents.fieldLabel = "file"
+        contents.addLine(
+            "The next dialog shows the size and the service that stops. Nothing changes until you confirm it."
+        )
+        guard !file.isEmpty, file != "-" else {
+            contents.fieldError = "enter the name of a file"
+            return contents
+        }
+        let nodeOption = node.map { ["--node=\(store.argument(for: $0))"] } ?? []
+        let arguments =
+            isBackup
+            ? ["--output=\(file)", "--no-clobber", "--", volume]
+            : ["--replace", "--", volume, file]
+        var call = SubcommandCall(
+            ["volume", transfer.verb] + nodeOption + arguments,
+            title: contents.title
+        )
+        call.needsConfirmation = true
+        contents.action = .subcommand(call)
+        contents.docker = call.commandLine
+        return contents
+    }
+
     /// The node that the dialog of a volume move proposes.
     func suggestedTarget(of volume: String) -> String {
         guard let service = try? VolumeMovePlan.service(of: volume, in: store),

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Operations
 import Reports
 import SwarmModel
 
@@ -73,6 +74,32 @@ enum SubcommandCommands {
         ) { model in
             guard case .volume(let name, let node)? = model.selection else { return [] }
             return model.ask(.moveVolume(name, from: node))
+        },
+        Action(
+            "volume.backup",
+            "Save the volume to a file",
+            hint: "back up",
+            keys: [.character("b")],
+            in: [.volumes],
+            risk: .change,
+            docker: "skep volume backup VOLUME -o FILE",
+            isForOne: true
+        ) { model in
+            guard case .volume(let name, let node)? = model.selection else { return [] }
+            return model.ask(.transferVolume(VolumeTransfer(of: name, .backup), on: node))
+        },
+        Action(
+            "volume.restore",
+            "Restore the volume from a file",
+            hint: "restore",
+            keys: [.character("r")],
+            in: [.volumes],
+            risk: .change,
+            docker: "skep volume restore VOLUME FILE",
+            isForOne: true
+        ) { model in
+            guard case .volume(let name, let node)? = model.selection else { return [] }
+            return model.ask(.transferVolume(VolumeTransfer(of: name, .restore), on: node))
         },
     ]
 }

@@ -29,7 +29,7 @@ enum SwarmActions {
             hint: "raw",
             keys: [.character("y")],
             in: [.swarm],
-            docker: "docker swarm inspect"
+            docker: "docker info --format json"
         ) { $0.switchText() },
         Action(
             "swarm.rotateWorker",

@@ -9,6 +9,7 @@ struct NoteColumn: Equatable, Sendable {
     private static let widths = 12...56
     /// A table this wide keeps all the earlier columns.
     private static let wideTable = 100
+    private static let imageWidth = 20
 
     let title: SafeText
     /// The column that it follows.
@@ -27,6 +28,16 @@ struct NoteColumn: Equatable, Sendable {
             if texts.allSatisfy({ $0 == columns[index].usualValue }) { continue }
             let content = min(column.maximum, texts.map(\.width).max() ?? 0)
             room -= max(column.heading.width + 1, content) + ColumnLayout.gap
+        }
+        if width >= Self.wideTable, let image = columns.firstIndex(where: { $0.id == .image }) {
+            // The release matters most when a service has a problem.
+            let needed =
+                min(rows.map { $0[image].text.width }.max() ?? 0, Self.imageWidth)
+                + ColumnLayout.gap
+            if image > last {
+                room -= needed
+                columns[image].rank = columns[last].rank
+            }
         }
         let maximum = min(max(room, Self.widths.lowerBound), Self.widths.upperBound)
         columns.insert(

@@ -37,7 +37,7 @@ enum TextActions {
             hint: "describe",
             keys: [.character("y"), .character("d")],
             in: [.json],
-            docker: "docker inspect --pretty ID"
+            docker: "docker inspect ID"
         ) { $0.switchText() },
         Action(
             "output.stop",

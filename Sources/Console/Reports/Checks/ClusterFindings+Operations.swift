@@ -136,6 +136,9 @@ extension ClusterFinding {
         in store: Store,
         now: Moment
     ) -> ClusterFinding {
+        if let transfer = service.spec.marker?.transfer {
+            return aboutTransfer(transfer, of: service, in: store, now: now)
+        }
         let volume = service.spec.task.container.mounts.first(where: \.isNamedVolume)
         let fix =
             "repeat the move, or run skep volume move \(QuotedCommand.quoted(volume?.source ?? "VOLUME")) --abort"
@@ -161,6 +164,30 @@ extension ClusterFinding {
         )
     }
 
+    private static func aboutTransfer(
+        _ transfer: VolumeTransfer,
+        of service: Service,
+        in store: Store,
+        now: Moment
+    ) -> ClusterFinding {
+        let command = "skep volume \(transfer.verb) \(QuotedCommand.quoted(transfer.volume))"
+        let isInterrupted = Claim(of: service, in: store, now: now)?.state == .interrupted
+        let fix =
+            transfer.stage == .overwriting
+            ? "the volume is incomplete until \(command) FILE has succeeded"
+            : "to start it now, run skep operations cancel volume-move/\(service.name)"
+        let text: LocalizedText =
+            isInterrupted ? "is held by \(command), which was interrupted" : "is held by \(command)"
+        return Self(
+            .marker,
+            isInterrupted ? .failure : .warning,
+            service,
+            row: "volume \(transfer.verb)",
+            text,
+            fix
+        )
+    }
+
     /// Reports a service that another client has started away from its moved data.
     private static func aboutMovedVolumes(of service: Service, in store: Store) -> ClusterFinding? {
         for record in VolumeRecord.all(of: service.spec, in: store) {
@@ -169,7 +196,7 @@ extension ClusterFinding {
             if let id = tasks.compactMap(\.nodeID).first(where: record.lacksData) {
                 let node = store.node(id)?.displayName ?? id.description
                 let message: LocalizedText =
-                    if record.partial.contains(where: { $0.id == id }) {
+                    if record.isPartial(on: id) {
                         "runs on \(node) with a partial copy of volume \(volume)"
                     } else if record.stale.contains(where: { $0.id == id }) {
                         "runs on \(node) with a stale copy of volume \(volume)"
@@ -185,7 +212,10 @@ extension ClusterFinding {
                     with: " && "
                 )
                 var fix = "to keep it on \(node), run \(keep.text)"
-                if let back = returning(service, to: record, in: store) {
+                if record.isRestoring {
+                    fix =
+                        "its restore has not finished; run skep volume restore \(QuotedCommand.quoted(volume)) FILE again"
+                } else if let back = returning(service, to: record, in: store) {
                     fix = "to return to the data on \(home), run \(back.text); " + fix
                 }
                 let row =

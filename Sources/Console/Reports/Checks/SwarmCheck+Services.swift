@@ -8,7 +8,8 @@ import SwarmStore
 
 extension SwarmCheck {
     static let services: [SwarmCheck] =
-        [restartWindow, startFirst, unpinnedVolume, twoWriters, movingTag] + downtime
+        [restartWindow, startFirst, unpinnedVolume, anonymousDatabase, twoWriters, movingTag]
+        + downtime
     static let tasks = [ghostTasks, passedOver]
 
     /// - Source: RST-13: only restarts within the window are counted.

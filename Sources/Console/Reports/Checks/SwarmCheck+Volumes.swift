@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Localization
 import Operations
 import Scheduling
@@ -19,12 +20,11 @@ extension SwarmCheck {
         return context.services.compactMap { service in
             guard service.spec.mode.replicas != nil, !service.spec.task.container.mounts.isEmpty
             else { return nil }
-            let used = Set(store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID))
+            let location = DataLocation(of: service, in: store, now: context.now)
+            let used = Set(location.nodes ?? [])
             let homes = context.nodes.filter { used.contains($0.id) }
-            // An anonymous volume is listed by its path, and does not outlive its task.
-            let volumes = homes.flatMap { DataUse(of: service, on: $0.id, in: store).localVolumes }
-                .filter { !$0.hasPrefix("/") }.uniqued()
-            guard !volumes.isEmpty else { return nil }
+            let volumes = location.volumes
+            guard !homes.isEmpty else { return nil }
             // The constraints that a drain or a maintenance run adds are temporary.
             var own = service
             own.spec = service.userSpec
@@ -40,6 +40,28 @@ extension SwarmCheck {
                 "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))",
                 command: QuotedCommand(pinning: service, to: homes, in: store)
             )
+        }
+    }
+
+    static let anonymousDatabase = SwarmCheck(
+        "anonymous-volume",
+        .warning,
+        "Databases in an anonymous volume",
+        reason: "an anonymous volume starts empty in every new task, even on the same node",
+        fix:
+            "save the data with the database's own tool first, because any update discards it, and then mount a named volume at that path"
+    ) { context in
+        context.services.compactMap { service in
+            let observed = context.cluster.inventories.values.flatMap {
+                $0.anonymousMounts[service.id] ?? []
+            }
+            guard service.spec.labels[LeftData.label] != LeftData.disposable,
+                !Workload(of: service, in: context.store, now: context.now).exits,
+                let path = service.spec.task.container.anonymousDatabasePath(
+                    observed: observed.sorted()
+                )
+            else { return nil }
+            return context.subject(service, LocalizedText(named: path))
         }
     }
 

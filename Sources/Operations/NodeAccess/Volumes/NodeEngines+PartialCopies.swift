@@ -45,9 +45,14 @@ extension NodeEngines {
         }
     }
 
-    /// Removes the container through which a killed skep was reading a service's volumes.
-    package func removeReader(of service: ServiceID, on node: NodeID) async {
-        try? await engine(of: node).removeContainer(VolumeCopy.containerName(service))
+    /// Removes the containers through which a killed skep was reading volumes.
+    package func removeReaders(of volumes: [String], on node: NodeID) async {
+        guard let engine = try? await engine(of: node),
+            let containers = try? await engine.containers(using: volumes, includesStopped: true)
+        else { return }
+        for container in containers where container.attempt != nil {
+            await engine.removeContainer(container["Id"]?.text ?? "")
+        }
     }
 }
 

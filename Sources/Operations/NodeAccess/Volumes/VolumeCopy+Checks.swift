@@ -20,13 +20,13 @@ extension VolumeCopy {
     {
         let source = try await engine(plan.source)
         let target = try await engine(plan.target)
-        try await checkUserNamespace(of: source, on: plan.source)
-        try await checkUserNamespace(of: target, on: plan.target)
+        try await source.requireHostUserIDs(on: plan.source)
+        try await target.requireHostUserIDs(on: plan.target)
         for name in plan.volumes {
             guard let volume = try await source.volume(name) else {
                 throw Self.rejection("\(plan.source.displayName) has no volume \(name)")
             }
-            guard volume["Driver"]?.text == "local", volume["Options"]?.members.isEmpty ?? true
+            guard volume.isPlainVolume
             else {
                 throw Self.rejection(
                     "volume \(name) has a driver or mount options, so Docker does not store its data"
@@ -40,7 +40,9 @@ extension VolumeCopy {
         try checkReadable(unreadable: sizes?.unreadable ?? [], accepted: accepted)
         let known = plan.volumes.compactMap { sizes?.bytes[$0] }
         let bytes = known.count == plan.volumes.count ? known.reduce(0, +) : nil
-        if let bytes { try await checkSpace(for: bytes, replacing: obsolete, on: target) }
+        if let bytes {
+            try await target.requireSpace(for: bytes, replacing: obsolete, on: plan.target)
+        }
         return Estimate(bytes: bytes, rate: await sampleRate())
     }
 
@@ -106,24 +108,14 @@ extension VolumeCopy {
             let volume = plan.volumes.first(where: unreadable.contains),
             !accepted.accepts(.data, service: name, node: node)
         else { return }
-        throw Self.rejection(
-            "Docker on \(node) cannot read all of volume \(volume), so the copy could miss files. "
-                + "Find the path in Docker's log (\"Failed to determine size of volume\") and repair it. "
-                + "To continue anyway, add --accept data:\(name)."
-        )
+        throw Self.unreadableError(volume, on: plan.source, override: "data:\(name)")
     }
 
-    /// With remapping, an engine reads a volume with the host's user IDs but writes it with the
-    /// container's (moby: daemon/archive_unix.go), so the copy would get other owners.
-    private func checkUserNamespace(of engine: EngineConnection, on node: Node)
-        async throws(EngineError)
-    {
-        let options = try await engine.json(EngineRequest(.get, "/info"))["SecurityOptions"]
-        guard options?.elements.contains(where: { $0.text == "name=userns" }) == true else {
-            return
-        }
-        throw Self.rejection(
-            "\(node.displayName) remaps user namespaces, so a copy would not keep the owners of the files. Copy the volume by hand."
+    static func unreadableError(_ volume: String, on node: Node, override: String) -> EngineError {
+        rejection(
+            "Docker on \(node.displayName) cannot read all of volume \(volume), so the copy could miss files. "
+                + "Find the path in Docker's log (\"Failed to determine size of volume\") and repair it. "
+                + "To continue anyway, add --accept \(override)."
         )
     }
 
@@ -172,29 +164,6 @@ extension VolumeCopy {
         }
     }
 
-    private func checkSpace(
-        for bytes: Int64,
-        replacing obsolete: [String],
-        on target: EngineConnection
-    )
-        async throws(EngineError)
-    {
-        let reader = DiskUsageReader(engine: target)
-        guard let usage = try? await reader.diskUsage(),
-            let space = await DiskReader(engine: target, measuresVolumes: true).space(
-                usage,
-                runsCommands: true
-            ),
-            space.free < bytes
-        else { return }
-        let sizes = obsolete.isEmpty ? nil : try? await reader.volumeSizes().bytes
-        let free = space.free + obsolete.compactMap { sizes?[$0] }.reduce(0, +)
-        guard free < bytes else { return }
-        throw Self.rejection(
-            "the copy needs \(bytes >> 20) MiB, but \(plan.target.displayName) has \(free >> 20) MiB free. Run skep prune."
-        )
-    }
-
     /// Reads from a running task's volume for a second, as `docker cp` would.
     private func sampleRate() async -> Double? {
         let tasks = await engines.session.snapshot().store.tasks(of: plan.service.id)
@@ -210,5 +179,44 @@ extension VolumeCopy {
             bytes += piece.count
         }
         return bytes == 0 ? nil : Double(bytes) / ((.now - start) / .seconds(1))
+    }
+}
+
+extension EngineConnection {
+    /// With remapping, an engine reads a volume with the host's user IDs but writes it with the
+    /// container's (moby: daemon/archive_unix.go), so the copy would get other owners.
+    func requireHostUserIDs(on node: Node)
+        async throws(EngineError)
+    {
+        let options = try await json(EngineRequest(.get, "/info"))["SecurityOptions"]
+        guard options?.elements.contains(where: { $0.text == "name=userns" }) == true else {
+            return
+        }
+        throw VolumeCopy.rejection(
+            "\(node.displayName) remaps user namespaces, so a copy would not keep the owners of the files. Copy the volume by hand."
+        )
+    }
+
+    func requireSpace(
+        for bytes: Int64,
+        replacing obsolete: [String],
+        on node: Node
+    )
+        async throws(EngineError)
+    {
+        let reader = DiskUsageReader(engine: self)
+        guard let usage = try? await reader.diskUsage(),
+            let space = await DiskReader(engine: self, measuresVolumes: true).space(
+                usage,
+                runsCommands: true
+            ),
+            space.free < bytes
+        else { return }
+        let sizes = obsolete.isEmpty ? nil : try? await reader.volumeSizes().bytes
+        let free = space.free + obsolete.compactMap { sizes?[$0] }.reduce(0, +)
+        guard free < bytes else { return }
+        throw VolumeCopy.rejection(
+            "the copy needs \(bytes >> 20) MiB, but \(node.displayName) has \(free >> 20) MiB free. Run skep prune."
+        )
     }
 }

@@ -5,6 +5,7 @@ import NodeCalls
 package import Operations
 import SwarmModel
 import SwarmStore
+import TarArchives
 
 /// Copies a service's volumes between two engines, through containers that are never started.
 package struct VolumeCopy: Sendable {
@@ -28,10 +29,7 @@ package struct VolumeCopy: Sendable {
     static func containerName(_ service: ServiceID) -> String { "skep-move-\(service)" }
 
     func engine(_ node: Node) async throws(EngineError) -> EngineConnection {
-        var engine = try await engines.engine(of: node.id)
-        // Some storage drivers copy the image for each container.
-        engine.give(.seconds(120))
-        return engine
+        try await engines.copyingEngine(of: node)
     }
 
     static func rejection(_ message: String) -> EngineError {
@@ -146,7 +144,16 @@ package struct VolumeCopy: Sendable {
     /// - Parameter labels: The labels of each new volume, or `nil` to mount existing volumes.
     /// - Returns: The body of a request that creates a container.
     private func config(labels: [[String: String]]?) -> JSONValue {
-        let mounts = plan.volumes.enumerated().map { index, name -> JSONValue in
+        Self.config(mounting: plan.volumes, labels: labels, image: image, owner: owner)
+    }
+
+    static func config(
+        mounting volumes: [String],
+        labels: [[String: String]]?,
+        image: String,
+        owner: String
+    ) -> JSONValue {
+        let mounts = volumes.enumerated().map { index, name -> JSONValue in
             let own = (labels?[index] ?? [:]).merging([Self.label: owner]) { $1 }
             return [
                 "Type": "volume", "Source": .string(name),
@@ -173,7 +180,21 @@ package struct VolumeCopy: Sendable {
     }
 }
 
+extension NodeEngines {
+    func copyingEngine(of node: Node) async throws(EngineError) -> EngineConnection {
+        var engine = try await engine(of: node.id)
+        // Some storage drivers copy the image for each container.
+        engine.give(.seconds(120))
+        return engine
+    }
+}
+
 extension JSONValue {
+    /// Whether Docker itself stores the data of a volume.
+    var isPlainVolume: Bool {
+        self["Driver"]?.text == "local" && (self["Options"]?.members.isEmpty ?? true)
+    }
+
     /// The move that created a volume or a container's config.
     var attempt: String? { self["Labels"]?[VolumeCopy.label]?.text }
     /// The name of an entry in the list of containers.

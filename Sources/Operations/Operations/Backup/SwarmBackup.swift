@@ -127,11 +127,11 @@ package struct SwarmBackup: Codable, Sendable {
         configs = store.configs.filter {
             !ReleaseRecord.isRecord($0) && !DeploymentRecord.isRecord($0)
                 && $0.name != MaintenanceRecord.configName
-        }.map { VolumeRecord.current($0, in: store, now: now) }
+        }.filter { !DataRecord.isRecord($0) }.map { VolumeRecord.current($0, in: store, now: now) }
         services = try store.services.map {
             try SavedService($0, specs[$0.id], in: store, now: now)
         }
-        let homes = store.services.map { ($0.name, Self.volumeNodes(of: $0, in: store)) }
+        let homes = store.services.map { ($0.name, Self.volumeNodes(of: $0, in: store, now: now)) }
         volumeNodes = Dictionary(homes.filter { !$0.1.isEmpty }) { first, _ in first }
         workloads = store.services.reduce(into: [:]) { kinds, service in
             let workload = Workload(of: service, in: store, now: now)
@@ -139,29 +139,14 @@ package struct SwarmBackup: Codable, Sendable {
         }
         secrets = store.secrets.map(\.name).sorted()
         let mounts = store.services.flatMap(\.spec.task.container.mounts)
-        volumes = Set(mounts.filter(\.isNamedVolume).map(\.source))
+        volumes = Set(mounts.filter { $0.isNamedVolume || $0.kind == .cluster }.map(\.source))
             .sorted()
     }
 
-    private static func volumeNodes(of service: Service, in store: Store) -> [String] {
-        guard service.isReplicated, !service.spec.namedVolumes.isEmpty else { return [] }
-        // A replica that is stopped or pending has its data where it last ran.
-        let slots = store.slotKeys(of: service.id).compactMap { slot in
-            let tasks = store.tasks(of: service.id, in: slot).filter { $0.desiredState != .remove }
-            let started =
-                tasks.last { $0.state == .running } ?? tasks.last { $0.status.container != nil }
-            return tasks.contains(where: \.isDesired) ? started?.nodeID : nil
-        }
-        var nodes = slots
-        if let marker = service.spec.marker, marker.kind.isPin, let node = marker.node,
-            marker.kind == .volume || slots.isEmpty
-        {
-            nodes = [node]
-        }
-        return nodes.filter {
-            !DataUse.namedLocalVolumes(of: service.spec, on: $0, in: store).isEmpty
-        }
-        .map(\.description).sorted()
+    private static func volumeNodes(of service: Service, in store: Store, now: Moment) -> [String] {
+        guard service.isReplicated else { return [] }
+        return (DataLocation(of: service, in: store, now: now).nodes ?? []).map(\.description)
+            .sorted()
     }
 
     package init(json bytes: [UInt8]) throws(Invalid) {

@@ -11,6 +11,9 @@ extension Admission {
         // A volume move changes the placement on purpose, and checks its own preconditions.
         if requester.operation == .volumeMove { return decision }
         var spec = requested
+        if command.spec != nil, spec.marker == service.spec.marker, store.hasUnneededPin(service) {
+            spec = spec.withoutMarker
+        }
         if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
         if let refusal = refusal(ofSpreadingReleaseOf: service, by: spec) { throw refusal }
         if requester.operation == nil, !requester.isVerbatim, command.spec != nil {

@@ -1,3 +1,4 @@
+import Basics
 import Localization
 import Scheduling
 import SwarmModel
@@ -12,20 +13,61 @@ extension Admission {
         guard spec.hasVolumes, spec.marker?.kind.isUpdate != false else { return }
         // Swarm's own rollback cannot add a constraint.
         let sent = decision.command.spec == nil ? spec.withoutMarker.markedAsRollback : spec
+        let starts =
+            service.userSpec.mode.replicas == 0
+            && spec.labels[LeftData.label] != LeftData.disposable
         do throws(Refusal) {
-            guard needsPin(spec, replacing: service),
-                let pin = try VolumePin(for: sent, replacing: service, in: store, now: now)
+            guard needsPin(spec, replacing: service, starts: starts),
+                let pin = try VolumePin(
+                    for: sent,
+                    replacing: service,
+                    lists: requester.volumeLists,
+                    in: store,
+                    now: now
+                )
             else { return spec = VolumePin.removed(from: spec) }
+            if starts, !requester.removesPins { return decision.warnings.append(pin.warning) }
+
             let pinned = pin.applied(to: sent)
-            if pinned != spec { decision.pin = pin.text }
+            let isRelease = !spec.withoutMarker.isSameRelease(as: service.userSpec)
+            if pinned != spec || isRelease { decision.pin = pin.text }
+            if isRelease, !requester.rollsBack, sent.marker?.kind != .rollback {
+                decision.pin = "\(pin.text) \(pin.rollbackNote)"
+            }
             spec = pinned
         } catch {
             // A supervisor only does what Swarm would have done.
-            if requester.operation != .rollout { throw error }
+            if requester.operation == .rollout { return }
+            let addsReaders =
+                spec.onlyReadsVolumes
+                && (spec.mode.replicas ?? 0) > (service.userSpec.mode.replicas ?? 0)
+            guard addsReaders || (starts && requester.followsDocker) else { throw error }
+            decision.warnings.append(error.reason)
+            spec = VolumePin.removed(from: spec)
         }
     }
 
-    private func needsPin(_ spec: ServiceSpec, replacing service: Service) -> Bool {
+    /// Returns a service that is created again to the nodes on which it has left its data.
+    func decide(creating requested: ServiceSpec) -> Decision {
+        var decision = Decision(command: .createService(requested))
+        decision.warnings = [DataUse.overlapWarning(for: requested)].compactMap(\.self)
+        guard requested.mode.replicas != nil, DataRecord(of: requested.name, in: store) != nil
+        else { return decision }
+        var random = SeededGenerator(seed: 0)
+        var stopped = Service(id: ServiceID(using: &random), spec: requested)
+        stopped.spec.mode = .replicated(replicas: 0)
+        var spec = requested
+        do {
+            try keepVolumes(of: stopped, &spec, &decision)
+        } catch {
+            // The volumes may have been removed together with the service.
+            decision.warnings.append(error.reason)
+        }
+        decision.command = .createService(spec)
+        return decision
+    }
+
+    private func needsPin(_ spec: ServiceSpec, replacing service: Service, starts: Bool) -> Bool {
         switch requester.operation {
         case nil, .deployment: break
         case .rollout where service.spec.marker?.kind.isUpdate == true: break
@@ -40,6 +82,7 @@ extension Admission {
                 || RolloutSupervisor.isComplete(service, in: store, now: now)
             if spec.marker != nil || !hasEnded { return true }
         }
+        if starts { return true }
         return !requester.followsDocker && replacesTasks(of: service, with: spec.withoutMarker)
     }
 

@@ -49,8 +49,8 @@ struct Admission: Sendable {
             let warnings = DockerSocketUse.warnings(forDemoting: node, in: store)
             return Decision(command: command, warnings: warnings)
         }
-        let overlap = command.spec.flatMap(DataUse.overlapWarning)
-        return Decision(command: command, warnings: overlap.map { [$0] } ?? [])
+        if case .createService(let spec) = command { return decide(creating: spec) }
+        return Decision(command: command)
     }
 
     func refusal(of resource: ClaimedResource) -> Refusal? {

@@ -13,7 +13,7 @@ package struct Claim: Hashable, Sendable {
         case maintenance, drain, rebalance, deployment, canary, pause
         /// An update or a rollback that skep must complete.
         case rollout
-        /// A service stays on the nodes with its data after a restore or a discarded maintenance.
+        /// A service stays on the nodes with its data after an update, a restore or a maintenance.
         case pin
     }
 
@@ -51,6 +51,7 @@ package struct Claim: Hashable, Sendable {
             Claim(of: $0.record, now: now)
         }
         claims += store.services.compactMap { Claim(of: $0, in: store, now: now) }
+        claims += store.services.compactMap { Claim(ofLeftoverPinOn: $0, in: store) }
         // The services of a drain, a rebalance or a maintenance run repeat its claim.
         return claims.uniqued()
     }
@@ -155,7 +156,8 @@ extension Claim {
             let target = (marker.destination.flatMap { store.node($0) } ?? node)?.displayName ?? ""
             let progress =
                 marker.stoppedReplicas == nil
-                ? "starting on \(node?.displayName ?? "")" : "stopped for the copy to \(target)"
+                ? "starting on \(node?.displayName ?? "")"
+                : "stopped for the \(marker.transfer?.title ?? "copy to \(target)")"
             found = claim(.volumeMove, state, progress)
         case _ where store.hasLeftoverMarker(service): found = nil
         case .maintenance, .restore:
@@ -173,6 +175,19 @@ extension Claim {
         }
         guard let found else { return nil }
         self = found
+    }
+
+    /// Such a pin is only listed, and holds nothing.
+    private init?(ofLeftoverPinOn service: Service, in store: Store) {
+        guard service.spec.isPinnedForUpdate, store.hasLeftoverMarker(service) else { return nil }
+        self.init(
+            kind: .pin,
+            subject: service.name,
+            state: .active,
+            owner: nil,
+            progress: "its update has ended",
+            service: service.id
+        )
     }
 
     /// Returns the name if a shell reads it literally, because it appears in suggested commands.

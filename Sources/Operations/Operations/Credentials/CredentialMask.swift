@@ -73,8 +73,10 @@ package struct CredentialMask: Sendable {
 
     private static func withoutUnfinishedURL(_ text: Substring) -> String {
         let start = text.lastIndex(of: " ") ?? text.startIndex
-        guard let scheme = text[start...].firstRange(of: "://") else { return String(text) }
-        return String(text[..<scheme.upperBound])
+        // A password follows the first colon of `scheme://user:password@` or `user:password@tcp(`.
+        guard let end = text[start...].firstRange(of: "://") ?? text[start...].firstRange(of: ":")
+        else { return String(text) }
+        return String(text[..<end.upperBound])
     }
 
     /// Masks a line of a stack's history, such as `~ service web: environment TOKEN: a → b; …`.

@@ -36,12 +36,18 @@ package enum PinnedService {
             throw .neverRestarts
         }
         let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
-        guard service.spec.marker == nil, !UpdatePause.isPaused(service),
+        guard store.activeMarker(of: service) == nil, !UpdatePause.isPaused(service),
             !store.hasOutdatedTasks(service), tasks.allSatisfy({ $0.state == .running })
         else { throw .notConverged }
         let counts = Dictionary(grouping: tasks.compactMap(\.nodeID)) { $0 }.mapValues(\.count)
         guard Set(counts.values).count == 1 else { throw .unevenReplicas }
-        let spec = pinned(service.spec, by: .maintenance, for: node, replicas: counts, in: store)
+        let spec = pinned(
+            service.spec.withoutMarker,
+            by: .maintenance,
+            for: node,
+            replicas: counts,
+            in: store
+        )
         return service.updating(to: spec)
     }
 

@@ -6,6 +6,7 @@ package enum InternalLabel {
     /// The labels of the configs that are skep's records.
     private static let records = [
         "skep.deploying", "skep.maintenance", "skep.volume", "skep.releases", "skep.deploy",
+        "skep.data-nodes",
     ]
 
     package static func contains(_ key: some StringProtocol) -> Bool {

@@ -81,6 +81,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     var sourceConstraints: [String]?
     /// The highest version of the service's tasks at the switch.
     var switchedAfter: UInt64?
+    package internal(set) var transfer: VolumeTransfer?
     /// The skep process that runs the volume move.
     var owner: String?
     var startedBy: OperationOwner?

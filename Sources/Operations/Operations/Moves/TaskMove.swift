@@ -100,6 +100,7 @@ package struct TaskMove: Sendable {
             return nil
         }
         updateProgress(store)
+        if store.hasUnneededPin(service) { return service.updating(to: service.userSpec) }
         if let marker = service.spec.marker, marker.kind == kind, marker.node == node {
             return follow(service, store, now: now)
         }

@@ -20,11 +20,16 @@ package enum ConflictResolution: Sendable {
 }
 
 extension ChangeRequest {
-    package func plan(in snapshot: ClusterSnapshot, accepting accepted: [RiskAcceptance] = [])
+    package func plan(
+        in snapshot: ClusterSnapshot,
+        accepting accepted: [RiskAcceptance] = [],
+        lists: VolumeLists = [:]
+    )
         -> ChangePlan
     {
         let draft = draft(in: snapshot)
         var requester = Requester(accepting: accepted, followsDocker: draft.followsDocker)
+        requester.volumeLists = lists
         requester.rollsBack = !draft.rollbacks.isEmpty
         return ChangePlan(draft, by: requester, in: snapshot.store, now: snapshot.now)
     }

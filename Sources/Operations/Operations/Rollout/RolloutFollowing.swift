@@ -39,7 +39,8 @@ extension RolloutFollowing {
         else { return }
         switch result {
         case .succeeded: watch.canaries.passGates(of: canary.id)
-        case .failed(let reason): watch.canaries.abort(canary, because: reason)
+        case .failed(let reason), .declined(let reason):
+            watch.canaries.abort(canary, because: reason)
         case .exited(let code): watch.canaries.abort(canary, because: "a gate exited with \(code)")
         }
     }

@@ -88,7 +88,7 @@ package struct ServiceWatch: Sendable {
     ///
     /// A different count ends the wait, and `nil` accepts any count.
     private let replicas: UInt64?
-    private let occasion: Occasion
+    package let occasion: Occasion
     /// The start of the watched period.
     ///
     /// Tasks that are older are not reported.

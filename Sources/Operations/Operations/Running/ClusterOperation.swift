@@ -86,6 +86,8 @@ package enum OperationEffect: Hashable, Sendable {
     package enum Result: Hashable, Sendable {
         case succeeded
         case failed(String)
+        /// The effect has failed before it changed anything.
+        case declined(String)
         /// The user's command ended with this exit code.
         case exited(Int32)
     }

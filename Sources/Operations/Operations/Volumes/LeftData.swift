@@ -44,7 +44,9 @@ package struct LeftData: Sendable {
 
         let writers = Dictionary(grouping: tasks, by: \.slotKey).mapValues { slot in
             let isOnlyFailure = slot.count(where: \.hasFailed) == 1
-            return slot.filter { $0.mayHaveWritten(to: volumes, isOnlyFailure: isOnlyFailure) }
+            return slot.filter {
+                $0.mayHaveWritten(to: volumes, isOnlyFailure: isOnlyFailure, in: store)
+            }
         }
         var nodes: [Node] = []
         var homes: [Node] = []
@@ -97,12 +99,14 @@ extension ServiceSpec {
 
 extension SwarmTask {
     /// A task that crashes at its start leaves only an empty volume behind.
-    fileprivate func mayHaveWritten(to volumes: [String], isOnlyFailure: Bool) -> Bool {
+    fileprivate func mayHaveWritten(to volumes: [String], isOnlyFailure: Bool, in store: Store)
+        -> Bool
+    {
         guard state >= .running, state != .rejected, status.container != nil,
             spec.value.container.mounts.contains(where: { volumes.contains($0.source) })
         else { return false }
         // An engine reports 255 for a container that its node's restart ended, and 137 after a kill.
         if isOnlyFailure, [137, 255].contains(status.container?.exitCode) { return true }
-        return !hasFailed || status.timestamp - meta.createdAt >= ReleaseHealth.stableUptime
+        return !hasFailed || store.endTime(of: self) - meta.createdAt >= ReleaseHealth.stableUptime
     }
 }

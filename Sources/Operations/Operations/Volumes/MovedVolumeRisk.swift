@@ -40,6 +40,12 @@ struct MovedVolumeRisk {
         _ record: VolumeRecord,
         in store: Store
     ) {
+        if record.isRestoring {
+            reason =
+                "The restore of volume \(record.volume) has not finished, so \(spec.name) would start on partial data."
+            remedy = "Run skep volume restore \(record.volume) FILE again."
+            return
+        }
         let (name, volume, home) = (node.displayName, record.volume, record.homeName)
         if record.partial.contains(where: { $0.id == node.id }) {
             reason =

@@ -7,6 +7,7 @@ import SwarmStore
 ///
 /// Every intermediate spec pins the service to a node that has the complete data, and one update
 /// switches that node. After a crash, the service can therefore start only on complete data.
+/// A backup or a restore is a move whose other end is a file (``VolumeTransfer``).
 package struct VolumeMove: ClusterOperation {
     package enum Phase: Hashable, Sendable {
         case stopping, copying, switching, starting
@@ -38,6 +39,8 @@ package struct VolumeMove: ClusterOperation {
     package private(set) var home: NodeID?
     /// The state of the copy, after the move was aborted before the switch.
     package private(set) var partialCopy: PartialCopy?
+    /// Whether the copy has ended while the service was still stopped.
+    package private(set) var hasCopied = false
     /// Whether another skep now runs or aborts the move.
     package private(set) var isTakenOver = false
     /// The bytes that were copied and verified so far, which the front end reports.
@@ -47,8 +50,12 @@ package struct VolumeMove: ClusterOperation {
     private let owner: OperationOwner
     /// The latest spec with this move's marker.
     private var marked: ServiceSpec?
-    /// The version of the stopped service when the copy began.
-    private var copiedVersion: UInt64?
+    /// The stopped service when the copy began. Its version is no evidence, because an election changes it.
+    private var copied: Service?
+    /// Whether the volume that a restore has marked as overwritten is complete.
+    private var isVolumeComplete = false
+    /// Whether an earlier restore had left the volume incomplete.
+    private var wasIncomplete = false
     private var acceptsDataLoss = false
     private var stopReason: StopReason?
     private var canWriteRecords = true
@@ -122,7 +129,12 @@ package struct VolumeMove: ClusterOperation {
     ) {
         switch (effect, result) {
         case (.copyVolumes, .failed(let reason)) where phase == .copying: abort(because: reason)
-        case (.copyVolumes, .succeeded) where phase == .copying: phase = .switching
+        case (.copyVolumes, .declined(let reason)) where phase == .copying:
+            isVolumeComplete = !wasIncomplete
+            abort(because: reason)
+        case (.copyVolumes, .succeeded) where phase == .copying:
+            isVolumeComplete = true
+            phase = .switching
         case (.removePartialCopy, .failed(let reason)): partialCopy = .left(reason)
         case (.removePartialCopy, .succeeded): partialCopy = .removed
         default: break
@@ -142,6 +154,7 @@ package struct VolumeMove: ClusterOperation {
 
     private mutating func abort(because reason: String) {
         guard phase == .stopping || phase == .copying || phase == .switching else { return }
+        if phase == .stopping { isVolumeComplete = !wasIncomplete }
         failure = reason
         phase = .starting
     }
@@ -218,44 +231,71 @@ package struct VolumeMove: ClusterOperation {
             // A drain or a crash changes no spec, and the source then lacks the newest writes.
             let hosts = snapshot.store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
                 .compactMap { $0.nodeID.flatMap { snapshot.store.node($0) } }
-            if let other = hosts.first(where: { $0.id != plan.source.id }) {
+            if plan.transfer?.stage != .restore,
+                let other = hosts.first(where: { $0.id != plan.source.id })
+            {
                 end("\(name) has left \(plan.source.displayName) for \(other.displayName)")
                 return nil
             }
             var marker = ServiceMarker(.volume, node: plan.source.id)
-            marker.destination = plan.target.id
+            marker.destination = plan.isInPlace ? nil : plan.target.id
+            marker.transfer = plan.transfer
+            wasIncomplete =
+                service.spec.marker?.transfer?.stage == .overwriting
+                || plan.volumes.contains {
+                    VolumeRecord(of: $0, in: snapshot.store)?.isRestoring == true
+                }
+            if wasIncomplete { marker.transfer?.stage = .overwriting }
             return pinned(service.userSpec, by: marker, isStopped: true)
         }
         if marker.source != nil { phase = .starting }
         guard let plan, phase != .starting else { return start(service, marker, snapshot) }
-        return copy(service, plan, snapshot)
+        return copy(service, marker, plan, snapshot)
     }
 
     private mutating func copy(
         _ service: Service,
+        _ current: ServiceMarker,
         _ plan: VolumeMovePlan,
         _ snapshot: ClusterSnapshot
     )
         -> ServiceSpec?
     {
         let store = snapshot.store
-        let isChanged = copiedVersion ?? service.meta.version != service.meta.version
+        let isChanged =
+            copied.map { $0.spec != service.spec || $0.previousSpec != service.previousSpec }
+            ?? false
+        let isRestore = plan.transfer?.stage == .restore
+        let isSourceDown = store.node(plan.source.id)?.status.state == .down
+        // A restore on another node replaces a source that may be lost.
+        let needsSource = !isRestore || plan.isInPlace
         if service.spec.mode.replicas != 0 || isChanged {
             abort(because: "another client changed the service")
-        } else if store.node(plan.target.id)?.acceptsNewTasks != true {
+        } else if !plan.isInPlace, store.node(plan.target.id)?.acceptsNewTasks != true {
             abort(because: "\(plan.target.displayName) no longer accepts tasks")
-        } else if store.node(plan.source.id)?.status.state == .down, phase != .switching {
+        } else if isSourceDown, needsSource, phase != .switching {
             abort(because: "\(plan.source.displayName) is down")
         } else if phase == .stopping {
-            let isStopped = !store.tasks(of: service.id).contains { $0.isLive && $0.nodeID != nil }
+            let hosts = store.tasks(of: service.id).filter(\.isLive).compactMap(\.nodeID)
+            let isStopped = hosts.allSatisfy { store.node($0)?.status.state == .down }
             guard isStopped, recordUpdates(snapshot).isEmpty else { return nil }
+            if plan.isInPlace, current.transfer?.stage == .restore {
+                var marker = current
+                marker.transfer?.stage = .overwriting
+                return pinned(service.userSpec, by: marker, isStopped: true)
+            }
             phase = .copying
-            copiedVersion = service.meta.version
+            copied = service
+        } else if phase == .switching, plan.isInPlace {
+            hasCopied = true
+            phase = .starting
         } else if phase == .switching {
             // Swarm rejects this update if the service has changed since the copy began. Later
             // updates start it and remove the marker, so `docker service rollback` keeps the target.
             var marker = ServiceMarker(.volume, node: plan.target.id)
             marker.source = plan.source.id
+            marker.transfer = plan.transfer
+            marker.transfer?.stage = .restored
             marker.sourceConstraints = service.userSpec.task.placement.constraints
             marker.switchedAfter = store.tasks(of: service.id).map(\.meta.version).max() ?? 0
             unusedAt = snapshot.now
@@ -270,10 +310,15 @@ package struct VolumeMove: ClusterOperation {
         // After the switch, the service's own constraint selects the target.
         if old.sourceConstraints == nil, let node = old.node {
             marker.constraints = ["node.id == \(node)"]
+            // Even `docker service scale` must not start the service on a partial restore.
+            if old.transfer?.stage == .overwriting {
+                marker.constraints.append(ServiceMarker.constraint(avoiding: node))
+            }
         }
         (marker.sourceConstraints, marker.switchedAfter) = (
             old.sourceConstraints, old.switchedAfter
         )
+        marker.transfer = old.transfer
         marker.owner = owner.id
         marker.startedBy = owner
         marker.source = old.source
@@ -300,6 +345,15 @@ extension VolumeMove {
             end("the node with the data is no longer in the swarm")
             return nil
         }
+        if let transfer = marker.transfer, transfer.stage == .overwriting {
+            guard isVolumeComplete else {
+                end("volume \(transfer.volume) is only partly restored")
+                return nil
+            }
+            var marker = marker
+            marker.transfer?.stage = .restored
+            return pinned(service.userSpec, by: marker, isStopped: true)
+        }
         if marker.stoppedReplicas != nil {
             // A new task would share the volume with one that is still shutting down.
             let isStopping = store.tasks(of: service.id).contains { task in
@@ -307,7 +361,9 @@ extension VolumeMove {
                     && task.nodeID.flatMap { store.node($0) }?.status.state == .ready
             }
             // Once the service runs, only the records keep a deployment from taking it back.
-            if marker.source != nil, !recordUpdates(snapshot).isEmpty { return nil }
+            if marker.source != nil || marker.transfer != nil, !recordUpdates(snapshot).isEmpty {
+                return nil
+            }
             var marker = marker
             // A rollback to 0 replicas removes the tasks that would show writes on the target.
             if service.previousSpec?.marker?.source != nil { marker.sourceConstraints = nil }

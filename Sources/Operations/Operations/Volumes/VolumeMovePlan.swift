@@ -26,7 +26,13 @@ package struct VolumeMovePlan: Sendable {
     package let otherCopiesWarning: String?
 
     /// Whether an interrupted move has already switched the service to the target.
-    package var isSwitched: Bool { source.id == target.id }
+    package var isSwitched: Bool { transfer == nil && source.id == target.id }
+
+    /// Set for a backup or a restore.
+    package internal(set) var transfer: VolumeTransfer?
+
+    /// Whether a backup or a restore leaves the service on its node.
+    package var isInPlace: Bool { transfer != nil && source.id == target.id }
 
     /// Returns the only service that mounts a volume.
     package static func service(of volume: String, in store: Store) throws(Rejection) -> Service {
@@ -35,6 +41,7 @@ package struct VolumeMovePlan: Sendable {
                 $0.kind == .volume && $0.source == volume
             }
         }
+        if let stopped = users.first(where: { $0.spec.marker?.transfer != nil }) { return stopped }
         guard let service = users.first else {
             throw Rejection(
                 "no service mounts volume \(volume). A stack's volume has the name STACK_VOLUME."
@@ -93,7 +100,7 @@ package struct VolumeMovePlan: Sendable {
     {
         let service = try Self.service(of: volume, in: store)
         let name = service.name
-        let marker = service.spec.marker
+        let marker = store.activeMarker(of: service)
         guard service.isReplicated else {
             throw Rejection("\(name) is not a replicated service, so it cannot move to one node")
         }
@@ -103,13 +110,11 @@ package struct VolumeMovePlan: Sendable {
                 "\(name) is meant to exit, and a move would run it again. Scale it to 0 first, or add the label \(Workload.label)=server."
             )
         }
-        guard marker?.kind ?? .volume == .volume, !UpdatePause.isPaused(service),
-            marker != nil || service.updateStatus?.state.isActive != true
-        else {
-            throw Rejection(
-                "\(name) has an unfinished update or operation. Run skep status for details."
-            )
-        }
+        try Self.requireIdle(
+            service,
+            unless: marker?.kind == .volume && marker?.transfer == nil,
+            in: store
+        )
         let source = try Self.source(of: service, from: from, in: store)
         otherCopiesWarning = Self.warning(
             aboutCopiesOf: volume,
@@ -162,6 +167,18 @@ package struct VolumeMovePlan: Sendable {
         if !isSwitched { try checkScheduling(in: store) }
     }
 
+    /// Throws if the service has an unfinished update, or an operation that the plan does not continue.
+    static func requireIdle(_ service: Service, unless isResumed: Bool, in store: Store)
+        throws(Rejection)
+    {
+        let isBusy =
+            store.activeMarker(of: service) != nil || service.updateStatus?.state.isActive == true
+        guard UpdatePause.isPaused(service) || (isBusy && !isResumed) else { return }
+        throw Rejection(
+            "\(service.name) has an unfinished update or operation. Run skep status for details."
+        )
+    }
+
     /// An update can start a service on another node, where it gets an empty volume of the same name.
     private static func warning(
         aboutCopiesOf volume: String,
@@ -181,7 +198,7 @@ package struct VolumeMovePlan: Sendable {
     }
 
     /// Applies all of the scheduler's filters, because the current constraints hide the others.
-    private func checkScheduling(in store: Store) throws(Rejection) {
+    func checkScheduling(in store: Store) throws(Rejection) {
         var moved = service
         moved.spec = self.moved(service.userSpec)
         let name = service.name
@@ -224,7 +241,9 @@ package struct VolumeMovePlan: Sendable {
         )
         var ids = service.spec.marker?.node.map { [$0] } ?? running.uniqued()
         if ids.isEmpty {
-            ids = VolumeRecord.all(of: service.spec, in: store).compactMap(\.home?.id).uniqued()
+            let isMoved = VolumeRecord.all(of: service.spec, in: store).contains(where: \.isMoved)
+            let known = DataLocation(of: service, in: store, now: store.now).nodes ?? []
+            ids = from == nil || isMoved ? known.uniqued() : []
         }
         guard ids.count <= 1 else {
             throw Rejection(

@@ -9,25 +9,35 @@ import SwarmStore
 /// The constraints are part of the update's ``ServiceMarker``, and end with it.
 struct VolumePin {
     let text: LocalizedText
+    /// The update that removes the pin overwrites Swarm's previous spec.
+    let rollbackNote: LocalizedText
+    /// For a command that cannot stay to remove the pin.
+    let warning: LocalizedText
     private let constraints: [String]
     /// The most replicas on one node, if the data is on several nodes.
     private let limit: UInt64?
     private let order: UpdateConfig.Order
 
     /// Returns `nil` if no task can start away from its data, and throws if a pin cannot prevent that.
-    init?(for sent: ServiceSpec, replacing service: Service, in store: Store, now: Moment)
+    init?(
+        for sent: ServiceSpec,
+        replacing service: Service,
+        lists: VolumeLists,
+        in store: Store,
+        now: Moment
+    )
         throws(Refusal)
     {
         let spec = sent.withoutMarker
         guard let replicas = spec.mode.replicas, replicas > 0,
-            !Workload(of: service, in: store, now: now).exits,
-            let node = store.tasks(of: service.id).lazy.compactMap(\.nodeID).first
+            !Workload(of: service, in: store, now: now).exits
         else { return nil }
-        let volumes = DataUse.lastingLocalVolumes(of: spec, on: node, in: store)
+        let location = DataLocation(of: service, mounting: spec, lists: lists, in: store, now: now)
+        let volumes = location.volumes
         if volumes.isEmpty { return nil }
         let override = RiskAcceptance(.data, name: service.name)
         let eligible = spec.eligibleNodes(as: service, in: store)
-        guard let homes = Self.homes(of: volumes, service, in: store, now: now) else {
+        guard let homes = location.nodes else {
             if eligible.count <= replicas { return nil }
             throw Refusal(
                 "Swarm no longer lists the task that shows where \(service.name) has volume \(Amount.list(volumes)).",
@@ -36,10 +46,14 @@ struct VolumePin {
             )
         }
         if homes.isEmpty || eligible.isSubset(of: homes) { return nil }
-        let names = Amount.list(
-            homes.uniqued().map { store.node($0)?.displayName ?? $0.short }.sorted()
-        )
-        let addsReplicas = replicas > service.userSpec.mode.replicas ?? 0
+        let names = Amount.list(location.nodeNames)
+        let current = service.userSpec.mode.replicas ?? 0
+        let added = Int(clamping: replicas) - (current == 0 ? homes.count : Int(clamping: current))
+        // Several replicas can read one volume.
+        let shares =
+            added > 0 && spec.onlyReadsVolumes
+            && Self.hasRoom(for: added, of: spec, as: service, on: homes, in: store)
+        let addsReplicas = added > 0 && !shares
         guard eligible.isSuperset(of: homes), !addsReplicas else {
             throw Refusal(
                 "\(service.name) has volume \(Amount.list(volumes)) on \(names), and a task would start on another node with an empty volume.",
@@ -50,9 +64,11 @@ struct VolumePin {
             )
         }
         let volumeNames = Amount.list(volumes)
+        warning =
+            "\(service.name): volume \(volumeNames) stays on \(names), and the task can start on another node with an empty volume"
         let stays: LocalizedText =
             "\(service.name) stays on \(names) with volume \(volumeNames) until the update ends."
-        let ownOrder = (sent.update ?? .standard).order
+        let ownOrder = current == 0 ? .stopFirst : (sent.update ?? .standard).order
         if ownOrder == .startFirst, !Self.canStartFirst(spec, as: service, on: homes, in: store) {
             // A rollback is urgent, and its release is known to start.
             guard sent.marker?.kind == .rollback else {
@@ -70,7 +86,13 @@ struct VolumePin {
         }
         constraints = PinnedService.constraints(allowing: Set(homes), in: store)
         // A limit would leave no room for a task that starts first.
-        limit = order == .stopFirst ? Self.limit(of: service, on: homes) : nil
+        limit = order == .stopFirst && !shares ? Self.limit(of: service, on: homes) : nil
+        let home = Set(homes).count == 1 ? homes.first.flatMap { store.node($0) } : nil
+        let permanent =
+            home.map { VolumeMovePlan.constraint(selecting: $0, in: store) }
+            ?? "node.labels.KEY == VALUE"
+        rollbackNote =
+            "Afterward, docker service rollback keeps the new release. Use skep rollback \(service.name), or add the constraint '\(permanent)', which makes this pin unnecessary."
     }
 
     private static func limit(of service: Service, on homes: [NodeID]) -> UInt64? {
@@ -98,42 +120,19 @@ struct VolumePin {
         }
         // An unfinished update has already placed an additional task, which makes room when it ends.
         if assigned > service.spec.mode.replicas ?? 0 { return true }
-        let others = Set(store.nodes.map(\.id)).subtracting(nodes)
-        let fit = TaskFit(Service(id: service.id, spec: spec), in: store)
-        return fit.room(for: 1, excluding: others).limit == nil
+        return hasRoom(for: 1, of: spec, as: service, on: homes, in: store)
     }
 
-    /// The node with the data of each slot, or `nil` if that is no longer known.
-    private static func homes(
-        of volumes: [String],
-        _ service: Service,
-        in store: Store,
-        now: Moment
-    ) -> [NodeID]? {
-        if isPart(of: service.spec) { return store.nodes.filter(service.spec.allows).map(\.id) }
-        func mounts(_ task: TaskSpec) -> Bool {
-            task.container.mounts.contains { volumes.contains($0.source) }
-        }
-        // A failing release wanders between nodes, and leaves empty volumes behind.
-        let releases = ReleaseHistory(of: service, in: store, now: now).releases
-        let working = releases.filter { $0.outcome != .failed && mounts($0.spec.task) }
-        var homes: [NodeID] = []
-        for slot in store.shownSlots(of: service.id) where !store.isGivenUp(slot, by: service) {
-            let tasks = store.tasks(of: service.id, shownIn: slot).filter {
-                $0.desiredState != .remove && $0.nodeID != nil
-            }
-            let writers = tasks.filter { task in
-                task.state >= .running && task.state != .rejected
-                    && working.contains { $0.spec.task.runsSameContainers(as: task.spec.value) }
-            }
-            if let home = writers.max(by: { $0.meta.createdAt < $1.meta.createdAt })?.nodeID {
-                homes.append(home)
-            } else if tasks.contains(where: \.hasFailed), !working.isEmpty {
-                let allowed = store.nodes.filter(service.spec.allows)
-                return allowed.count <= service.spec.mode.replicas ?? 0 ? allowed.map(\.id) : nil
-            }
-        }
-        return homes
+    private static func hasRoom(
+        for count: Int,
+        of spec: ServiceSpec,
+        as service: Service,
+        on homes: [NodeID],
+        in store: Store
+    ) -> Bool {
+        let others = Set(store.nodes.map(\.id)).subtracting(homes)
+        let fit = TaskFit(Service(id: service.id, spec: spec), in: store)
+        return fit.room(for: count, excluding: others).limit == nil
     }
 
     static func isPart(of spec: ServiceSpec) -> Bool {
@@ -166,7 +165,29 @@ struct VolumePin {
     }
 }
 
+extension Store {
+    /// Whether a service runs, and still has the pin of an update that has ended.
+    func hasUnneededPin(_ service: Service) -> Bool {
+        service.spec.isPinnedForUpdate && hasLeftoverMarker(service)
+            && Readiness(of: service, in: self) >= .running
+    }
+
+    /// The marker of the operation that holds a service, which an unneeded pin is not.
+    func activeMarker(of service: Service) -> ServiceMarker? {
+        hasUnneededPin(service) ? nil : service.spec.marker
+    }
+}
+
 extension ServiceSpec {
+    /// Whether skep must stay until the update ends, to remove a ``VolumePin``.
+    package var isPinnedForUpdate: Bool {
+        VolumePin.isPart(of: self) && canary == nil && !isPausedByOperator
+    }
+
+    var onlyReadsVolumes: Bool {
+        task.container.mounts.filter(\.isNamedVolume).allSatisfy(\.readOnly)
+    }
+
     func eligibleNodes(as service: Service, in store: Store) -> Set<NodeID> {
         Set(TaskFit(Service(id: service.id, spec: self), in: store).eligibleNodes.map(\.id))
     }

@@ -8,34 +8,17 @@ package import SwarmStore
 /// The record is not part of the service or its stack, so it outlasts `docker stack deploy`,
 /// `docker service rollback` and `docker stack rm`.
 package struct VolumeRecord: Sendable {
-    /// A node gets a new ID when it joins the swarm again, but keeps its hostname and its volumes.
-    fileprivate struct Location: Hashable, Codable, Sendable {
-        let id: NodeID
-        let hostname: String
-
-        init(_ node: Node) {
-            id = node.id
-            hostname = node.description.hostname
-        }
-
-        func node(in store: Store) -> Node? {
-            if let node = store.node(id), node.status.state != .down { return node }
-            let named = store.nodes.filter { $0.description.hostname == hostname }
-            let ready = named.filter { $0.status.state != .down }
-            if ready.count == 1 { return ready.first }
-            return store.node(id) ?? (named.count == 1 ? named.first : nil)
-        }
-    }
-
     fileprivate struct Copies: Hashable, Codable, Sendable {
         var version = VolumeRecord.currentVersion
         let volume: String
-        var home: Location
+        var home: RecordedNode
         var isMoved = false
-        var stale: [Location] = []
-        var partial: [Location] = []
+        var stale: [RecordedNode] = []
+        var partial: [RecordedNode] = []
+        /// Set while a restore has left the copy on the home node incomplete.
+        var isRestoring: Bool?
 
-        var isWorthKeeping: Bool { isMoved || !partial.isEmpty }
+        var isWorthKeeping: Bool { isMoved || !partial.isEmpty || isRestoring == true }
     }
 
     private static let currentVersion = 1
@@ -91,13 +74,38 @@ package struct VolumeRecord: Sendable {
 
     /// Whether a task on the node would start on missing, partial or stale data.
     package func lacksData(on node: NodeID) -> Bool {
-        node != home?.id && (isMoved || partial.contains { $0.id == node })
+        if isRestoring { return true }
+        return node != home?.id && (isMoved || isPartial(on: node))
+    }
+
+    /// Whether a restore has begun to overwrite the volume, and has not finished.
+    package var isRestoring: Bool { copies.isRestoring == true }
+
+    package func isPartial(on node: NodeID) -> Bool {
+        node == home?.id ? isRestoring : partial.contains { $0.id == node }
+    }
+
+    /// The command that records the start or the end of a restore that has no service to stop.
+    ///
+    /// A service that is created later starts on that node, unless other nodes have replicas' data too.
+    package static func restoring(
+        _ volume: String,
+        on node: Node,
+        isComplete: Bool,
+        isOnlyCopy: Bool,
+        in store: Store
+    ) -> ClusterCommand? {
+        var copies = Copies(volume: volume, home: RecordedNode(node))
+        copies.isMoved = isOnlyCopy
+        copies.isRestoring = isComplete ? nil : true
+        return copies.isWorthKeeping
+            ? write(copies, owner: "", in: store) : Self(of: volume, in: store)?.removal
     }
 
     /// The command that records that a node no longer has a partial copy.
     package func removingPartialCopy(on node: NodeID, in store: Store) -> ClusterCommand {
         var copies = copies
-        copies.partial = partial.filter { $0.id != node }.map(Location.init)
+        copies.partial = partial.filter { $0.id != node }.map(RecordedNode.init)
         return copies.isWorthKeeping ? Self.write(copies, owner: "", in: store) : removal
     }
 
@@ -163,7 +171,7 @@ extension VolumeRecord {
         }
         return DataUse.namedLocalVolumes(of: spec, on: home.id, in: store).compactMap { volume in
             let record = Self(of: volume, in: store)
-            var copies = Copies(volume: volume, home: Location(home))
+            var copies = Copies(volume: volume, home: RecordedNode(home))
             var stale = record?.stale ?? []
             var partial = record?.partial ?? []
             let destination = marker.destination.flatMap { store.node($0) }
@@ -175,10 +183,22 @@ extension VolumeRecord {
                 partial.append(destination)
             }
             copies.isMoved = record?.isMoved == true || marker.source != nil
-            copies.stale = stale.filter { $0.id != home.id }.map(Location.init).uniqued()
-            copies.partial = partial.filter { $0.id != home.id }.map(Location.init).uniqued()
+            copies.stale = stale.filter { $0.id != home.id }.map(RecordedNode.init).uniqued()
+            copies.partial = partial.filter { $0.id != home.id }.map(RecordedNode.init).uniqued()
 
-            guard copies.isWorthKeeping else { return record?.removal }
+            let stage = marker.transfer?.volume == volume ? marker.transfer?.stage : nil
+            if let record, record.isMoved, stage == .backup || stage == .restore,
+                marker.destination == nil
+            {
+                // Reading a copy does not make it the current one.
+                copies = record.copies
+            }
+            copies.isRestoring = stage == .overwriting ? true : record?.copies.isRestoring
+            if stage == .restored { copies.isRestoring = nil }
+            // A backup needs the record only for its lease.
+            guard copies.isWorthKeeping || (stage != nil && owner != nil) else {
+                return record?.removal
+            }
             let lease = record.map { labels.lease(of: $0.config) }
             let isDue = lease.map { $0.owner.isEmpty || $0.needsRenewal(at: snapshot.now) } ?? true
             guard copies != record?.copies || owner != nil && isDue else { return nil }

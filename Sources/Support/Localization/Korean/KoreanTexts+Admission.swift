@@ -56,8 +56,6 @@ extension KoreanTexts {
             레이블만 변경해도 잡 %@{이} 다시 실행됩니다.
         Make the change together with the job's next run.
             잡의 다음 실행과 함께 변경하세요.
-        Swarm may have forgotten a newer good release of %@, because another client's releases have failed since.
-            이후 다른 클라이언트의 릴리스가 실패하여 %@의 더 최근 정상 릴리스가 Swarm에서 사라졌을 수 있습니다.
         Not rolled back, because no earlier release is known to be good: %@
             정상으로 확인된 이전 릴리스가 없어 롤백하지 않음: %@
         the console has no stdin or stdout: name a file instead of -

@@ -44,12 +44,6 @@ extension KoreanTexts {
             중단
         %@ returns to %@.
             %@{을} %@ 상태로 되돌립니다.
-        Undo the unfinished deployment of stack %@
-            스택 %@의 끝나지 않은 배포 되돌리기
-        Undo
-            되돌리기
-        %@ started it at %@.
-            %@{이} %@에 시작했습니다.
         The deployment is still running, and will be stopped.
             배포가 아직 진행 중이며, 중지됩니다.
         %@ is removed, because the deployment created it.

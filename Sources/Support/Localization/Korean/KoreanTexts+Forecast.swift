@@ -312,8 +312,6 @@ extension KoreanTexts {
             약 %@ 후 업데이트를 재개할 때까지 일시 중지됩니다
         Expected result: unknown until the registry returns the digest.
             예상 결과: 레지스트리가 다이제스트를 반환하기 전에는 알 수 없습니다.
-        Expected result: unknown. skep cannot simulate the revert.
-            예상 결과: 알 수 없음. 되돌리기는 시뮬레이션할 수 없습니다.
         run %@
             실행: %@
         to fix: %@

@@ -156,5 +156,47 @@ extension KoreanTexts {
             정리
         disks
             디스크
+        %@ uses the copy on another node.
+            %@은(는) 다른 노드의 사본을 사용합니다.
+        %@ has left this data behind, and runs without it on another node
+            %@은(는) 이 데이터를 남겨 둔 채 다른 노드에서 실행 중입니다
+        skep cannot tell which copy %@ needs
+            %@에 어느 사본이 필요한지 알 수 없습니다
+        Back up volume %@
+            볼륨 %@ 백업
+        Restore volume %@
+            볼륨 %@ 복원
+        The next dialog shows the size and the service that stops. Nothing changes until you confirm it.
+            다음 대화 상자에 크기와 중지되는 서비스가 표시됩니다. 확인하기 전에는 아무것도 바뀌지 않습니다.
+        enter the name of a file
+            파일 이름을 입력하세요
+        Save the volume to a file
+            볼륨을 파일로 저장
+        back up
+            백업
+        restore
+            복원
+        Restore the volume from a file
+            파일에서 볼륨 복원
+        is held by %@, which was interrupted
+            중단된 %@ 작업이 점유하고 있습니다
+        is held by %@
+            %@ 작업이 점유하고 있습니다
+        in use
+            사용 중
+        left behind
+            남겨짐
+        outdated
+            오래됨
+        partial
+            불완전
+        file
+            파일
+        Databases in an anonymous volume
+            익명 볼륨에 있는 데이터베이스
+        an anonymous volume starts empty in every new task, even on the same node
+            익명 볼륨은 같은 노드에서도 새 태스크마다 비어 있는 상태로 시작합니다
+        save the data with the database's own tool first, because any update discards it, and then mount a named volume at that path
+            업데이트하면 데이터가 사라지므로 먼저 데이터베이스 도구로 저장한 뒤, 해당 경로에 이름 있는 볼륨을 마운트하세요
         """#
 }

@@ -231,8 +231,6 @@ extension KoreanTexts {
             닫기
         the deployment has already been reverted
             이미 되돌렸습니다
-        the deployment is already undone
-            이미 되돌렸습니다
         stack %@
             스택 %@
         paused

@@ -68,12 +68,6 @@ extension KoreanTexts {
             되돌렸습니다. 자세한 결과는 :ops에 있습니다
         there is no partial deployment to revert
             여기에는 도중에 실패한 배포가 없습니다
-        Revert the partial deployment of stack %@
-            스택 %@에서 만든 것 되돌리기
-        Revert
-            되돌리기
-        These steps are reverted, in this order:
-            마지막 단계부터 되돌립니다:
         the deployment is still in progress
             아직 실행 중입니다
         the plan has no changes
@@ -168,5 +162,15 @@ extension KoreanTexts {
             실행 중임
         it may be a stopped server, so add the label %@=server or %@=one-shot
             중지된 서버일 수 있으므로 %@=server 또는 %@=one-shot 레이블을 추가하세요
+        Swarm may have forgotten a newer good release of %@, because it no longer lists the tasks from before another client's release.
+            다른 클라이언트의 릴리스 이전 태스크가 더 이상 표시되지 않아, Swarm이 %@의 더 최근 정상 릴리스를 잊었을 수 있습니다.
+        Stack %@ returns to deployment %@ from %@:
+            스택 %@을(를) 배포 %@(%@)(으)로 되돌립니다:
+        Stack %@ returns to its last good state before deployment %@:
+            스택 %@을(를) 배포 %@ 이전의 마지막 정상 상태로 되돌립니다:
+        Stack %@ returns to its state before the deployment that %@ started at %@:
+            스택 %@을(를) %@이(가) %@에 시작한 배포 이전 상태로 되돌립니다:
+        Stack %@ returns to its state before the last deployment, which skep did not record:
+            스택 %@을(를) skep이 기록하지 않은 마지막 배포 이전 상태로 되돌립니다:
         """#
 }

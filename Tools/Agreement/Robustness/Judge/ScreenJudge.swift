@@ -30,7 +30,7 @@ final class ScreenJudge {
             directory: shell.directory
         )
         // A narrower dashboard drops the images to show the cause of a problem.
-        console = try TerminalSession(program, columns: 200, rows: 44)
+        console = try TerminalSession(program, columns: 130, rows: 44)
     }
 
     /// Reads the pending frames, because a console blocks if its terminal is full.

@@ -283,6 +283,18 @@ package struct RobustnessAction: Sendable {
             after: { [$0.moveVolume(to: $0.spare ?? $0.home)] },
             step: { $0.moveVolume(to: $0.node) }
         ),
+        Self("volume-backup", "stopped", on: ShopService.databases) {
+            $0.backUpVolume().adding(.mustSucceed)
+        },
+        Self("volume-backup", "live", on: ShopService.databases) {
+            $0.backUpVolume("--live --no-clobber --node \($0.home)")
+        },
+        Self("volume-restore", "replace", on: ShopService.databases) {
+            $0.restoreVolume().adding(.mustSucceed)
+        },
+        Self("volume-restore", "node", on: ShopService.databases) {
+            $0.restoreVolume("--node \($0.home)")
+        },
         Self("restore", "service", after: { removeAfterBackup($0) }) { _ in restore("") },
         Self("restore", "jobs", after: { removeAfterBackup($0) }) { _ in
             restore(" --run-jobs --wait --timeout 1m")

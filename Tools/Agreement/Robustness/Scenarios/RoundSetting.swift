@@ -181,6 +181,23 @@ struct RoundSetting {
             }
     }
 
+    func backUpVolume(_ options: String = "") -> ShellStep {
+        ShellStep("skep volume backup \(service) -o \(service).tar \(options)", .waits).withDryRun
+            .with {
+                if options.contains("--no-clobber") { $0.edit = "rm -f \(service).tar" }
+                $0.cancel = [ShellStep("skep operations cancel volume-move/\(service)")]
+            }
+    }
+
+    /// An interrupted restore cannot be canceled, only repeated.
+    func restoreVolume(_ options: String = "") -> ShellStep {
+        let restore = ShellStep(
+            "skep volume restore \(service) \(service).tar --replace \(options)",
+            .waits
+        )
+        return restore.withDryRun.with { $0.cancel = [restore] }
+    }
+
     // MARK: - Other clients
 
     func docker(_ arguments: String, _ goals: [ClusterFact: String] = [:]) -> ShellStep {

@@ -1,7 +1,8 @@
 package import ClusterSession
 import Localization
+import Operations
 package import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 /// The registry credentials with which the nodes pull the image of an earlier release.
 ///
@@ -53,7 +54,7 @@ package enum RollbackLogin: Sendable {
     }
 
     /// Returns an update in place of Swarm's own rollback, which would restore older credentials.
-    package func keepingCredentials(in command: ClusterCommand, store: Store) -> ClusterCommand {
+    func keepingCredentials(in command: ClusterCommand, store: Store) -> ClusterCommand {
         guard self != .notNeeded, case .rollbackService(let id, let version) = command,
             let service = store.service(id), let previous = service.previousSpec,
             previous.marker == nil

@@ -2,7 +2,7 @@ import Basics
 import ContainerShell
 import Testing
 
-@testable import NodeAccess
+@testable import TarArchives
 
 struct ArchiveDigestTests {
     private func archive(_ text: String, name: String = "a", time: Int64 = 0) -> [UInt8] {

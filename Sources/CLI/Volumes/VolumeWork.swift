@@ -6,7 +6,6 @@ import NodeCalls
 import Operations
 import SwarmModel
 import SwarmStore
-import Synchronization
 
 /// Performs the effects of a ``VolumeMove``, and prints its progress.
 struct VolumeWork: Sendable {
@@ -21,15 +20,10 @@ struct VolumeWork: Sendable {
     let accepted: [RiskAcceptance]
     let owner = OperationOwner.current()
 
-    /// The bytes that the copy has written and read back.
-    private final class Transfer: Sendable {
-        let bytes = Atomic<Int64>(0)
-    }
-
-    private var progress: ProgressLine { nodes.progress }
+    var progress: ProgressLine { nodes.progress }
     private static func text(_ bytes: Int64) -> String { Amount.bytes(bytes) }
 
-    private static func text(_ time: Duration) -> String {
+    static func text(_ time: Duration) -> String {
         GoDuration.format(.seconds(max(1, (time / .seconds(1)).rounded())))
     }
 
@@ -126,25 +120,29 @@ struct VolumeWork: Sendable {
         let acceptsDataLoss = accepted.accepts(.data, service: service.name, node: volume)
         let abort = VolumeMove(aborting: service, acceptsDataLoss: acceptsDataLoss, owner: owner)
         let move = try await run(abort, of: service, target: marker.destination) { _ in }
-        guard let home = move.home else { return .failed }
+        guard let home = move.home else {
+            await warnOfPartialRestore()
+            return .failed
+        }
         progress.note("\(service.name) is running on \(await name(of: home))")
-        await engines.removeReader(of: service.id, on: home)
+        await engines.removeReaders(of: service.spec.namedVolumes, on: home)
         return .done
     }
 
-    private func name(of node: NodeID?) async -> String {
+    func name(of node: NodeID?) async -> String {
         let store = await nodes.session.snapshot().store
         return node.flatMap { store.node($0) }?.displayName ?? "its node"
     }
 
     /// Runs a move to its end, and reports why it was aborted and what it left behind.
-    private func run(
+    func run(
         _ move: VolumeMove,
         of service: Service,
         target: NodeID?,
-        copy: @escaping @Sendable (Transfer) async throws -> Void
+        copy: @escaping @Sendable (TransferProgress) async throws -> Void
     ) async throws -> VolumeMove {
-        let transfer = Transfer()
+        let transfer = TransferProgress(progress)
+        let subject = (move.plan?.transfer ?? service.spec.marker?.transfer)?.verb ?? "move"
         var reportedFailure: String?
         var loop = OperationLoop<VolumeMove>(session: nodes.session, progress: progress)
         loop.interval = .milliseconds(100)
@@ -152,14 +150,16 @@ struct VolumeWork: Sendable {
             guard effect == .copyVolumes else {
                 return await removePartialCopy(of: service, on: target, onlyOwn: move.isTakenOver)
             }
-            do { try await copy(transfer) } catch { return .failed("\(error)") }
+            do { try await copy(transfer) } catch {
+                return transfer.hasChangedVolume ? .failed("\(error)") : .declined("\(error)")
+            }
             return .succeeded
         }
         loop.report = { [loop] runner, snapshot in
-            runner.operation.transferredBytes = transfer.bytes.load(ordering: .relaxed)
+            runner.operation.transferredBytes = transfer.totalBytes
             if let failure = runner.failure, failure != reportedFailure {
                 reportedFailure = failure
-                progress.warn("skep: the move was aborted: \(failure)")
+                progress.warn("skep: the \(subject) was aborted: \(failure)")
             }
             if [.stopping, .starting].contains(runner.phase) { loop.show(runner, snapshot) }
         }
@@ -206,33 +206,42 @@ struct VolumeWork: Sendable {
         return .failed("the node does not respond")
     }
 
-    private func copy(_ copy: VolumeCopy, size: Int64?, _ transfer: Transfer) async throws {
-        var stage = VolumeCopy.Stage.copying
-        var began = ContinuousClock.now
-        var shown = began - .seconds(1)
-        var copyTime = Duration.zero
-        var copied: Int64 = 0
-        func rate(_ bytes: Int64, _ time: Duration) -> String {
-            Self.text(Int64(Double(bytes) / max(0.001, time / .seconds(1)))) + "/s"
-        }
-        let totals = try await copy.run { next, bytes in
-            if next == .copying { copied = bytes }
-            transfer.bytes.store(next == .copying ? bytes : copied + bytes, ordering: .relaxed)
-            if next != stage {
-                stage = next
-                copyTime = .now - began
-                began = .now
-            }
-            guard .now - shown >= .seconds(1) else { return }
-            shown = .now
-            let total = size.map { " of \(Self.text(max($0, bytes)))" } ?? ""
-            progress.show(
-                "\(stage): \(Self.text(bytes))\(total), \(rate(bytes, .now - began))",
-                fraction: size.map { Double(bytes) / Double(max(1, $0, bytes)) }
-            )
+    private func copy(_ copy: VolumeCopy, size: Int64?, _ transfer: TransferProgress) async throws {
+        var rate = ""
+        let totals = try await copy.run { stage, bytes in
+            if stage == .verifying, rate.isEmpty { rate = transfer.rate }
+            transfer.show("\(stage)", bytes, of: size)
         }
         progress.note(
-            "copied \(totals.entries) files and directories (\(Self.text(totals.bytes))) at \(rate(totals.bytes, copyTime)). The copy matches the archive that the source's engine sent."
+            "copied \(totals.entries) files and directories (\(Self.text(totals.bytes))) at \(rate). The copy matches the archive that the source's engine sent."
         )
+    }
+}
+
+extension ChangeOptions {
+    /// Runs a subcommand of `skep volume`, which needs time to start its service after an interruption.
+    func run(
+        onVolume volume: String,
+        accepting accepted: [RiskAcceptance],
+        in console: HostingConsole?,
+        _ body: @escaping @Sendable (VolumeWork) async throws -> CommandEnd
+    ) async throws {
+        var run = script(in: console)
+        run.shutdownTime = VolumeWork.abortTime
+        try await run.run { [progress = run.progress] session in
+            if !isDryRun { try await session.writeGate.check() }
+            try await session.snapshot().requireAccess(to: ["config"])
+            guard await !session.snapshot().hasRealReplicas else {
+                throw Failure(
+                    "the nodes of a local cluster have no engines to copy volumes between"
+                )
+            }
+            let nodes = NodeWork(session: session, progress: progress)
+            return try await NodeEngines.using(session) { engines in
+                try await body(
+                    VolumeWork(nodes: nodes, engines: engines, volume: volume, accepted: accepted)
+                )
+            }
+        }
     }
 }

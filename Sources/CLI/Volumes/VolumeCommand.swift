@@ -9,12 +9,14 @@ import SwarmModel
 struct VolumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "volume",
-        abstract: "Move a service's volumes to another node.",
+        abstract: "Move, back up or restore a volume.",
         discussion: """
             Examples:
               skep volume move shop_data --to node3
+              skep volume backup shop_data -o shop_data.tar
+              skep volume restore shop_data shop_data.tar
             """,
-        subcommands: [VolumeMoveCommand.self]
+        subcommands: [VolumeMoveCommand.self, VolumeBackupCommand.self, VolumeRestoreCommand.self]
     )
 }
 
@@ -83,36 +85,18 @@ struct VolumeMoveCommand: ScriptCommand {
     }
 
     func run(in console: HostingConsole?) async throws {
-        var run = change.script(in: console)
-        let progress = run.progress
-        run.shutdownTime = VolumeWork.abortTime
-        try await run.run { session in
-            if !change.isDryRun { try await session.writeGate.check() }
-            try await session.snapshot().requireAccess(to: ["config"])
-            guard await !session.snapshot().hasRealReplicas else {
-                throw Failure(
-                    "the nodes of a local cluster have no engines to copy volumes between"
-                )
-            }
-            return try await NodeEngines.using(session) { engines in
-                let work = VolumeWork(
-                    nodes: NodeWork(session: session, progress: progress),
-                    engines: engines,
-                    volume: volume,
-                    accepted: risks.accept
-                )
-                guard let to else { return try await work.abort() }
-                var source: Node?
-                if let from { source = try await work.nodes.node(called: from) }
-                let plan = try VolumeMovePlan(
-                    volume: volume,
-                    to: try await work.nodes.node(called: to),
-                    from: source,
-                    ignoresBinds: ignoresBinds,
-                    in: await session.snapshot().store
-                )
-                return try await work.move(plan, isDryRun: change.isDryRun, asks: !isConfirmed)
-            }
+        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { work in
+            guard let to else { return try await work.abort() }
+            var source: Node?
+            if let from { source = try await work.nodes.node(called: from) }
+            let plan = try VolumeMovePlan(
+                volume: volume,
+                to: try await work.nodes.node(called: to),
+                from: source,
+                ignoresBinds: ignoresBinds,
+                in: await work.nodes.session.snapshot().store
+            )
+            return try await work.move(plan, isDryRun: change.isDryRun, asks: !isConfirmed)
         }
     }
 }

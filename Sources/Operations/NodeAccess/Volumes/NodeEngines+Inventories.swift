@@ -1,0 +1,44 @@
+package import Basics
+package import ClusterSession
+import EngineClient
+package import Operations
+import Stacks
+import SwarmModel
+import SwarmStore
+
+extension NodeEngines {
+    /// A node that does not respond within this time counts as unknown.
+    private static let inventoryTimeout = Duration.seconds(5)
+
+    /// The volumes and containers of each node that responds.
+    package func inventories() async -> [NodeID: NodeInventory] {
+        let nodes = await session.snapshot().store.nodes.filter { $0.status.state == .ready }
+        return await readEach(nodes.map(\.id)) { node, engine in
+            try await engine.inventory(of: node)
+        }
+    }
+
+    package func volumeLists() async -> VolumeLists {
+        await inventories().mapValues { Set($0.volumes.map(\.name)) }
+    }
+
+    /// The size of each volume on these nodes, for which an engine reads all its files.
+    package func volumeSizes(on nodes: [NodeID]) async -> [NodeID: [String: Int64]] {
+        await readEach(nodes) { _, engine in
+            try await DiskUsageReader(engine: engine).volumeSizes().bytes
+        }
+    }
+
+    private func readEach<Value: Sendable>(
+        _ nodes: [NodeID],
+        _ read: @escaping @Sendable (NodeID, EngineConnection) async throws -> Value
+    ) async -> [NodeID: Value] {
+        let deadline = ContinuousClock.now + Self.inventoryTimeout
+        let values = await nodes.mapAtOnce(atMost: 16) { node -> Value? in
+            await lastReport(until: deadline) { report in
+                if let value = try? await read(node, self.engine(of: node)) { report(value) }
+            }
+        }
+        return Dictionary(zip(nodes, values)) { first, _ in first }.compactMapValues(\.self)
+    }
+}

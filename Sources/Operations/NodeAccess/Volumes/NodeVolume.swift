@@ -1,0 +1,227 @@
+package import Basics
+import ClusterSession
+import EngineClient
+import Operations
+package import SwarmModel
+import SwarmStore
+import TarArchives
+
+/// Reads or replaces one volume on one node, through a container that is never started.
+package struct NodeVolume: Sendable {
+    private static let directory = "skep-volumes/0"
+    /// The name of the empty image that skep imports if the node lacks the service's image.
+    private static let emptyImage = "skep-empty"
+
+    package let name: String
+    package let node: Node
+    private let engine: EngineConnection
+    private let owner: String
+    /// The service that mounts the volume, whose image and volume labels the container uses.
+    private let service: Service?
+
+    /// Connects to the node, and throws if its engine cannot copy the volume faithfully.
+    package init(_ name: String, on node: Node, owner: String, engines: NodeEngines)
+        async throws(EngineError)
+    {
+        self.name = name
+        self.node = node
+        self.owner = owner
+        guard node.status.state == .ready else {
+            throw VolumeCopy.rejection(
+                "\(node.displayName) is down. Start it, or choose another node with --node."
+            )
+        }
+        service = await engines.session.snapshot().store.services.first {
+            $0.spec.namedVolumes.contains(name)
+        }
+        engine = try await engines.copyingEngine(of: node)
+        try await engine.requireHostUserIDs(on: node)
+        let driver = mount?.volumeDriver ?? DriverSpec()
+        let isPlain =
+            try await engine.volume(name)?.isPlainVolume
+            ?? (["", "local"].contains(driver.name) && driver.options.isEmpty)
+        guard isPlain else {
+            throw VolumeCopy.rejection(
+                "volume \(name) has a driver or mount options, so Docker does not store its data"
+            )
+        }
+    }
+
+    private var mount: Mount? { service?.spec.task.container.mounts.first { $0.source == name } }
+
+    // MARK: - Checks
+
+    /// Returns the size if the engine can measure it, and throws if a backup would miss files.
+    package func sizeForBackup(acceptsUnreadable: Bool) async throws(EngineError) -> Int64? {
+        guard try await engine.volume(name) != nil else {
+            throw VolumeCopy.rejection("\(node.displayName) has no volume \(name)")
+        }
+        let sizes = try? await DiskUsageReader(engine: engine).volumeSizes()
+        if sizes?.unreadable.contains(name) == true, !acceptsUnreadable {
+            throw VolumeCopy.unreadableError(name, on: node, override: "data")
+        }
+        return sizes?.bytes[name]
+    }
+
+    package func hasFiles() async throws -> Bool {
+        guard try await engine.volume(name) != nil else { return false }
+        return try await withContainer(labels: nil) { container in
+            var digest = ArchiveDigest()
+            for try await piece in try await archive(of: container) {
+                digest.update(piece)
+                // The first entry is the volume's own directory.
+                if digest.entries > 1 { return true }
+            }
+            return !digest.isComplete
+        }
+    }
+
+    package func requireSpace(for bytes: Int64) async throws(EngineError) {
+        try await engine.requireSpace(for: bytes, replacing: [name], on: node)
+    }
+
+    /// Throws if a running container can write to the volume, other than a task of `service`.
+    package func requireNoWriter(besides service: ServiceID? = nil) async throws(EngineError) {
+        for container in try await engine.containers(using: [name], includesStopped: false) {
+            let mount = container["Mounts"]?.elements.first { $0["Name"]?.text == name }
+            if mount?["RW"] == .bool(false) || container.isTask(of: service) { continue }
+            throw inUse(by: container, remedy: "Stop it first, or add --live.")
+        }
+    }
+
+    /// Returns the stopped containers of tasks and of earlier attempts, and throws if there is another user.
+    @discardableResult
+    package func removableContainers(besides service: ServiceID? = nil) async throws(EngineError)
+        -> [String]
+    {
+        let containers = try await engine.containers(using: [name], includesStopped: true)
+        for container in containers where container.attempt == nil && !container.isTask(of: service)
+        {
+            let isStopped = ["exited", "created", "dead"].contains(container["State"]?.text)
+            guard container.serviceID != nil, isStopped else {
+                throw inUse(by: container, remedy: "Remove it first.")
+            }
+        }
+        return containers.compactMap { $0["Id"]?.text }
+    }
+
+    private func inUse(by container: JSONValue, remedy: String) -> EngineError {
+        VolumeCopy.rejection(
+            "container \(container.containerName) on \(node.displayName) uses volume \(name). \(remedy)"
+        )
+    }
+
+    // MARK: - Copying
+
+    /// Passes the volume's files to `consume` as a tar archive with numeric owners.
+    package func read(_ consume: ([UInt8]) async throws -> Void) async throws {
+        try await withContainer(labels: nil) { container in
+            var rewriter = ArchiveRewriter()
+            for try await piece in try await archive(of: container) {
+                try await consume(rewriter.rewrite(piece))
+            }
+            try Task.checkCancellation()
+            guard rewriter.isComplete else {
+                throw VolumeCopy.rejection("the archive of \(name) is incomplete")
+            }
+            try await consume(ArchiveRewriter.endMarker)
+        }
+    }
+
+    /// Replaces the volume with a new one that has the files of an archive.
+    ///
+    /// - Parameters:
+    ///   - willRemove: Runs just before the first change to the old volume.
+    ///   - next: Returns the next piece of the archive, or `nil` at its end.
+    /// - Throws: The engine's error, or that of a closure.
+    package func replace(
+        willRemove: () async throws -> Void,
+        with next: () async throws -> [UInt8]?
+    ) async throws {
+        let old = try await engine.volume(name)
+        let labels =
+            (try? old?["Labels"]?.decoded([String: String].self)) ?? mount?.volumeLabels ?? [:]
+        // Creating a container first shows that the engine allows it.
+        if old != nil { try await withContainer(labels: nil) { _ in } }
+        for container in try await removableContainers() { await engine.removeContainer(container) }
+        try Task.checkCancellation()
+        try await willRemove()
+        try await engine.removeVolume(name)
+
+        try await withContainer(labels: labels) { container in
+            guard try await engine.volume(name)?.attempt == owner else {
+                throw VolumeCopy.rejection(
+                    "another client has created volume \(name) during the restore"
+                )
+            }
+            // Docker applies no owner to the directory that it extracts into, and rejects a relative
+            // link that leaves it (go-archive: archive.go, `Unpack` and `createTarFile`).
+            try await engine.upload(.archive(.put, of: container, path: "/")) { send in
+                var rewriter = ArchiveRewriter(into: Self.directory)
+                while let piece = try await next() { try await send(rewriter.rewrite(piece)) }
+                guard rewriter.isComplete else {
+                    throw VolumeCopy.rejection("the archive has changed during the restore")
+                }
+                try await send(ArchiveRewriter.endMarker)
+            }
+        }
+    }
+
+    private func archive(of container: String) async throws(EngineError) -> EngineStream {
+        try await engine.stream(.archive(.get, of: container, path: "/\(Self.directory)/."))
+    }
+
+    /// `labels` are those of a new volume, or `nil` to read the existing one.
+    private func withContainer<Value>(
+        labels: [String: String]?,
+        _ body: (String) async throws -> Value
+    ) async throws -> Value {
+        let image = try await localImage()
+        let config = VolumeCopy.config(
+            mounting: [name],
+            labels: labels.map { [$0] },
+            image: image,
+            owner: owner
+        )
+        let result: Result<Value, any Error>
+        var container: String?
+        do {
+            let id = try await engine.createContainer(config)
+            container = id
+            result = .success(try await body(id))
+        } catch {
+            result = .failure(error)
+        }
+        if let container { await engine.removeContainer(container) }
+        if image == Self.emptyImage {
+            await Task { _ = try? await engine.send(EngineRequest(.delete, "/images/\(image)")) }
+                .value
+        }
+        return try result.get()
+    }
+
+    /// A container needs an image, but never runs it, so nothing is pulled.
+    private func localImage() async throws -> String {
+        for case let image? in [service?.spec.task.container.image, Self.emptyImage]
+        where ImageReference(image) != nil {
+            if try await engine.jsonIfFound(EngineRequest(.get, "/images/\(image)/json")) != nil {
+                return image
+            }
+        }
+        let request = EngineRequest(
+            .post,
+            "/images/create",
+            query: [("fromSrc", "-"), ("repo", Self.emptyImage)]
+        )
+        try await engine.upload(request) { send in try await send(ArchiveRewriter.endMarker) }
+        return Self.emptyImage
+    }
+}
+
+extension JSONValue {
+    fileprivate var serviceID: String? { self["Labels"]?["com.docker.swarm.service.id"]?.text }
+
+    fileprivate func isTask(of service: ServiceID?) -> Bool {
+        service != nil && serviceID == service?.description
+    }
+}

@@ -1,0 +1,63 @@
+package import SwarmModel
+
+extension ContainerSpec {
+    /// The data directories that the official images declare with `VOLUME`, by image name.
+    private static let dataDirectories: [Substring: String] = [
+        "postgres": "/var/lib/postgresql", "mysql": "/var/lib/mysql", "mariadb": "/var/lib/mysql",
+        "mongo": "/data/db", "cassandra": "/var/lib/cassandra", "couchdb": "/opt/couchdb/data",
+        "clickhouse": "/var/lib/clickhouse", "rabbitmq": "/var/lib/rabbitmq",
+    ]
+    /// The directories that hold a database in any image.
+    private static let otherDirectories = [
+        "/var/lib/influxdb", "/var/lib/influxdb2", "/var/lib/etcd", "/var/lib/kafka",
+        "/var/opt/mssql",
+        "/usr/share/elasticsearch/data", "/usr/share/opensearch/data", "/bitnami/postgresql",
+        "/bitnami/mariadb", "/bitnami/mysql", "/bitnami/mongodb",
+    ]
+
+    /// The path of an anonymous volume that holds a database, which starts empty in every new task.
+    ///
+    /// `observed` has the anonymous volumes of a running container, which include those of its image.
+    package func anonymousDatabasePath(observed: [String]) -> String? {
+        let declared = mounts.filter { $0.kind == .volume && $0.source.isEmpty && !$0.readOnly }
+            .map(\.target)
+        let lasting = mounts.map(\.target).filter { !declared.contains($0) }
+        if let chosen = chosenDirectory {
+            let covering = (lasting + declared + observed).filter(chosen.isInside)
+            if let innermost = covering.max(by: { $0.count < $1.count }) {
+                return lasting.contains(innermost) ? nil : innermost
+            }
+        }
+        let own =
+            programName.flatMap { Self.dataDirectories[$0] } ?? (keepsRedisFiles ? "/data" : nil)
+        let known = Self.dataDirectories.values + Self.otherDirectories + [own].compactMap(\.self)
+        let found = (declared + observed).first { path in
+            known.contains(where: path.isInside) && !lasting.contains { $0.isInside(path) }
+        }
+        if let found { return found }
+        guard let own, !lasting.contains(where: { $0.isInside(own) || own.isInside($0) }) else {
+            return nil
+        }
+        return own
+    }
+
+    /// Redis is usually a cache, unless its user has turned on its log.
+    private var keepsRedisFiles: Bool {
+        ["redis", "valkey"].contains(programName)
+            && (command + args).joined(separator: " ").contains("appendonly yes")
+    }
+
+    /// The data directory that the user has chosen instead of the image's.
+    private var chosenDirectory: String? {
+        let words = (environment + command + args).joined(separator: " ")
+        return words.firstMatch(of: #/(?:\bPGDATA|--datadir|--dbpath|--dir)[= ](/\S+)/#).map {
+            String($0.1)
+        }
+    }
+}
+
+extension String {
+    fileprivate func isInside(_ directory: String) -> Bool {
+        split(separator: "/").starts(with: directory.split(separator: "/"))
+    }
+}

@@ -1,0 +1,111 @@
+import Basics
+import ClusterSession
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import Operations
+
+/// Tests the phases of a volume's backup and restore.
+struct VolumeTransferTests {
+    private var cluster: TestCluster
+    private let home: Node
+    private let original: ServiceSpec
+
+    init() throws {
+        cluster = try TestCluster()
+        try cluster.create(replicas: 1) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        let home = try cluster.home(of: "web")
+        try cluster.create("load") { $0.task.placement.constraints = ["node.id == \(home.id)"] }
+        self.home = home
+        original = try cluster.service().spec
+    }
+
+    private mutating func start(
+        _ stage: VolumeTransfer.Stage,
+        on node: Node? = nil,
+        by name: String = "a"
+    ) throws -> VolumeMove {
+        let plan = try VolumeMovePlan(
+            VolumeTransfer(of: "data", stage),
+            on: node ?? home,
+            in: cluster.store
+        )
+        var move = VolumeMove(try #require(plan), owner: .named(name))
+        try cluster.follow(&move) { $0.phase == .copying }
+        return move
+    }
+
+    private mutating func finish(_ move: VolumeMove, _ result: OperationEffect.Result) throws {
+        var move = move
+        move.finish(.copyVolumes, result, now: cluster.now)
+        try cluster.follow(&move)
+    }
+
+    private func expectOriginalState() throws {
+        #expect(try cluster.home(of: "web").id == home.id)
+        #expect(try cluster.service().spec == original)
+        #expect(VolumeRecord.all(in: cluster.store).isEmpty)
+    }
+
+    @Test(
+        arguments: [VolumeTransfer.Stage.backup, .restore],
+        [OperationEffect.Result.succeeded, .declined("no")]
+    )
+    mutating func `the service stops for the copy, and starts on its node`(
+        stage: VolumeTransfer.Stage,
+        result: OperationEffect.Result
+    ) throws {
+        let move = try start(stage)
+        #expect(cluster.running().isEmpty)
+        try finish(move, result)
+        try expectOriginalState()
+    }
+
+    @Test mutating func `no client starts the service on a partial restore`() throws {
+        try finish(start(.restore), .failed("disk full"))
+        var abort = try VolumeMove(aborting: cluster.service(), owner: .named("b"))
+        try cluster.follow(&abort)
+        try finish(start(.restore, by: "c"), .declined("in use"))
+        try cluster.docker(cluster.update { $0.mode = .replicated(replicas: 1) })
+        cluster.run(.seconds(60))
+        #expect(cluster.running().isEmpty)
+
+        try finish(start(.restore, by: "d"), .succeeded)
+        try expectOriginalState()
+    }
+
+    @Test mutating func `a restore on another node takes the service there`() throws {
+        let other = try #require(cluster.store.nodes.last { $0.id != home.id })
+        try finish(start(.restore, on: other), .succeeded)
+        #expect(try cluster.home(of: "web").id == other.id)
+        let copies = [home, other].map {
+            DataLocation.copy(of: "data", on: $0.id, in: cluster.store, now: cluster.now)
+        }
+        #expect(copies == [.outdated, .inUse])
+    }
+
+    @Test(
+        arguments: [
+            ("postgres:16", "/other", [], "/var/lib/postgresql"),
+            ("postgres:16", "/var/lib/postgresql/data", [], nil),
+            (
+                "own", "/var/lib/postgresql", ["/var/lib/postgresql/data"],
+                "/var/lib/postgresql/data"
+            ),
+            ("redis:7", "/other", ["/data"], nil), ("nginx", "/other", ["/var/cache/nginx"], nil),
+        ] as [(String, String, [String], String?)]
+    )
+    func `only a database's anonymous volume is reported`(
+        image: String,
+        named: String,
+        observed: [String],
+        path: String?
+    ) {
+        var container = ContainerSpec(image: image)
+        container.mounts = [Mount(source: "data", target: named)]
+        #expect(container.anonymousDatabasePath(observed: observed) == path)
+    }
+}
