@@ -37,22 +37,21 @@ import Testing
         #expect(short.steps == Array(long.steps.prefix(7)))
     }
 
-    /// Bugs that are detected within a few seeds.
-    ///
-    /// `make simulate-flaws` injects every bug.
-    private static let plain: [Flaw] = [
-        .ignoresReservations, .ignoresConstraints, .ignoresParallelism, .stopsOldTaskEarly,
-        .noRestartDelay, .lowersDesiredState, .keepsTasksOfRemoved, .givesPortTwice,
-        .givesAddressTwice, .acceptsStaleVersion, .commitsWithoutQuorum, .staleIndex,
-        .ignoresGenerics, .sendsAllSecrets, .readsOwnState, .answersEarly,
-    ]
-
-    @Test(arguments: plain)
-    func `detects an injected bug`(flaw: Flaw) {
-        let found = (1...20 as ClosedRange<UInt64>).contains { seed in
-            ScenarioRun(seed: seed, steps: 40, flaw: flaw).violation != nil
+    struct Long {
+        /// `make simulate-flaws` also injects the bugs of operations, which need more seeds.
+        @Test(arguments: [
+            (Flaw.ignoresConstraints, Invariant.placementFits), (.reapsLiveTasks, .liveTaskKept),
+            (.noRestartDelay, .restartDelay), (.lowersDesiredState, .statesOnlyGrow),
+            (.movesTasks, .identityIsFixed),
+            (.givesAddressTwice, .addressesAreUnique), (.acceptsStaleVersion, .versionIsCompared),
+            (.readsOwnState, .readsAreCurrent),
+        ])
+        func `detects an injected bug`(flaw: Flaw, rule: Invariant) {
+            let found = (1...20 as ClosedRange<UInt64>).contains { seed in
+                ScenarioRun(seed: seed, steps: 40, flaw: flaw).violation?.rule == rule
+            }
+            #expect(found, "\(flaw.rawValue)")
         }
-        #expect(found, "\(flaw.rawValue)")
     }
 
     @Test func `shrinks a scenario that fails a custom predicate to a few steps`() {

@@ -66,11 +66,11 @@ import Testing
     ///
     /// S1 leads in term 4 and has replicated its first entry of that term to S2. S3 has only
     /// received the older entry at index 2.
-    private static func figure8(flaws: RaftFlaw = []) -> PeerGroup {
+    private static func figure8() -> PeerGroup {
         var group = PeerGroup(
             logs: [[1, 2], [1, 2], [1], [1], [1, 3]],
             terms: [3, 3, 3, 3, 3],
-            configuration: RaftConfiguration(entriesPerMessage: 1, flaws: flaws)
+            configuration: RaftConfiguration(entriesPerMessage: 1)
         )
         group.on(1) { $0.campaign() }
         group.deliver { $0.kind.isAboutVotes && $0.from != 5 && $0.to != 5 }
@@ -118,10 +118,6 @@ import Testing
         let leader = try #require(group.leaders.first)
         #expect(leader != 5)
         #expect(group[5].logTerms.prefix(3) == [1, 2, 4])
-    }
-
-    @Test func `figure 8: a flawed leader that counts older terms commits the entry`() {
-        #expect(Self.figure8(flaws: .commitsOlderTerms)[1].commitIndex == 2)
     }
 
     @Test func `Leader append-only: a leader accepts no entries from other peers`() throws {

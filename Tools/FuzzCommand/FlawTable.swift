@@ -24,24 +24,11 @@ struct FlawTable {
             let reported =
                 Flaw.ofOperations.contains(flaw)
                 ? ScenarioRun(operationsSeed: seed, steps: steps, flaw: flaw)
-                : ScenarioRun(seed: seed, steps: steps, flaw: flaw, isStormy: flaw.isOfManagers)
+                : ScenarioRun(seed: seed, steps: steps, flaw: flaw)
             guard let violation = reported.violation else { continue }
             let count = seed - seeds.lowerBound + 1
             return "| `\(flaw.rawValue)` | `\(violation.rule.rawValue)` | \(count) |"
         }
         return "| `\(flaw.rawValue)` | none | not found in \(seeds.count) |"
-    }
-}
-
-extension Flaw {
-    /// Whether the bug appears only when managers fail repeatedly, so finding it requires
-    /// `--storms`.
-    fileprivate var isOfManagers: Bool {
-        switch self {
-        case .actsBeforeSync, .votesTwice, .forgetsVotes, .votesForOlderLogs,
-            .appendsWithoutCheck:
-            true
-        default: false
-        }
     }
 }

@@ -32,10 +32,6 @@ extension Agents {
                 hold(slot)
                 continue
             }
-            if store.flaw == .losesReports, container.phase == .ended {
-                remove(slot)
-                continue
-            }
             deliverReport(slot, container, &store, now: now)
         }
     }
@@ -87,7 +83,6 @@ extension Agents {
         if report.state == .running, let task = store.task(container.task) {
             ports = boundHostPorts(of: task, seed: container.seed, store)
         }
-        let trustsClocks = store.flaw == .trustsNodeClocks
         var needsVolumes = false
         let isWritten = store.update(container.task) { task in
             guard task.isLive else { return false }
@@ -101,8 +96,7 @@ extension Agents {
                     of: container,
                     known: task,
                     hostPorts: ports,
-                    now: now,
-                    trustsClocks: trustsClocks
+                    now: now
                 )
             )
         }
@@ -115,15 +109,14 @@ extension Agents {
         of container: Container,
         known task: SwarmTask,
         hostPorts: [PortConfig],
-        now: Moment,
-        trustsClocks: Bool
+        now: Moment
     ) -> TaskStatus {
         var status = TaskStatus(
             state: report.state,
             timestamp: report.moment + clockOffset(of: container),
             message: report.message,
             error: report.error,
-            appliedAt: trustsClocks ? nil : now
+            appliedAt: now
         )
         if report.error == Self.missingImageMark {
             status.error = ImageCatalog.missingImageText(task.image)

@@ -103,7 +103,6 @@ extension Allocator {
     }
 
     mutating func release(_ endpoint: Endpoint) {
-        if flaw == .leaksEndpoints { return }
         for port in endpoint.ports { ports.release(port) }
         for address in endpoint.virtualIPs { networks[address.network]?.release(address.address) }
         wasFreed = true

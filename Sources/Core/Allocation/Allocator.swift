@@ -32,8 +32,6 @@ package struct Allocator: Sendable {
     var retryIsDue = false
     /// State that cannot be derived from the store, held between decoding and ``restore(from:)``.
     var saved: Positions?
-    /// A copy of ``Store/flaw``, the bug that a test injects on purpose.
-    var flaw: Flaw?
 
     package init() {}
 
@@ -50,7 +48,6 @@ package struct Allocator: Sendable {
     ///
     /// Costs nothing if there are none.
     package mutating func run(_ store: inout Store, now: Moment) {
-        flaw = store.flaw
         let retries = hasFailed && (wasFreed || retryIsDue)
         wasFreed = false
         retryIsDue = false

@@ -12,7 +12,7 @@ enum ConstraintEnforcer {
     ///
     /// O(tasks on the node).
     static func enforce(on node: Node, in store: inout Store) {
-        guard node.spec.availability == .active, store.flaw != .enforcerSleeps,
+        guard node.spec.availability == .active,
             !allTasksFit(on: node, in: store)
         else { return }
         for id in noncompliantTasks(on: node, in: store) {

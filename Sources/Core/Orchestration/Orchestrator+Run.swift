@@ -100,8 +100,7 @@ extension Orchestrator {
         if node == nil || node?.status.state == .down {
             for task in store.tasks(on: id) { supervisor.noteStop(of: task.id) }
         }
-        let isForgotten = store.flaw == .forgetsDrain && node?.spec.availability == .drain
-        if node?.isInvalidForTasks ?? true, !isForgotten { replicated.noteLoss(of: id, in: store) }
+        if node?.isInvalidForTasks ?? true { replicated.noteLoss(of: id, in: store) }
         global.record(id)
     }
 
@@ -109,7 +108,7 @@ extension Orchestrator {
     ///
     /// - Source: REP-2, GLB-10, JOB-12.
     private mutating func removeTasks(of service: ServiceID, in store: inout Store) {
-        let desired: TaskState = store.flaw == .keepsTasksOfRemoved ? .shutdown : .remove
+        let desired: TaskState = .remove
         for task in store.tasks(of: service) { store.raiseDesired(of: task.id, to: desired) }
         supervisor.history.forget(service)
         updates.cancel(service)

@@ -80,7 +80,7 @@ struct ReplicatedReconciler: Codable, Sendable {
         for _ in filled.count..<desired {
             repeat {
                 number += 1
-            } while filled.contains(.slot(number)) && store.flaw != .reusesSlots
+            } while filled.contains(.slot(number))
             reused.insert(.slot(number))
             store.create(turn.makeTask(of: service, in: .slot(number), desired: .running))
         }

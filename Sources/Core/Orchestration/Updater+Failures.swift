@@ -23,8 +23,7 @@ extension Updater {
         progress.ended = []
         for (position, task) in ended.enumerated() where isFailure(task, now: now) {
             progress.failed[task] = now
-            let missed = store.flaw == .failureRatioOffByOne ? 1 : 0
-            guard plan.isExceeded(by: progress.failed.count - missed) else { continue }
+            guard plan.isExceeded(by: progress.failed.count) else { continue }
             progress.ended = Array(ended[(position + 1)...])
             stop(because: task, in: &store)
             return true

@@ -18,10 +18,6 @@ package struct RaftConfiguration: Hashable, Codable, Sendable {
     /// Whether a leader without a quorum steps down, and followers of a live leader ignore vote
     /// requests.
     package var checksQuorum: Bool
-    /// The bugs that tests inject.
-    ///
-    /// The set is empty outside tests.
-    package var flaws: RaftFlaw
 
     package init(
         electionTicks: Int = 10,
@@ -29,8 +25,7 @@ package struct RaftConfiguration: Hashable, Codable, Sendable {
         entriesPerMessage: Int = 64,
         entriesInFlight: Int = 256,
         usesPreVote: Bool = true,
-        checksQuorum: Bool = true,
-        flaws: RaftFlaw = []
+        checksQuorum: Bool = true
     ) {
         self.electionTicks = max(1, electionTicks)
         self.heartbeatTicks = max(1, heartbeatTicks)
@@ -38,6 +33,5 @@ package struct RaftConfiguration: Hashable, Codable, Sendable {
         self.entriesInFlight = max(1, entriesInFlight)
         self.usesPreVote = usesPreVote
         self.checksQuorum = checksQuorum
-        self.flaws = flaws
     }
 }

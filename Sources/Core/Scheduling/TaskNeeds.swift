@@ -15,13 +15,12 @@ struct TaskNeeds: Sendable {
 
     init(of task: SwarmTask, in store: Store) {
         let spec = task.spec.value
-        let reserved =
-            store.flaw == .ignoresReservations ? Resources() : spec.resources.reservations
+        let reserved = spec.resources.reservations
         nanoCPUs = reserved.nanoCPUs
         memoryBytes = reserved.memoryBytes
-        generic = store.flaw == .ignoresGenerics ? [] : reserved.generic
-        hostPorts = store.flaw == .ignoresHostPorts ? [] : HostPorts.keys(of: task)
-        let limit = store.flaw == .ignoresReplicaLimit ? 0 : spec.placement.maxReplicas
+        generic = reserved.generic
+        hostPorts = HostPorts.keys(of: task)
+        let limit = spec.placement.maxReplicas
         maxReplicas = Int32(clamping: limit)
         fixed = FixedNeeds(of: task, in: store)
     }
@@ -45,7 +44,7 @@ struct FixedNeeds: Hashable, Sendable {
     init(of task: SwarmTask, in store: Store) {
         let spec = task.spec.value
         // An invalid constraint list disables the filter (SCH-22).
-        let expressions = store.flaw == .ignoresConstraints ? [] : spec.placement.constraints
+        let expressions = spec.placement.constraints
         constraints = (try? Constraint.parse(expressions)) ?? []
         platforms = spec.placement.platforms
         let volumeDrivers = spec.container.mounts.compactMap(Self.pluginDriver)

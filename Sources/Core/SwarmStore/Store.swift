@@ -20,10 +20,6 @@ package struct Store: Sendable {
     package internal(set) var changes: [StoreChange] = []
     /// Boxed so that copying a store does not copy all of the cluster's fields.
     private var sharedCluster: Shared<Cluster>
-    /// A bug injected by the simulator's tests.
-    ///
-    /// Always `nil` in production.
-    package var flaw: Flaw?
     /// The version of the simulation rules that the scheduler and orchestrator follow.
     ///
     /// It is saved separately from the store.
@@ -282,9 +278,7 @@ extension Store {
         at position: Int
     ) {
         taskTable.replace(after, at: position)
-        if flaw != .staleIndex || before.nodeID == after.nodeID {
-            tasks.move(from: before, to: after, at: position)
-        }
+        tasks.move(from: before, to: after, at: position)
         changes.append(.task(before: before, after: after))
     }
 

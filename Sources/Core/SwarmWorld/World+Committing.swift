@@ -52,11 +52,6 @@ extension World {
             return
         }
         let changes = store.takeChanges()
-        var client = client
-        if store.flaw == .answersEarly, let early = client {
-            respond(early.id, .success(early.outcome))
-            client = nil
-        }
         draft = Proposal(ticket: ticket, store: store, changes: changes, client: client)
         store = base
         follow(managers.settle(topology, now: now))

@@ -117,7 +117,7 @@ extension World {
             service.jobStatus = JobStatus(iteration: iteration, lastExecution: now)
         }
         try checkIngress(of: service.spec)
-        guard service.meta.version == version || store.flaw == .acceptsStaleVersion else {
+        guard service.meta.version == version else {
             throw .outOfSequence
         }
         addUnlistedNetworks(of: service.spec)

@@ -17,18 +17,19 @@ struct Simulation {
 
     private static let mostMachines = 12
 
-    init(seed: UInt64, flaws: RaftFlaw = []) throws(Violation) {
+    private let flaw: MessageFlaw?
+
+    init(seed: UInt64, flaw: MessageFlaw? = nil) throws(Violation) {
         self.seed = seed
         random = SeededGenerator(seed: seed)
         chances = Chances(&random)
-        let isStrict = flaws.contains(.keepsLeadingAlone)
+        self.flaw = flaw
         configuration = RaftConfiguration(
             electionTicks: random.pick([3, 5, 10]),
             entriesPerMessage: random.pick([1, 2, 64]),
             entriesInFlight: random.pick([1, 3, 256]),
             usesPreVote: random.pick([true, true, false]),
-            checksQuorum: random.pick([true, true, isStrict]),
-            flaws: flaws
+            checksQuorum: random.pick([true, true, false])
         )
         let voters = (1...random.pick([1, 2, 3, 3, 3, 4, 5, 5, 5, 6, 7])).map { RaftID(UInt64($0)) }
         for _ in voters { try addMachine(voters: voters) }
@@ -173,7 +174,7 @@ struct Simulation {
         let from = Int(message.from.rawValue) - 1
         let to = Int(message.to.rawValue) - 1
         guard to < machines.count, machines[to].isUp, parts[from] == parts[to] else { return }
-        machines[to].step(message)
+        machines[to].step(flaw?.corrupt(message) ?? message)
         try settle(to)
     }
 

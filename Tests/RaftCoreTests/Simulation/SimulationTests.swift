@@ -7,9 +7,9 @@ import Testing
     private static let seedsOfBatch: UInt64 = 50
 
     /// Returns the violation that a seed produces, or `nil` if there is none.
-    private static func violation(seed: UInt64, flaws: RaftFlaw = []) -> Violation? {
+    private static func violation(seed: UInt64, flaw: MessageFlaw? = nil) -> Violation? {
         do throws(Violation) {
-            var simulation = try Simulation(seed: seed, flaws: flaws)
+            var simulation = try Simulation(seed: seed, flaw: flaw)
             try simulation.run(steps: steps)
             return nil
         } catch {
@@ -30,22 +30,8 @@ import Testing
         }
     }
 
-    @Test(arguments: [
-        (RaftFlaw.commitsWithoutQuorum, "commits without a quorum"),
-        (.commitsOlderTerms, "commits entries of older terms by counting"),
-        (.votesTwice, "votes twice in a term"),
-        (.votesWithoutLogCheck, "votes without looking at the log"),
-        (.forgetsVote, "does not write its vote down"),
-        (.appendsWithoutCheck, "appends whatever stands before"),
-        (.keepsLeadingAlone, "leads on without a quorum"),
-    ])
-    func `the simulation detects an injected flaw`(flaw: RaftFlaw, name: String) {
-        let limit: UInt64 = 2_000
-        for seed in 0..<limit {
-            guard let violation = Self.violation(seed: seed, flaws: flaw) else { continue }
-            print("a peer that \(name) is found with seed \(seed): \(violation)")
-            return
-        }
-        Issue.record("a peer that \(name) is not found with \(limit) seeds")
+    @Test(arguments: MessageFlaw.allCases)
+    func `the simulation detects an injected flaw`(flaw: MessageFlaw) {
+        #expect((0..<2_000).contains { Self.violation(seed: $0, flaw: flaw) != nil })
     }
 }

@@ -12,7 +12,6 @@ extension Agents {
     /// - Source: DIS-33, DIS-34, SEC-7.
     func secrets(on node: NodeID, in store: Store) -> [SecretID] {
         let users = users(on: sessionSlot(of: node), store)
-        if store.flaw == .sendsAllSecrets, !users.isEmpty { return store.secrets.map(\.id) }
         return Set(users.flatMap(\.secrets).map(\.id)).sorted()
     }
 

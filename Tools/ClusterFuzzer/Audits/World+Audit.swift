@@ -25,25 +25,6 @@ extension World {
 
     /// The term in which the leader was elected, or `nil` if there is no leader.
     var leaderTerm: UInt64? { managers.leadership?.term }
-
-    /// Injects a bug.
-    ///
-    /// Only the simulator's tests call this.
-    mutating func plant(_ flaw: Flaw) {
-        store.flaw = flaw
-        draft?.store.flaw = flaw
-        for ticket in stores.keys { stores[ticket]?.flaw = flaw }
-        managers.actsBeforeSync = flaw == .actsBeforeSync ? true : nil
-        managers.flaws =
-            switch flaw {
-            case .commitsWithoutQuorum: [.commitsWithoutQuorum, .keepsLeadingAlone]
-            case .votesTwice: .votesTwice
-            case .forgetsVotes: .forgetsVote
-            case .votesForOlderLogs: .votesWithoutLogCheck
-            case .appendsWithoutCheck: .appendsWithoutCheck
-            default: nil
-            }
-    }
 }
 
 /// A manager's progress in applying the log.
@@ -65,9 +46,6 @@ extension World {
     /// - Returns: The leader's state.
     func servedStore(by node: NodeID?) -> Result<Store, EngineError> {
         if let rejection = readingRejection(by: node) { return .failure(rejection) }
-        if store.flaw == .readsOwnState, let node, let own = self.store(seenBy: node) {
-            return .success(own)
-        }
         return .success(store)
     }
 }

@@ -41,6 +41,7 @@ struct SimulatedOperator {
     private static let timeout = Duration.seconds(200)
 
     var reports: [Report] = []
+    var flaw: Flaw?
     private var jobs: [Int: (job: any SimulatedJob, since: Moment)] = [:]
     private(set) var jobCount = 0
     private var requestsUntilCrash: Int?
@@ -252,7 +253,7 @@ struct SimulatedOperator {
     /// come after a simulated crash.
     private mutating func recorded(_ request: Request, _ snapshot: ClusterSnapshot) -> [Request] {
         var request = request
-        if let flaw = snapshot.store.flaw {
+        if let flaw {
             request.command = flaw.corrupt(request.command, in: snapshot.store)
         }
         let books = ReleaseBookkeeping(

@@ -15,7 +15,7 @@ extension Simulator {
     ///
     /// For every fourth seed, it contains only the data that the Engine API returns.
     private var snapshot: ClusterSnapshot {
-        let isMirrored = scenario.seed % 4 == 1 && world.store.flaw == nil
+        let isMirrored = scenario.seed % 4 == 1 && flaw == nil
         var snapshot = ClusterSnapshot(
             store: isMirrored ? world.store.asReportedByEngine : world.store,
             now: world.now,

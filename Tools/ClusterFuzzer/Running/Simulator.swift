@@ -22,6 +22,7 @@ package struct Simulator {
     /// The number of requests and timers processed so far.
     package private(set) var instants = 0
     let isTracing: Bool
+    let flaw: Flaw?
     let hasOperations: Bool
     private var cast = NameBindings()
     private var watches: Watches
@@ -48,8 +49,9 @@ package struct Simulator {
             name: "simulated",
             links: .ordinary
         )
-        if let flaw { world.plant(flaw) }
+        self.flaw = flaw
         watches = Watches()
+        user.flaw = flaw
     }
 
     /// Runs the whole scenario, heals the cluster and waits for it to converge.
@@ -104,7 +106,8 @@ package struct Simulator {
         operationWatch.note(command, purpose, in: world.store, now: world.now)
         let request = SentRequest(id: requestCount, command: command)
         outstanding[request.id] = request
-        instant(.request(request.id, command, via: node), at: world.now, request: request)
+        let executed = flaw?.misread(command, in: world.store) ?? command
+        instant(.request(request.id, executed, via: node), at: world.now, request: request)
     }
 
     /// Powers all machines in a zone off or on at the same instant.
@@ -149,10 +152,11 @@ package struct Simulator {
         let couldCommit = world.canCommitByCount
         let effects = world.apply(input, at: moment)
         instants += 1
+        let after = flaw?.corrupt(world.store) ?? world.store
         let sight = StepChanges(
             before: before,
-            after: world.store,
-            differences: world.store.differences(from: before),
+            after: after,
+            differences: after.differences(from: before),
             now: world.now,
             request: request,
             responses: effects.compactMap { take($0, since: request) },
@@ -186,7 +190,7 @@ package struct Simulator {
         readCount += 1
         let node = voters[readCount % voters.count]
         guard case .success(let store) = world.servedStore(by: node) else { return nil }
-        return store
+        return flaw == .readsOwnState ? world.store(seenBy: node) : store
     }
 
     private mutating func take(_ effect: Effect, since sent: SentRequest?) -> Answered? {
@@ -265,12 +269,10 @@ package struct Simulator {
     }
 
     private mutating func saveAndRestore() {
-        let flaw = world.store.flaw
         guard let bytes, let restored = try? BinaryCoder.decode(World.self, from: bytes) else {
             return
         }
         world = restored
-        if let flaw { world.plant(flaw) }
     }
 
     /// The encoded `World`, or `nil` if it cannot be saved.

@@ -79,11 +79,9 @@ extension PeerCore {
         let isPreVote = message.kind == .requestPreVote
         let isFree =
             vote == message.from || (vote == nil && leader == nil)
-            || (isPreVote && message.term > term) || configuration.flaws.contains(.votesTwice)
+            || (isPreVote && message.term > term)
         let end = RaftPosition(index: message.index, term: message.logTerm)
-        let isCurrent =
-            log.isCovered(byLogEndingAt: end)
-            || configuration.flaws.contains(.votesWithoutLogCheck)
+        let isCurrent = log.isCovered(byLogEndingAt: end)
         let isGranted = isFree && isCurrent
         let kind = isPreVote ? RaftMessageKind.preVote : .vote
         if isGranted {

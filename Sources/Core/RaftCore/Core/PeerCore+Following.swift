@@ -7,10 +7,7 @@ extension PeerCore {
             send(.appendResponse, to: message.from, index: commit)
             return
         }
-        let isUnchecked =
-            configuration.flaws.contains(.appendsWithoutCheck)
-            && previous.index <= log.last.index
-        guard log.matches(previous) || isUnchecked else {
+        guard log.matches(previous) else {
             refuse(previous, from: message.from)
             return
         }

@@ -11,9 +11,7 @@ struct RawReady: Sendable {
 
 extension PeerCore {
     @inline(__always) var hardState: RaftHardState {
-        // The injected bug `forgetsVote` keeps the vote from being persisted.
-        let saved = configuration.flaws.contains(.forgetsVote) ? nil : vote
-        return RaftHardState(term: term, vote: saved, commit: commit)
+        RaftHardState(term: term, vote: vote, commit: commit)
     }
 
     var softState: RaftSoftState { RaftSoftState(role: role, leader: leader) }
@@ -25,7 +23,7 @@ extension PeerCore {
         }
         if role != reportedSoftState.role || leader != reportedSoftState.leader { return true }
         if term != reportedHardState.term || commit != reportedHardState.commit { return true }
-        if vote != reportedHardState.vote, !configuration.flaws.contains(.forgetsVote) {
+        if vote != reportedHardState.vote {
             return true
         }
         return answeredReads.isEmpty ? false : Self.hasDue(answeredReads, at: commit)

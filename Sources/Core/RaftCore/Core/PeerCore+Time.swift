@@ -45,8 +45,7 @@ extension PeerCore {
                 }
             }
         }
-        guard configuration.checksQuorum, active < progress.count / 2 + 1,
-            !configuration.flaws.contains(.keepsLeadingAlone)
+        guard configuration.checksQuorum, active < progress.count / 2 + 1
         else { return }
         becomeFollower(term: term, leader: nil)
     }

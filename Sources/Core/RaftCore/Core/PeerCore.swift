@@ -152,7 +152,6 @@ struct PeerCore: Codable, Sendable {
         recentEntries = [entry]
         if entry.kind == .membership { lastMembershipIndex = entry.index }
         if let own = progressIndex(of: id) { _ = progress[own].acknowledge(entry.index) }
-        if configuration.flaws.contains(.commitsWithoutQuorum) { commit(through: entry.index) }
     }
 
     /// Returns the entries in a range of indexes, reusing the cached array if it covers the same
@@ -207,7 +206,7 @@ struct PeerCore: Codable, Sendable {
             let index = quorumValue(\.match)
             guard index > commit else { break }
             guard
-                log.term(at: index) == term || configuration.flaws.contains(.commitsOlderTerms)
+                log.term(at: index) == term
             else { break }
             commit(through: index)
             hasAdvanced = true

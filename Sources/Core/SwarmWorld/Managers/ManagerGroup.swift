@@ -36,16 +36,9 @@ package struct ManagerGroup: Codable, Sendable {
 
     /// SwarmKit does not use pre-vote, so a returning manager can depose the leader.
     private var configuration: RaftConfiguration {
-        RaftConfiguration(usesPreVote: false, flaws: flaws ?? [])
+        RaftConfiguration(usesPreVote: false)
     }
 
-    /// Bugs that the simulator's tests inject into new peers.
-    ///
-    /// Always `nil` in production.
-    var flaws: RaftFlaw?
-    /// A bug that tests inject: managers send and apply Raft entries before they are durable on
-    /// disk.
-    var actsBeforeSync: Bool?
     /// Whether any manager has a slow disk.
     ///
     /// `nil` means that none has.

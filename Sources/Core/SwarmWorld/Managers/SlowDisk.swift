@@ -16,8 +16,6 @@ struct SlowDisk: Codable, Sendable {
         let disk: Disk
         /// The Raft messages to send and entries to apply once the write is durable.
         let work: DiskWork
-        /// Whether `work` was done before the write was durable, which only an injected bug causes.
-        let isDone: Bool
         /// The store state that the manager has applied once the write is durable.
         let ticket: ProposalID
     }
@@ -45,13 +43,11 @@ struct SlowDisk: Codable, Sendable {
     /// - Parameters:
     ///   - disk: The disk contents after the write.
     ///   - work: The work that waits for the write.
-    ///   - isDone: Whether `work` was already done, which only an injected bug causes.
     ///   - applied: The last applied proposal before the write.
     ///   - now: The current time.
     mutating func begin(
         _ disk: Disk,
         then work: DiskWork,
-        isDone: Bool,
         after applied: ProposalID,
         now: Moment
     ) {
@@ -60,7 +56,6 @@ struct SlowDisk: Codable, Sendable {
             end: max(now + delay, writes.last?.end ?? now),
             disk: disk,
             work: work,
-            isDone: isDone,
             ticket: work.applied ?? writes.last?.ticket ?? applied
         )
         writes.append(write)
@@ -143,15 +138,12 @@ extension ManagerGroup {
         guard let peer = manager.peer, ready.mustWrite || !manager.hasSynced else {
             return carryOut(work, of: position, topology, now: now)
         }
-        let isEarly = actsBeforeSync == true
         managers[position].slowDisk?.begin(
             Peer.Disk(of: peer),
             then: work,
-            isDone: isEarly,
             after: manager.applied,
             now: now
         )
-        if isEarly { carryOut(work, of: position, topology, now: now) }
     }
 
     /// Runs the deferred work of the writes that are durable by `now`.
@@ -162,7 +154,7 @@ extension ManagerGroup {
         for position in managers.indices {
             while let write = managers[position].slowDisk?.finish(now: now) {
                 hasFinished = true
-                if !write.isDone { carryOut(write.work, of: position, topology, now: now) }
+                carryOut(write.work, of: position, topology, now: now)
             }
             if let disk = managers[position].slowDisk, disk.delay == .zero, disk.writes.isEmpty {
                 managers[position].slowDisk = nil
