@@ -148,14 +148,14 @@ import Testing
             time += (usesStartInterval ? config.startInterval : config.interval).nanoseconds
             let start = time
             time += length
-            var isWell = !behavior.isNeverHealthy && probe < config.timeout.nanoseconds
-            if start < behavior.healthyAfter.nanoseconds { isWell = false }
+            var isHealthy = !behavior.isNeverHealthy && probe < config.timeout.nanoseconds
+            if start < behavior.healthyAfter.nanoseconds { isHealthy = false }
             switch behavior.failure {
-            case .afterRequests(let limit): if Int64(number) > limit { isWell = false }
-            case .afterTime(let limit): if start >= limit.nanoseconds { isWell = false }
+            case .afterRequests(let limit): if Int64(number) > limit { isHealthy = false }
+            case .afterTime(let limit): if start >= limit.nanoseconds { isHealthy = false }
             case nil: break
             }
-            if isWell {
+            if isHealthy {
                 streak = 0
                 healthyAt = healthyAt ?? time
             } else if healthyAt != nil || start >= config.startPeriod.nanoseconds {

@@ -112,7 +112,7 @@ struct DiagnosisAgreementTests {
         var rollouts = RolloutTrackers()
         rollouts.begin(in: cluster)
         let reader = RowReader(cluster: cluster, rollouts: rollouts, now: snapshot.now)
-        var memory = HealthMemory()
+        var memory = AlertTracker()
         let notice = memory.read(
             findings.all,
             at: swarm.now,

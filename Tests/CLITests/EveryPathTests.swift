@@ -250,7 +250,7 @@ import UncheckedWrites
         stack.services[0].task.container.image = "plain:3.0"
         _ = try MovedStack.write(stack, to: directory + "/stack.yml", for: store)
         let environment = SystemEnvironment(session: session, screen: nil, theme: "")
-        var console = UnseenConsole(session: session, environment: environment)
+        var console = HeadlessConsole(session: session, environment: environment)
         await console.pass()
         let typed = ":" + line.replacing("FILE", with: directory + "/stack.yml")
         for key in typed.map(Key.character) + [.enter] { await console.send(.input(.key(key))) }
@@ -367,7 +367,7 @@ import UncheckedWrites
             let passingCode = words.first == "deploy" ? 2 : 0
             return (lines.withLock { $0 }, path == .dryRun ? code == passingCode : nil)
         }
-        var console = UnseenConsole(session: session, environment: environment)
+        var console = HeadlessConsole(session: session, environment: environment)
         await console.pass()
         _ = await console.run(line: verb.table)
         for _ in store.nodes.prefix(while: { $0.displayName != node }) where verb.table == "nodes" {
@@ -409,7 +409,7 @@ import UncheckedWrites
     }
 
     /// Waits for the forecast first, which can select a safe drain instead.
-    private func selectMainButton(in console: inout UnseenConsole) async throws {
+    private func selectMainButton(in console: inout HeadlessConsole) async throws {
         for _ in 0..<3_000 {
             guard case .dialog(let dialog) = console.model.layer else { return }
             if ["calculating", "not known yet"].contains(where: console.picture.text.contains) {

@@ -14,8 +14,8 @@ struct MaintenancePlanTests {
         return MaintenancePlan(
             nodes: [try swarm.node("node2"), try swarm.node("node3")],
             command: command,
-            manner: .init(parallelism: 1, accepted: ["data"]),
-            lame: [],
+            drainOptions: .init(parallelism: 1, accepted: ["data"]),
+            alreadyDegraded: [],
             cluster: "c",
             at: WallTime(nanoseconds: 0)
         )

@@ -6,9 +6,9 @@ import Testing
 /// Tests that notices reach each receiver once and in order, however long a receiver is down.
 struct NoticeQueueTests {
     private func notice(_ second: Int64) throws -> HealthNotice {
-        var memory = HealthMemory()
+        var memory = AlertTracker()
         let finding = ClusterFinding(.node, .failure, id: "n", message: "down")
-        let timeout = HealthMemory.Timeout(shortage: .zero, gathering: .zero)
+        let timeout = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
         let notice = memory.read([finding], at: time(second), timeout)
         return try #require(notice)
     }

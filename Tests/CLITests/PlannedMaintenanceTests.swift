@@ -18,8 +18,8 @@ struct PlannedMaintenanceTests {
         var plan = MaintenancePlan(
             nodes: [try swarm.node("node3")],
             command: [],
-            manner: .init(parallelism: 1, accepted: []),
-            lame: [],
+            drainOptions: .init(parallelism: 1, accepted: []),
+            alreadyDegraded: [],
             cluster: "c",
             at: swarm.now
         )
@@ -28,8 +28,8 @@ struct PlannedMaintenanceTests {
         try swarm.perform(MaintenanceRecord.write(plan, owner: owner, in: swarm.world.store))
         try swarm.power(false, "node3")
         swarm.run(.seconds(40))
-        var memory = HealthMemory()
-        let timing = HealthMemory.Timeout(shortage: .zero, gathering: .zero)
+        var memory = AlertTracker()
+        let timing = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
         let alerts = memory.read(swarm.findings.all, at: swarm.now, timing)?.begun.map(\.kind) ?? []
         #expect(alerts.sorted() == (owner.isEmpty ? ["maintenance", "node"] : []))
     }

@@ -12,9 +12,9 @@ struct RejectedNoticeTests {
     private func time(_ second: Int64) -> WallTime { WallTime(nanoseconds: second * 1_000_000_000) }
 
     private func notice(_ messages: [String]) throws -> HealthNotice {
-        var memory = HealthMemory()
+        var memory = AlertTracker()
         let findings = messages.map { ClusterFinding(.node, .failure, id: $0, message: $0) }
-        let timeout = HealthMemory.Timeout(shortage: .zero, gathering: .zero)
+        let timeout = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
         let notice = memory.read(findings, at: time(0), timeout)
         return try #require(notice)
     }

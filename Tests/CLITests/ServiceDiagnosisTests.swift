@@ -130,7 +130,7 @@ struct ServiceDiagnosisTests {
     {
         var swarm = try TestSwarm()
         try swarm.create("web") { $0.update = UpdateConfig(failureAction: .rollback) }
-        var memory = HealthMemory()
+        var memory = AlertTracker()
         var alerts: [String] = []
         // The first rollback precedes the watch.
         for _ in 0..<5 {

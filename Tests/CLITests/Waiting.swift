@@ -66,7 +66,7 @@ struct Waiting {
     /// Starts watching services from their current state.
     func watch(
         _ names: String...,
-        after occasion: ServiceWatch.Occasion = .change,
+        after occasion: ServiceWatch.WaitPurpose = .change,
         replicas: UInt64? = nil
     ) async throws -> RolloutWatch {
         let snapshot = await session.snapshot()

@@ -131,18 +131,18 @@ import Testing
 
     @Test func `an open console can reconnect to a returning learner's cluster`() async throws {
         let trainer = try await TestClass()
-        func door(of name: String, seat: String) async throws -> String {
+        func proxy(of name: String, seat: String) async throws -> String {
             let wire = try await trainer.guest(name, seat: seat)
             let learner = try #require(trainer.learner(name))
             wire.close()
             #expect(await eventually { trainer.learner(name) == nil })
             return learner.socket
         }
-        let first = try await door(of: "mina", seat: "a")
-        #expect(try await door(of: "joon", seat: "b") != first)
-        #expect(try await door(of: "mina", seat: "a") == first)
+        let first = try await proxy(of: "mina", seat: "a")
+        #expect(try await proxy(of: "joon", seat: "b") != first)
+        #expect(try await proxy(of: "mina", seat: "a") == first)
         // A different seat is a different learner, even with the same name.
-        #expect(try await door(of: "mina", seat: "c") != first)
+        #expect(try await proxy(of: "mina", seat: "c") != first)
         await trainer.gate.stop()
     }
 

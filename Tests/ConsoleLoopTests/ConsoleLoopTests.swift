@@ -46,7 +46,7 @@ import UncheckedWrites
         }
         func repaint() {}
         func endHints() {}
-        func remember(_ memory: ViewMemory) -> EngineError? { nil }
+        func remember(_ memory: SavedLayouts) -> EngineError? { nil }
         func run(
             _ call: PluginCall,
             report: @escaping @Sendable ([SafeText]) -> Void
@@ -65,17 +65,17 @@ import UncheckedWrites
             _ operation: OperationID,
             isStopped: @escaping @Sendable () -> Bool,
             report: @escaping @Sendable (SafeText) -> Void
-        ) async -> OperationEnd { .done }
+        ) async -> OperationOutcome { .done }
         func rollBackStack(
             _ rollback: StackRollback,
             isStopped: @escaping @Sendable () -> Bool,
             report: @escaping @Sendable (SafeText) -> Void
-        ) async -> OperationEnd { .done }
+        ) async -> OperationOutcome { .done }
         func removeStack(
             _ name: String,
             isStopped: @Sendable () -> Bool,
             report: @Sendable (SafeText) -> Void
-        ) async -> OperationEnd { .done }
+        ) async -> OperationOutcome { .done }
         var directory: String { "/" }
         func changeDirectory(to path: String) -> EngineError? { nil }
         func variable(_ name: String) -> String? { nil }

@@ -2,6 +2,6 @@ import Cells
 import Console
 
 func view(_ tabs: ConsoleTabs, size: Size) -> Grid {
-    var memory = DrawingMemory()
+    var memory = RenderCache()
     return view(tabs, size: size, keeping: &memory)
 }

@@ -53,13 +53,13 @@ import Testing
                     return index.map { Self.json(list[$0]) }
                         ?? .json(#"{"message":"service not found"}"#, status: 404)
                 default:
-                    if fate == .taken { carryOut(call, &list, index) }
+                    if fate == .taken { execute(call, &list, index) }
                     return loss.result
                 }
             }
         }
 
-        private func carryOut(_ call: FakeEngine.Call, _ list: inout [JSONValue], _ index: Int?) {
+        private func execute(_ call: FakeEngine.Call, _ list: inout [JSONValue], _ index: Int?) {
             guard let index else {
                 let id = "1111111111111111111111111"
                 list.append(["ID": .string(id), "Spec": call.body ?? .null])

@@ -80,7 +80,7 @@ import Testing
 
     @Test func `API-16 moves requests off the event loop after three slow responses`() throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        let brief = BriefResponses(executor: LoopExecutor(group.next())) { $0.method == "GET" }
+        let brief = InlineResponses(executor: LoopExecutor(group.next())) { $0.method == "GET" }
         let (read, write) = (try request("GET", "/_ping"), try request("POST", "/_ping"))
         #expect(brief.covers(read))
         brief.record(.milliseconds(1))

@@ -117,7 +117,7 @@ import Testing
             attributes: ["image": "nginx"],
             time: WallTime(nanoseconds: 1)
         )
-        func form(_ minor: Int) -> APIForm { APIForm(APIVersion(1, minor)) }
+        func form(_ minor: Int) -> ResponseVersion { ResponseVersion(APIVersion(1, minor)) }
         #expect(keys(event.wireForm(form(51))).isSuperset(of: ["status", "id", "from", "Type"]))
         #expect(keys(event.wireForm(.newest)).isSuperset(of: ["status", "id", "from", "Type"]))
         #expect(keys(event.wireForm(form(52))).isDisjoint(with: ["status", "id", "from"]))

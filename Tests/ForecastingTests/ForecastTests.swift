@@ -13,7 +13,7 @@ struct ForecastTests {
         try #require(forecast.replicas.first { $0.name == name })
     }
 
-    private func outlook(_ forecast: Forecast, _ name: String) throws -> Forecast.Outlook {
+    private func outlook(_ forecast: Forecast, _ name: String) throws -> Forecast.ServiceOutcome {
         try #require(forecast.services.first { $0.name == name })
     }
 

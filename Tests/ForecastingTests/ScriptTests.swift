@@ -15,16 +15,16 @@ struct ScriptTests {
         var id: ServiceID?
         var madeAt: Moment?
         var isWaiting = false
-        var isThrough = false
+        var isFinished = false
 
         mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
-            guard !isWaiting, !isThrough else { return [] }
+            guard !isWaiting, !isFinished else { return [] }
             guard let id, let madeAt else {
                 isWaiting = true
                 return [.createService(spec)]
             }
             guard now - madeAt >= delay, let service = store.service(id) else { return [] }
-            isThrough = true
+            isFinished = true
             var spec = service.spec
             spec.mode = .replicated(replicas: 5)
             return [.updateService(id, version: service.meta.version, spec: spec)]
@@ -32,7 +32,7 @@ struct ScriptTests {
 
         mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
             isWaiting = false
-            guard case .success(let outcome) = result else { return isThrough = true }
+            guard case .success(let outcome) = result else { return isFinished = true }
             if id == nil {
                 id = outcome.createdID.flatMap { ServiceID($0) }
                 madeAt = now

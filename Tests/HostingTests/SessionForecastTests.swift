@@ -32,7 +32,7 @@ import Testing
         kit.clock.advance(by: forecast.end - (await host.now))
         let store = await host.store
         let tasks = forecast.services.flatMap { store.tasks(of: $0.service) }
-            .map { Forecast.TaskEnd($0) }.sorted { $0.id < $1.id }
+            .map { Forecast.FinalTaskState($0) }.sorted { $0.id < $1.id }
         #expect(tasks == forecast.tasks)
     }
 

@@ -166,12 +166,12 @@ final class TableRuntime: ReplicaRuntime {
             let time = WallTime(nanoseconds: 0)
             let probe = HealthRecord.Probe(start: time, end: time, exitCode: 7, output: "no")
             let record = HealthRecord(status: "unhealthy", failingStreak: 3, log: [probe])
-            let health = ReplicaReport.Event.health(isWell: false, record: record)
+            let health = ReplicaReport.Event.health(isHealthy: false, record: record)
             state.rows[task]?.current.append(health)
             report(task, health, state)
         default:
             guard row.replica.container.healthCheck != nil else { return }
-            let health = ReplicaReport.Event.health(isWell: true, record: nil)
+            let health = ReplicaReport.Event.health(isHealthy: true, record: nil)
             state.rows[task]?.current.append(health)
             report(task, health, state)
         }

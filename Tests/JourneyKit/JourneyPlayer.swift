@@ -35,7 +35,7 @@ package final class JourneyPlayer {
     package func play() throws {
         for step in journey.steps {
             do {
-                try carryOut(step.action)
+                try execute(step.action)
             } catch {
                 throw JourneyError("line \(step.line): \(error)")
             }
@@ -43,7 +43,7 @@ package final class JourneyPlayer {
         for name in servers.keys.sorted() { try stop(name) }
     }
 
-    private func carryOut(_ action: JourneyDeed) throws {
+    private func execute(_ action: JourneyDeed) throws {
         switch action {
         case .caption(let message): watcher?.addCaption(message)
         case .size(let columns, let rows): resize(columns, rows)

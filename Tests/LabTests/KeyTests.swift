@@ -18,7 +18,7 @@ extension LabTests {
         try other.command("unlock SWMKEY-1-wrong")
         try other.see("invalid key")
         try other.command("unlock \(try key("m1"))")
-        try other.nodesAgree(via: "m3", "all nodes ready again", where: Self.isWell)
+        try other.nodesAgree(via: "m3", "all nodes ready again", where: Self.isHealthy)
         try lab.script("kill", "m3", "dockerd")
         try other.see("STALE")
         try lab.script("start", "m3")
@@ -28,7 +28,7 @@ extension LabTests {
         try other.nodesAgree(
             via: "m3",
             "all nodes ready after the second restart",
-            where: Self.isWell
+            where: Self.isHealthy
         )
         try other.command("ops")
         try other.see("Unlock the engine")
@@ -40,7 +40,7 @@ extension LabTests {
         try skep.leave()
     }
 
-    private static func isWell(_ lines: [String]) -> Bool {
+    private static func isHealthy(_ lines: [String]) -> Bool {
         lines.allSatisfy { $0.contains(" ready ") }
             && !lines.contains { $0.contains("unreachable") }
     }

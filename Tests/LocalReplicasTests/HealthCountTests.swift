@@ -11,12 +11,12 @@ import Testing
     }
 
     @Test func `three consecutive failures mean unhealthy and one success means healthy`() throws {
-        var count = try #require(HealthCount(check(), isWell: nil))
+        var count = try #require(HealthCount(check(), isHealthy: nil))
         #expect(count.arguments == ["/bin/sh", "-c", "true"])
         let responses = [false, false, true, false, false, false, false, true]
         let changes = responses.map { count.take(succeeded: $0, after: .seconds(60)) }
         #expect(changes == [false, false, true, false, false, true, false, true])
-        #expect(count.isWell == true)
+        #expect(count.isHealthy == true)
     }
 
     @Test func `the start period ignores failures and probes more often`() throws {
@@ -25,7 +25,7 @@ import Testing
             $0.startInterval = .seconds(2)
             $0.retries = 1
         }
-        var count = try #require(HealthCount(slow, isWell: nil))
+        var count = try #require(HealthCount(slow, isHealthy: nil))
         #expect(count.pause(after: .seconds(5)) == .seconds(2))
         let early = count.take(succeeded: false, after: .seconds(29))
         #expect(!early)
@@ -35,13 +35,13 @@ import Testing
         // The first success ended the start period.
         let second = count.take(succeeded: false, after: .seconds(29))
         #expect(second)
-        #expect(count.isWell == false)
+        #expect(count.isHealthy == false)
     }
 
     @Test func `skips replicas that have no health check`() {
-        #expect(HealthCount(nil, isWell: nil) == nil)
-        #expect(HealthCount(HealthConfig(test: ["NONE"]), isWell: nil) == nil)
-        #expect(HealthCount(HealthConfig(), isWell: nil) == nil)
+        #expect(HealthCount(nil, isHealthy: nil) == nil)
+        #expect(HealthCount(HealthConfig(test: ["NONE"]), isHealthy: nil) == nil)
+        #expect(HealthCount(HealthConfig(), isHealthy: nil) == nil)
     }
 
     @Test func `writes cgroup limits as runc does`() {

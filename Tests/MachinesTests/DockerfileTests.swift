@@ -84,7 +84,7 @@ import Testing
         func copied(_ sources: [String], _ target: String) throws(EngineError) -> [String] {
             var tree = FileTree.empty
             try BuildContext.Copy(sources: sources, target: target)
-                .carryOut(from: context.files, into: &tree, at: now)
+                .execute(from: context.files, into: &tree, at: now)
             return tree.changes(since: .empty).filter {
                 tree.entry(at: $0.path)?.isDirectory == false
             }

@@ -128,7 +128,7 @@ import Testing
         #expect(copy.containers.isEmpty)
         let container = try #require(kit.container(id))
         copy.restore(
-            try BinaryCoder.decode(SingleContainer.self, from: BinaryCoder.encode(container))
+            try BinaryCoder.decode(StandaloneContainer.self, from: BinaryCoder.encode(container))
         )
         #expect(copy.containers[id]?.config == container.config)
         #expect(copy.containers[id]?.output == container.output)

@@ -47,7 +47,7 @@ struct MachineKit {
 
     mutating func pass(_ time: Duration) { now = now + time }
 
-    func container(_ id: ContainerID) -> SingleContainer? { engine.containers[id] }
+    func container(_ id: ContainerID) -> StandaloneContainer? { engine.containers[id] }
 
     /// Returns the error that the action throws, or `nil` if it succeeds.
     static func rejection<Result>(_ act: () throws(EngineError) -> Result) -> EngineError? {

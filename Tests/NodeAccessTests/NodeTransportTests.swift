@@ -134,7 +134,7 @@ import Testing
 
     @Test(.timeLimit(.minutes(5)))
     func `a slow connection attempt yields its turn to the next`() async {
-        let turns = OpeningTurns(atOnce: 2, timeout: .milliseconds(20))
+        let turns = ConnectionLimiter(atOnce: 2, timeout: .milliseconds(20))
         let (begun, feed) = AsyncStream.makeStream(of: Int.self)
         await withDiscardingTaskGroup { group in
             for number in 0..<6 {

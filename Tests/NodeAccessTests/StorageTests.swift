@@ -165,14 +165,14 @@ import Testing
     @Test func `nodes pull an image once and report their progress`() async throws {
         try await withCluster { session, engines in
             let store = await session.snapshot().store
-            let order = try PullOrder("acme/shop:7", parallelism: 2, in: store)
+            let order = try ImagePullRequest("acme/shop:7", parallelism: 2, in: store)
             #expect(order.nodes.count == 3 && order.image == "acme/shop:7")
             let first = await pull(order, engines)
             #expect(first.isComplete)
             #expect(order.nodes.allSatisfy { first.steps[$0] == .there(isNew: true) })
             let again = await pull(order, engines)
             #expect(order.nodes.allSatisfy { again.steps[$0] == .there(isNew: false) })
-            let missing = await pull(try PullOrder("nginx:nope", in: store), engines)
+            let missing = await pull(try ImagePullRequest("nginx:nope", in: store), engines)
             #expect(missing.failures.count == 3 && !missing.isComplete)
             #expect(missing.failures.first?.reason.contains("not found") == true)
         }
@@ -185,10 +185,10 @@ import Testing
             spec.task.placement.constraints = ["node.role == worker"]
             _ = try await session.perform(.createService(spec))
             let store = await session.snapshot().store
-            let order = try PullOrder("docker.io/library/nginx:1.28", in: store)
+            let order = try ImagePullRequest("docker.io/library/nginx:1.28", in: store)
             #expect(order.nodes.compactMap { store.node($0)?.displayName } == ["node2", "node3"])
             #expect(order.service == store.service(named: "web")?.id)
-            #expect(throws: CommandRejection.self) { _ = try PullOrder("No Image", in: store) }
+            #expect(throws: CommandRejection.self) { _ = try ImagePullRequest("No Image", in: store) }
         }
     }
 
@@ -271,7 +271,7 @@ import Testing
         return reported.withLock { $0 }
     }
 
-    private func pull(_ order: PullOrder, _ engines: NodeEngines) async -> PullRun {
+    private func pull(_ order: ImagePullRequest, _ engines: NodeEngines) async -> PullRun {
         let run = Mutex(PullRun(order))
         await engines.ask(.storage(.pull(order))) { reply in
             guard case .storage(.pull(let node, let step)) = reply else { return }

@@ -39,16 +39,16 @@ import Testing
                 if case .usage(let reply) = $0 { sink.yield(reply) }
             }
         }
-        var book = UsageBook()
+        var history = UsageHistory()
         var now = WallTime(nanoseconds: 0)
         for await reply in replies {
             // On a busy machine, a node may be reported as unresponsive before its samples arrive.
             now = now + .milliseconds(500)
-            book.add(reply, in: store, at: now)
-            if running.allSatisfy({ book.usage(of: .task($0.id), in: store) != nil }) { break }
+            history.add(reply, in: store, at: now)
+            if running.allSatisfy({ history.usage(of: .task($0.id), in: store) != nil }) { break }
         }
         asking.cancel()
-        let whole = try #require(book.usage(of: .service(running[0].serviceID), in: store))
+        let whole = try #require(history.usage(of: .service(running[0].serviceID), in: store))
         #expect(whole.containers == 6)
         #expect(whole.processors > 0)
         #expect(whole.memory > 6 << 20)

@@ -58,12 +58,12 @@ struct AdmissionTests {
     }
 
     private func maintenance(of node: Node) -> Maintenance {
-        let manner = MaintenancePlan.Manner(parallelism: 1, accepted: [], stoppedInPlace: ["db"])
+        let drainOptions = MaintenancePlan.DrainSettings(parallelism: 1, accepted: [], stoppedInPlace: ["db"])
         let plan = MaintenancePlan(
             nodes: [node],
             command: [],
-            manner: manner,
-            lame: [],
+            drainOptions: drainOptions,
+            alreadyDegraded: [],
             cluster: "",
             at: WallTime(nanoseconds: 0)
         )

@@ -18,8 +18,8 @@ struct EditedRecordTests {
         MaintenancePlan(
             nodes: [try cluster.node(node)],
             command: [command],
-            manner: .init(parallelism: 1, accepted: []),
-            lame: [],
+            drainOptions: .init(parallelism: 1, accepted: []),
+            alreadyDegraded: [],
             cluster: "c",
             at: WallTime(nanoseconds: 0)
         )

@@ -16,12 +16,12 @@ struct MaintenanceTests {
         var plan = MaintenancePlan(
             nodes: [node],
             command: ["ssh", "{}", "secret-token"],
-            manner: .init(parallelism: 1, accepted: [], stoppedInPlace: stopping),
-            lame: [],
+            drainOptions: .init(parallelism: 1, accepted: [], stoppedInPlace: stopping),
+            alreadyDegraded: [],
             cluster: "c",
             at: WallTime(nanoseconds: 0)
         )
-        plan.manner.steadiness = .seconds(5)
+        plan.drainOptions.steadiness = .seconds(5)
         return Maintenance(plan, owner: .named("first"))
     }
 

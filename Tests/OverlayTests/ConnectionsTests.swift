@@ -30,7 +30,7 @@ struct ConnectionsTests {
 
     @Test func `ALC-3 a published port on any node reaches every task in turn`() throws {
         let mesh = try Mesh()
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         for node in 1...3 {
             #expect(
                 try mesh.fabric.reached(mesh.target(node), 4, &turns)
@@ -50,7 +50,7 @@ struct ConnectionsTests {
         #expect(route.network == mesh.fabric.ingress)
         #expect(route.entryAddress == "10.0.0.3")
         #expect(route.port == 80)
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         let next = try route.next(&turns).orThrow()
         #expect(next.node == mesh.fabric.nodes[2])
         #expect(
@@ -60,7 +60,7 @@ struct ConnectionsTests {
 
     @Test func `AGT-29 a task leaves the rotation before it stops`() throws {
         var mesh = try Mesh()
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         #expect(try mesh.fabric.reached(mesh.target(1), 1, &turns) == [mesh.tasks[0]])
         mesh.fabric.out = [mesh.tasks[1]]
         #expect(
@@ -96,7 +96,7 @@ struct ConnectionsTests {
     @Test func `the routing mesh does not cross a partition`() throws {
         var mesh = try Mesh()
         mesh.fabric.cut = [(mesh.fabric.nodes[0], mesh.fabric.nodes[2])]
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         #expect(
             try mesh.fabric.reached(mesh.target(1), 2, &turns) == [mesh.tasks[1], mesh.tasks[1]]
         )
@@ -107,7 +107,7 @@ struct ConnectionsTests {
         let host = PortConfig(targetPort: 80, publishedPort: 8_080, publishMode: .host)
         let proxy = fabric.service("proxy", on: [], ports: [host])
         let task = try fabric.task(of: proxy, 1, on: 2)
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         let there = RequestTarget.published(node: fabric.nodes[1], port: 8_080)
         #expect(try fabric.reached(there, 2, &turns) == [task, task])
         #expect(try Connections(fabric).entry(to: there).route.get().route == .hostPort)
@@ -135,7 +135,7 @@ struct ConnectionsTests {
         let other = mesh.fabric.service("other", on: [mesh.front])
         let client = try mesh.fabric.task(of: other, 1, on: 1)
         let target = RequestTarget.name(name, port: 80, from: client)
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         #expect(
             try mesh.fabric.reached(target, 4, &turns) == mesh.tasks + [mesh.tasks[0]]
         )
@@ -149,7 +149,7 @@ struct ConnectionsTests {
         let client = try mesh.fabric.task(of: other, 1, on: 1)
         let own = try mesh.fabric.address(of: mesh.tasks[1], on: mesh.front)
         let virtual = try mesh.fabric.virtualIP(of: mesh.web, on: mesh.front)
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         func reached(_ address: String) throws -> [TaskID] {
             try mesh.fabric.reached(.name(address, port: 80, from: client), 2, &turns)
         }
@@ -171,10 +171,10 @@ struct ConnectionsTests {
 
     @Test func `forgetting a service clears its round-robin positions`() throws {
         let mesh = try Mesh()
-        var turns = BalancerTurns()
+        var turns = RoundRobinState()
         for node in 1...3 { _ = try mesh.fabric.reached(mesh.target(node), node, &turns) }
-        #expect(turns != BalancerTurns())
+        #expect(turns != RoundRobinState())
         turns.forget(mesh.web)
-        #expect(turns == BalancerTurns())
+        #expect(turns == RoundRobinState())
     }
 }

@@ -166,7 +166,7 @@ extension Fabric {
     func reached(
         _ target: RequestTarget,
         _ count: Int,
-        _ turns: inout BalancerTurns
+        _ turns: inout RoundRobinState
     ) throws -> [TaskID] {
         let route = try Connections(self).entry(to: target).route.get()
         return (0..<count).compactMap { _ in route.next(&turns)?.task.id }

@@ -55,16 +55,16 @@ struct AsciicastTests {
 
     @Test func `ANSI frames reproduce their grids on a terminal`() throws {
         let theme = try ThemeLibrary().theme(named: "dark")
-        var ink = ANSIWriter(theme: theme)
+        var ansi = ANSIWriter(theme: theme)
         var screen = TerminalPicture(columns: 20, rows: 4)
         var grid = Grid(columns: 20, rows: 4)
         grid.write("hello 日本", row: 1, column: 2, slot: .ok)
-        screen.feed(Array(ink.text(for: grid).utf8)[...])
+        screen.feed(Array(ansi.text(for: grid).utf8)[...])
         #expect(screen.lines[1].contains("hello 日本"))
-        #expect(ink.text(for: grid) == "")
+        #expect(ansi.text(for: grid) == "")
         let before = screen.lines
         grid.write("bye", row: 3, column: 0, slot: .bad)
-        let text = ink.text(for: grid)
+        let text = ansi.text(for: grid)
         #expect(!text.contains("hello"))
         screen.feed(Array(text.utf8)[...])
         #expect(screen.lines[3].hasPrefix("bye"))

@@ -16,7 +16,7 @@ struct ReferenceScheduler {
     /// The number of failures in the window, by node.
     var failures: [NodeID: Int] = [:]
     private var tally: [FilterRejection] = []
-    private var branchTurns = BranchTurns(of: nil)
+    private var branchTurns = BranchTieBreaker(of: nil)
 
     init(store: Store, turns: [NodeID]) {
         self.store = store
@@ -34,7 +34,7 @@ struct ReferenceScheduler {
         grow(&tree, levels[...], task)
         let desired = rest.count
         tally = []
-        branchTurns = BranchTurns(of: task.id)
+        branchTurns = BranchTieBreaker(of: task.id)
         let placed = spread(desired, &rest, &tree, like: task, groupSize: desired)
         if placed == 0 { tally = turns.compactMap { rejection(of: task, by: $0) } }
         return explanation

@@ -178,14 +178,14 @@ import UncheckedWrites
 
     // MARK: - Manual changes
 
-    private func setbacks(
+    private func overwrittenChanges(
         _ desired: ComposeStack,
         in session: StubSession
-    ) async throws -> [String: StackSetback] {
+    ) async throws -> [String: OverwrittenChange] {
         let store = await session.store
         let plan = StackPlan(try StackRequest(desired, as: "demo"), in: store)
         let item = try #require(plan.items.first { $0.name == "demo_web" })
-        return StackSetbacks(of: "demo", in: store).fields(of: item)
+        return OverwrittenChanges(of: "demo", in: store).fields(of: item)
     }
 
     @Test func `a plan distinguishes manual changes from changes in the file`() async throws {
@@ -195,7 +195,7 @@ import UncheckedWrites
             web.spec.mode = .replicated(replicas: 9)
         }
         let desired = try demo(("web:1.0", "web:2.0"))
-        #expect(try await setbacks(desired, in: session) == ["replicas": .sinceDeploy(1)])
+        #expect(try await overwrittenChanges(desired, in: session) == ["replicas": .sinceDeploy(1)])
     }
 
     @Test func `without a record, only the last change of a service is known`() async throws {
@@ -205,9 +205,9 @@ import UncheckedWrites
             web.previousSpec = web.spec
             web.spec.mode = .replicated(replicas: 9)
         }
-        #expect(try await setbacks(demo(), in: session) == ["replicas": .lastChange])
+        #expect(try await overwrittenChanges(demo(), in: session) == ["replicas": .lastChange])
         #expect(
-            try await setbacks(demo(("replicas: 2", "replicas: 3")), in: session) == [:],
+            try await overwrittenChanges(demo(("replicas: 2", "replicas: 3")), in: session) == [:],
             "neither the old number nor the new one"
         )
     }
@@ -236,7 +236,7 @@ import UncheckedWrites
         #expect(found != planned)
         await session.forget()
         let late = request
-        await #expect(throws: StackError.outrun("demo", expected: planned, found: found)) {
+        await #expect(throws: StackError.stalePlan("demo", expected: planned, found: found)) {
             try await session.deploy(late)
         }
         #expect(await session.commands.isEmpty)

@@ -149,10 +149,10 @@ actor StubSession: ClusterSession {
         }
         commands.append(command)
         store.beginTransaction()
-        return CommandOutcome(createdID: try carryOut(command))
+        return CommandOutcome(createdID: try execute(command))
     }
 
-    private func carryOut(_ command: ClusterCommand) throws(EngineError) -> String? {
+    private func execute(_ command: ClusterCommand) throws(EngineError) -> String? {
         switch command {
         case .createNetwork(let spec):
             return create(Network(id: NetworkID(using: &random), spec: spec))

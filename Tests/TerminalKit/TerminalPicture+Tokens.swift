@@ -1,5 +1,5 @@
 extension TerminalPicture {
-    mutating func carryOut(_ token: TerminalToken) {
+    mutating func execute(_ token: TerminalToken) {
         switch token {
         case .print(let scalar): print(scalar)
         case .control(let code): control(code)

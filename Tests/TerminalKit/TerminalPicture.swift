@@ -83,7 +83,7 @@ package struct TerminalPicture: Sendable {
         var tokens: [TerminalToken] = []
         for byte in bytes {
             parser.feed(byte) { tokens.append($0) }
-            for token in tokens { carryOut(token) }
+            for token in tokens { execute(token) }
             tokens.removeAll(keepingCapacity: true)
         }
     }

@@ -81,7 +81,7 @@ struct RestoreCommand: ScriptCommand {
         if rehearse {
             let rehearsal = try await RestoreRehearsal(of: backup, options, nodes: nodes)
             try output.print(rehearsal.report, after: progress)
-            return try (rehearsal.problems.isEmpty ? CommandEnd.done : .failed).finish()
+            return try (rehearsal.problems.isEmpty ? SkepExitCode.done : .failed).finish()
         }
         try await ScriptRun(
             target: target,
@@ -141,7 +141,7 @@ struct RestoreCommand: ScriptCommand {
         _ session: any ClusterSession,
         _ progress: ProgressLine
     )
-        async throws -> CommandEnd
+        async throws -> SkepExitCode
     {
         let snapshot = await session.snapshot()
         let created = snapshot.store.services.filter { before.service($0.id) == nil }

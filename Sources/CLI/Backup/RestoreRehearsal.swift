@@ -69,7 +69,7 @@ struct RestoreRehearsal {
         }
     }
 
-    private static func problem(of outlook: Forecast.Outlook, in forecast: Forecast) -> String? {
+    private static func problem(of outlook: Forecast.ServiceOutcome, in forecast: Forecast) -> String? {
         let replicas = forecast.replicas.filter { $0.service == outlook.service }
         let reasons = replicas.compactMap { replica -> String? in
             if case .waiting(let reason) = replica.outcome { reason } else { nil }

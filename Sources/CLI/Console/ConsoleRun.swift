@@ -31,7 +31,7 @@ struct ConsoleRun {
     /// Serves the open lesson to the docker CLI.
     ///
     /// It is `nil` if the console has no lesson.
-    var door: LessonDoor?
+    var lessonServer: LessonServer?
     /// The class that the learner has joined.
     var seat: ClassSeat?
 
@@ -176,7 +176,7 @@ struct ConsoleRun {
         settings.keymap = own.keymap
         settings.columns = own.columns
         settings.contexts = DockerContexts(environment: ProcessInfo.processInfo.environment).names
-        settings.showsHints = own.showsHints ?? !HintMemory.isSet
+        settings.showsHints = own.showsHints ?? !HintProgress.isSet
         settings.language = language(of: user)
         settings.usesClipboard = own.signals.usesClipboard
         settings.showsGauges = own.showsGauges ?? true

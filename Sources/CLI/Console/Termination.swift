@@ -11,7 +11,7 @@ enum Termination {
     /// The actions that ``intercept()`` has replaced.
     private static let replaced = Mutex<[Int32: sigaction]>([:])
     /// A pipe that becomes readable at the first signal, and is never read.
-    private static let bell: (reader: Int32, writer: Int32) = {
+    private static let wakeup: (reader: Int32, writer: Int32) = {
         var ends: [Int32] = [-1, -1]
         _ = pipe(&ends)
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
@@ -23,7 +23,7 @@ enum Termination {
     /// Keeps the signals from ending the process until ``release()``.
     static func intercept() {
         // A signal handler must not be the first to use a lazy property.
-        _ = (bell, isRequested)
+        _ = (wakeup, isRequested)
         replaced.withLock { replaced in
             guard replaced.isEmpty else { return }
             for number in [SIGINT, SIGTERM, SIGHUP] {
@@ -58,7 +58,7 @@ enum Termination {
     static func wait() async {
         intercept()
         let (requests, sink) = AsyncStream.makeStream(of: Void.self)
-        let source = DispatchSource.makeReadSource(fileDescriptor: bell.reader)
+        let source = DispatchSource.makeReadSource(fileDescriptor: wakeup.reader)
         source.setEventHandler { sink.finish() }
         source.resume()
         for await _ in requests {}
@@ -79,6 +79,6 @@ enum Termination {
         guard received.compareExchange(expected: 0, desired: number, ordering: .releasing).exchanged
         else { return }
         var byte: UInt8 = 0
-        _ = write(bell.writer, &byte, 1)
+        _ = write(wakeup.writer, &byte, 1)
     }
 }

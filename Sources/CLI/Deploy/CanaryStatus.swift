@@ -55,12 +55,12 @@ struct CanaryStatus: Sendable {
             }
             return await group.reduce(into: [ServiceID: ErrorLines]()) { $0[$1.0] = $1.1 }
         }
-        let book = await usage
+        let history = await usage
         return all.mapValues { status in
             var status = status
             status.comparison = CanaryComparison(
                 status.member,
-                usage: book,
+                usage: history,
                 errors: errors[status.member.service.id],
                 in: snapshot.store,
                 now: snapshot.now
@@ -86,7 +86,7 @@ struct CanaryStatus: Sendable {
     }
 
     private static func usage(of members: [ServiceCanary], in session: any ClusterSession) async
-        -> UsageBook
+        -> UsageHistory
     {
         let engines = NodeEngines.ofUser(session)
         let (replies, sink) = AsyncStream<UsageReply>.makeStream()
@@ -98,21 +98,21 @@ struct CanaryStatus: Sendable {
             }
             sink.finish()
         }
-        var (book, silent) = (UsageBook(), Set<NodeID?>())
+        var (history, silent) = (UsageHistory(), Set<NodeID?>())
         let running = members.flatMap { $0.old + $0.new }.filter { $0.state == .running }
         for await reply in replies {
             let store = await session.snapshot().store
-            book.add(reply, in: store, at: .now)
+            history.add(reply, in: store, at: .now)
             silent.formUnion(reply.rejections.keys.map(Optional.some))
             if running.allSatisfy({
-                silent.contains($0.nodeID) || book.usage(of: .task($0.id), in: store) != nil
+                silent.contains($0.nodeID) || history.usage(of: .task($0.id), in: store) != nil
             }) {
                 break
             }
         }
         asking.cancel()
         await engines.close()
-        return book
+        return history
     }
 
     var lines: [String] {

@@ -102,7 +102,7 @@ struct DeployCommand: ScriptCommand {
         try await waiting.run(on: target, progress, probe, isStaged: ready.rollout.isStaged) {
             session,
             wait in
-            let work = StackWork(wait: wait, waits: self.wait || probe.url != nil)
+            let work = StackRunner(wait: wait, waits: self.wait || probe.url != nil)
             try await work.waitForRemoval(of: stack.name)
             var request = try await ready.lookedUp(in: session)
             request.allowsNoEligibleNode = wait.allowsNoEligibleNode
@@ -112,7 +112,7 @@ struct DeployCommand: ScriptCommand {
             }
             if pullsFirst {
                 try request.check(in: await session.snapshot().store)
-                try await PullWork(session: session, progress: progress).pull(for: request)
+                try await PullRunner(session: session, progress: progress).pull(for: request)
             }
             return try await output.finish(after: progress) { try await work.deploy(request) }
         }
@@ -126,7 +126,7 @@ struct DeployCommand: ScriptCommand {
     ) async throws -> PlanIndex {
         let plan = await PlanResponse(of: request, hasForecast: true, in: session, progress)
         try output.print(plan.response, after: progress)
-        if plan.rejection != nil { try CommandEnd.failed.finish() }
+        if plan.rejection != nil { try SkepExitCode.failed.finish() }
         try await progress.confirm("Deploy stack \(stack.name)?")
         return plan.index
     }
@@ -145,7 +145,7 @@ extension RolloutWait {
                 $0.occasion == .change && store.service($0.id)?.spec.isPinnedForUpdate == true
             }
             return pinned.isEmpty
-                ? await glance(at: watch) : try await supervise(RolloutWatch(pinned))
+                ? await currentProgress(at: watch) : try await supervise(RolloutWatch(pinned))
         }
         watch = RolloutWatch(canaries)
         watch.stopsAtCanaryStep = true
@@ -155,8 +155,8 @@ extension RolloutWait {
 
 extension OutputOptions {
     /// Prints the result of a stack's change, or the steps that it has completed and skipped.
-    func finish(after progress: ProgressLine, _ change: () async throws -> StackWork.Outcome)
-        async throws -> CommandEnd
+    func finish(after progress: ProgressLine, _ change: () async throws -> StackRunner.Outcome)
+        async throws -> SkepExitCode
     {
         do {
             let outcome = try await change()
@@ -192,8 +192,8 @@ extension OutputOptions {
         waits: Bool,
         _ wait: RolloutWait,
         facts: KeyValuePairs<String, JSONValue> = [:]
-    ) async throws -> CommandEnd {
-        let result = waits ? try await wait.wait(for: watch) : await wait.glance(at: watch)
+    ) async throws -> SkepExitCode {
+        let result = waits ? try await wait.wait(for: watch) : await wait.currentProgress(at: watch)
         return try finish(result, after: wait.progress, facts: facts)
     }
 }

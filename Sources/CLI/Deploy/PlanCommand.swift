@@ -76,8 +76,8 @@ struct PlanResponse {
 
     var response: CommandReport {
         var response = CommandReport(schema: "skep.plan/1", list: "Changes", titles: [])
-        let setbacks = StackSetbacks(of: stack, in: store)
-        response.rows = items.map { row($0, setbacks: setbacks.fields(of: $0)) }
+        let overwrittenChanges = OverwrittenChanges(of: stack, in: store)
+        response.rows = items.map { row($0, overwrittenChanges: overwrittenChanges.fields(of: $0)) }
         response.quietLines = ["\(index)"]
         let verdict = expected?.verdict
         response.facts = [
@@ -97,7 +97,7 @@ struct PlanResponse {
         let warnings = plan.notes.map(\.line.text) + (expected?.warnings.map(\.message) ?? [])
         response.remarks = warnings.uniqued().map { .init($0, .warning) } + [.init(summary)]
         if let verdict {
-            let color: Ink.Color? = verdict.severity == nil ? nil : .warning
+            let color: ANSIColors.Color? = verdict.severity == nil ? nil : .warning
             let period = verdict.message.hasSuffix(".") ? "" : "."
             response.remarks.append(.init("Expected result: \(verdict.message)\(period)", color))
         }
@@ -115,15 +115,15 @@ struct PlanResponse {
             + "\(restarts)."
     }
 
-    private func row(_ item: StackPlan.Item, setbacks: [String: StackSetback]) -> CommandReport.Row
+    private func row(_ item: StackPlan.Item, overwrittenChanges: [String: OverwrittenChange]) -> CommandReport.Row
     {
         let mark = PlanMark(item.change)
         var (fields, effect): ([SpecDifference], TaskEffect) = ([], .none)
         if case .change(let found, let known) = item.change { (fields, effect) = (found, known) }
         let below = fields.compactMap { field -> CommandReport.Cell? in
-            guard let setback = setbacks[field.field] else { return nil }
+            guard let overwrittenChange = overwrittenChanges[field.field] else { return nil }
             let message = "\(field.field) \(field.old) → \(field.new)"
-            return .init("    \(message): \(setback.text)", .warning)
+            return .init("    \(message): \(overwrittenChange.text)", .warning)
         }
         return CommandReport.Row(
             name: item.name,
@@ -136,7 +136,7 @@ struct PlanResponse {
                         [
                             "Name": .string(field.field), "Old": .string(field.old),
                             "New": .string(field.new),
-                            "SetsBack": setbacks[field.field].map { .string($0.text) } ?? .null,
+                            "SetsBack": overwrittenChanges[field.field].map { .string($0.text) } ?? .null,
                         ]
                     }
                 ),
@@ -193,7 +193,7 @@ extension PlanResponse {
 }
 
 extension PlanMark {
-    var color: Ink.Color {
+    var color: ANSIColors.Color {
         switch self {
         case .add: .good
         case .change: .warning

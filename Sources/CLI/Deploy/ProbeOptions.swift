@@ -53,8 +53,8 @@ struct ProbeOptions: ParsableArguments {
     func run(
         in session: any ClusterSession,
         _ progress: ProgressLine,
-        _ work: (ProbeRun?) async throws -> CommandEnd
-    ) async throws -> CommandEnd {
+        _ work: (ProbeRun?) async throws -> SkepExitCode
+    ) async throws -> SkepExitCode {
         guard let url else { return try await work(nil) }
         let run = ProbeRun(
             try Prober(ProbeCall(.url(url), rate: probeRate), in: session),

@@ -59,10 +59,10 @@ struct PullCommand: ScriptCommand {
         try await change.run(in: console) { session, progress in
             let store = await session.snapshot().store
             let desired = try service.map { try ServiceSelection(in: store, progress).one($0) }
-            let order = try PullOrder(
+            let order = try ImagePullRequest(
                 image,
                 for: desired,
-                parallelism: parallel ?? PullOrder.standardParallelism,
+                parallelism: parallel ?? ImagePullRequest.standardParallelism,
                 in: store
             )
             guard !order.nodes.isEmpty else {
@@ -73,7 +73,7 @@ struct PullCommand: ScriptCommand {
                 progress.note("would pull \(order.image) on \(names.joined(separator: ", "))")
                 return .done
             }
-            let run = try await PullWork(session: session, progress: progress).pull(order)
+            let run = try await PullRunner(session: session, progress: progress).pull(order)
             try change.output.print(Self.response(run, in: store), after: progress)
             return run.isComplete ? .done : .failed
         }
@@ -88,7 +88,7 @@ struct PullCommand: ScriptCommand {
         response.facts = [.init(key: "Image", value: .string(run.order.image))]
         response.rows = run.order.nodes.map { id in
             let name = store.node(id)?.displayName ?? id.description
-            let (state, reason, color): (String, String, Ink.Color?) =
+            let (state, reason, color): (String, String, ANSIColors.Color?) =
                 switch run.steps[id] {
                 case .there(isNew: true)?: ("pulled", "", .good)
                 case .there(isNew: false)?: ("present", "", .good)

@@ -98,8 +98,8 @@ struct RolloutAbortCommand: RequestCommand {
     }
 }
 
-extension ChangeWork {
-    func abort(_ name: String, in snapshot: ClusterSnapshot) async throws -> CommandEnd {
+extension ChangeRunner {
+    func abort(_ name: String, in snapshot: ClusterSnapshot) async throws -> SkepExitCode {
         var work = self
         work.waits = true
         if UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)?.hasLaterCanary

@@ -99,7 +99,7 @@ struct RolloutPauseCommand: RequestCommand {
                 where: UpdatePause.canPause
             )
             let requests = services.map { ServiceRequest(.pause, of: $0.id, by: .current()) }
-            let work = ChangeWork(
+            let work = ChangeRunner(
                 wait: RolloutWait(session: session, progress: progress),
                 output: options.output,
                 accepted: risks.accept,
@@ -139,8 +139,8 @@ struct RolloutResumeCommand: RequestCommand {
     }
 }
 
-extension ChangeWork {
-    func resume(_ services: [Service], in before: ClusterSnapshot) async throws -> CommandEnd {
+extension ChangeRunner {
+    func resume(_ services: [Service], in before: ClusterSnapshot) async throws -> SkepExitCode {
         try await run("Resume the update of", services.map { ServiceRequest(.resume, of: $0.id) }) {
             watch in
             var watch = watch
@@ -149,7 +149,7 @@ extension ChangeWork {
                 store.service($0.id)?.userSpec.isSameRelease(as: $0.userSpec) == false
             }
             for service in rolledBack { watch.noteRollback(of: service, in: before) }
-            var end = CommandEnd.done
+            var end = SkepExitCode.done
             if await wait.needsSupervision(watch) || waits {
                 end = try await output.finish(watch, waits: true, wait)
             } else {

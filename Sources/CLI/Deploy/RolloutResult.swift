@@ -25,7 +25,7 @@ struct RolloutResult: Sendable {
                 }
         }
 
-        var end: CommandEnd {
+        var end: SkepExitCode {
             switch self {
             case .sent, .updating, .canary, .done: .done
             case .failed, .superseded: .failed
@@ -118,7 +118,7 @@ struct RolloutResult: Sendable {
 
 extension ServiceWatch.State {
     /// The state as a stable keyword for scripts, and its color.
-    fileprivate var mark: (word: String, color: Ink.Color) {
+    fileprivate var mark: (word: String, color: ANSIColors.Color) {
         switch self {
         case .turning: ("updating", .accent)
         case .settling: ("settling", .accent)

@@ -98,9 +98,9 @@ struct UndoArguments: ParsableArguments {
     }
 }
 
-extension ChangeWork {
+extension ChangeRunner {
     func rollBack(stack: String, to target: StackRollbackRequest.Target, allAtOnce: Bool = false)
-        async throws -> CommandEnd
+        async throws -> SkepExitCode
     {
         let snapshot = await session.snapshot()
         let plan: StackRollbackPlan
@@ -117,7 +117,7 @@ extension ChangeWork {
         try await preview(plan, in: snapshot.store)
         if isDryRun { return .done }
         try await progress.confirm("Roll back stack \(stack)?")
-        var work = StackWork(wait: wait, waits: waits)
+        var work = StackRunner(wait: wait, waits: waits)
         work.wait.accepted = accepted
         return try await output.finish(after: progress) {
             try await work.undo(plan.rollback, checksImages: false)

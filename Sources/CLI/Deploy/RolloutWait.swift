@@ -191,7 +191,7 @@ struct RolloutWait: Sendable {
     }
 
     /// Returns the current state of the services without waiting.
-    func glance(at watch: RolloutWatch) async -> RolloutResult {
+    func currentProgress(at watch: RolloutWatch) async -> RolloutResult {
         var watch = watch
         if allowsNoEligibleNode { watch.allowNoEligibleNode() }
         let snapshot = await session.snapshot()

@@ -64,7 +64,7 @@ struct SetImageCommand: RequestCommand {
         }
     }
 
-    private func requests(_ work: ChangeWork, in store: Store) async throws -> [ServiceRequest] {
+    private func requests(_ work: ChangeRunner, in store: Store) async throws -> [ServiceRequest] {
         var rollout = arguments.canary.rollout
         rollout.gates = gates.gates
         rollout.hasProbe = probe.maxErrors != nil
@@ -95,7 +95,7 @@ struct SetImageCommand: RequestCommand {
     }
 
     /// Adds the digest first, so that a tag that has not moved is no new release.
-    private func resolved(_ image: String, for service: Service, _ work: ChangeWork) async
+    private func resolved(_ image: String, for service: Service, _ work: ChangeRunner) async
         -> ResolvedImage
     {
         let unresolved = ResolvedImage(reference: image)

@@ -85,7 +85,7 @@ struct WaitOptions: ParsableArguments {
         _ progress: ProgressLine,
         _ probe: ProbeOptions?,
         isStaged: Bool = false,
-        _ work: @escaping @Sendable (any ClusterSession, RolloutWait) async throws -> CommandEnd
+        _ work: @escaping @Sendable (any ClusterSession, RolloutWait) async throws -> SkepExitCode
     ) async throws {
         let grace = Self.grace + (isStaged ? timeout?.duration ?? .zero : .zero)
         try await ScriptRun(
@@ -111,7 +111,7 @@ extension OutputOptions {
         _ result: RolloutResult,
         after progress: ProgressLine,
         facts: KeyValuePairs<String, JSONValue> = [:]
-    ) throws -> CommandEnd {
+    ) throws -> SkepExitCode {
         for line in result.reasons + result.notes { progress.warn(line) }
         if result.outcome == .timeout, result.notes.isEmpty { progress.warn("skep: timed out") }
         var response = result.response

@@ -66,7 +66,7 @@ struct HostingConsole: Sendable {
             try await command.run(in: console)
             return 0
         } catch {
-            if Task.isCancelled { return CommandEnd.interrupted.rawValue }
+            if Task.isCancelled { return SkepExitCode.interrupted.rawValue }
             let (code, message) = (Skep.exitCode(for: error), Skep.message(for: error))
             if !message.isEmpty { print(message, isWarning: !code.isSuccess) }
             return code.rawValue
@@ -79,7 +79,7 @@ struct HostingConsole: Sendable {
         do {
             // Some options, such as --abort, have no dry run.
             try await (try? Skep.parseAsRoot(words) as? any ScriptCommand)?.run(in: self)
-        } catch let code as ExitCode where code.rawValue == CommandEnd.changes.rawValue {}
+        } catch let code as ExitCode where code.rawValue == SkepExitCode.changes.rawValue {}
     }
 }
 

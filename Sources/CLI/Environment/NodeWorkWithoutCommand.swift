@@ -13,7 +13,7 @@ struct NodeWorkWithoutCommand {
     private static let rebootTime = Duration.seconds(20)
 
     let node: Node
-    let nodes: NodeWork
+    let nodes: NodeRunner
     let channel: SubcommandChannel
 
     func run() async throws {

@@ -30,7 +30,7 @@ struct SystemClusterOpener: ClusterOpener {
                     parts.dropFirst().first.flatMap { Int($0) }
                     ?? LessonProgress.nextStep(of: lesson)
                 var next = run
-                if run.door == nil {
+                if run.lessonServer == nil {
                     // The first tab's cluster already uses the requested listen addresses.
                     next.options.serving.listen = nil
                     next.options.serving.directory = nil

@@ -54,13 +54,13 @@ extension SystemEnvironment {
         _ operation: OperationID,
         isStopped: @escaping @Sendable () -> Bool,
         report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationEnd {
+    ) async -> OperationOutcome {
         guard let request = recall(operation) else {
             return .failed(
                 EngineError(status: 409, message: "the plan has expired: run the command again")
             )
         }
-        let work = StackWork(
+        let work = StackRunner(
             wait: RolloutWait(
                 session: session,
                 progress: .forwarding(to: report),
@@ -77,21 +77,21 @@ extension SystemEnvironment {
         _ rollback: StackRollback,
         isStopped: @escaping @Sendable () -> Bool,
         report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationEnd {
+    ) async -> OperationOutcome {
         let wait = RolloutWait(
             session: session,
             progress: .forwarding(to: report),
             isStopped: isStopped
         )
         return await Self.end(reporting: wait.progress) {
-            try await StackWork(wait: wait, waits: true).undo(rollback, checksImages: true)
+            try await StackRunner(wait: wait, waits: true).undo(rollback, checksImages: true)
         }
     }
 
     private static func end(
         reporting progress: ProgressLine,
-        of change: () async throws -> StackWork.Outcome
-    ) async -> OperationEnd {
+        of change: () async throws -> StackRunner.Outcome
+    ) async -> OperationOutcome {
         do {
             let result = try await change().result
             for line in result.reasons + result.notes { progress.warn(line) }
@@ -112,7 +112,7 @@ extension SystemEnvironment {
         _ name: String,
         isStopped: @Sendable () -> Bool,
         report: @Sendable (SafeText) -> Void
-    ) async -> OperationEnd {
+    ) async -> OperationOutcome {
         do throws(StackError) {
             try await StackRemoval(session: session).remove(name, isStopped: isStopped) {
                 report(SafeText(sanitizing: $0.line))
@@ -123,9 +123,9 @@ extension SystemEnvironment {
         }
     }
 
-    private static func end(_ error: StackError) -> OperationEnd {
+    private static func end(_ error: StackError) -> OperationOutcome {
         if case .partial(_, let completed) = error {
-            return .halfDone(
+            return .partlyApplied(
                 EngineError(status: 400, message: error.message),
                 made: completed.map { SafeText(sanitizing: $0) }
             )

@@ -65,9 +65,9 @@ extension SystemEnvironment {
                 command: command,
                 size: extent
             )
-            let shell = LeftShell(number: shells.number(), task: task, command: command)
+            let shell = DetachedExec(number: shells.number(), task: task, command: command)
             let start = ContinuousClock.now
-            let kept = KeptTerminal(terminal) { [shells] in shells.forget(shell.number) }
+            let kept = DetachableTerminal(terminal) { [shells] in shells.forget(shell.number) }
             await look(at: .init(shell: shell, terminal: kept), end: end)
             guard end == nil, kept.hasEnded, .now - start < Self.blink else { return nil }
             let code = try? await terminal.exitCode()
@@ -95,7 +95,7 @@ extension SystemEnvironment {
 
     /// Attaches the terminal to a command until it exits or the user detaches.
     private func look(
-        at entry: LeftShells.Entry,
+        at entry: DetachedExecs.Entry,
         isReturn: Bool = false,
         end: String? = nil
     ) async {

@@ -23,11 +23,11 @@ final class SystemEnvironment: ConsoleEnvironment {
     /// The connections to the nodes' engines and containers.
     let engines: NodeEngines
     /// The detached shells that are still running in containers.
-    let shells = LeftShells()
+    let shells = DetachedExecs()
     /// Planned deployments that await the user's confirmation.
     private let planned = Mutex<[OperationID: StackRequest]>([:])
     /// The active theme, as the name or path that the user specified.
-    private let worn: Mutex<String>
+    private let activeTheme: Mutex<String>
 
     init(
         session: any ClusterSession,
@@ -38,7 +38,7 @@ final class SystemEnvironment: ConsoleEnvironment {
     ) {
         self.library = library
         self.stage = stage
-        worn = Mutex(theme)
+        activeTheme = Mutex(theme)
         self.session = session
         self.screen = screen
         engines = .ofUser(session)
@@ -57,12 +57,12 @@ final class SystemEnvironment: ConsoleEnvironment {
         LessonProgress.entries(of: (library ?? .own).lessons)
     }
 
-    var themeName: String { worn.withLock { $0 } }
+    var themeName: String { activeTheme.withLock { $0 } }
 
     func useTheme(_ name: String) -> SafeText? {
         do throws(ThemeFailure) {
             screen?.use(theme: try ThemeLibrary.ofThisProgram.theme(named: name))
-            worn.withLock { $0 = name }
+            activeTheme.withLock { $0 = name }
             return nil
         } catch {
             return SafeText(sanitizing: error.description)
@@ -87,9 +87,9 @@ final class SystemEnvironment: ConsoleEnvironment {
 
     func repaint() { screen?.repaint() }
 
-    func endHints() { HintMemory.remember() }
+    func endHints() { HintProgress.remember() }
 
-    func remember(_ memory: ViewMemory) -> EngineError? { ViewFile.write(memory) }
+    func remember(_ memory: SavedLayouts) -> EngineError? { ViewFile.write(memory) }
 
     func run(
         _ call: PluginCall,

@@ -12,7 +12,7 @@ struct TerminalRelay {
         case left
     }
 
-    let shell: KeptTerminal
+    let shell: DetachableTerminal
     /// The terminal size that was sent to the command.
     let size: TerminalExtent
     /// Whether the user is reattaching.
@@ -32,7 +32,7 @@ struct TerminalRelay {
         cfmakeraw(&raw)
         tcsetattr(STDIN_FILENO, TCSANOW, &raw)
         defer { tcsetattr(STDIN_FILENO, TCSANOW, &settings) }
-        guard let bell = shell.show(isReturn: isReturn) else { return .ended }
+        guard let wakeup = shell.show(isReturn: isReturn) else { return .ended }
         let (pieces, typed) = AsyncStream.makeStream(of: Piece.self)
         Task { [terminal = shell.terminal] in
             for await piece in pieces {
@@ -47,17 +47,17 @@ struct TerminalRelay {
             typed.yield(.size(TerminalExtent(columns: size.columns, rows: max(1, size.rows - 1))))
             typed.yield(.size(size))
         }
-        let end = carry(typed, until: bell)
+        let end = carry(typed, until: wakeup)
         typed.finish()
         shell.hide()
-        close(bell)
+        close(wakeup)
         if end == .ended, let message { Self.awaitKey(message) }
         return end
     }
 
     /// Shows a prompt and waits for a key, discarding input that was typed for the command.
     private static func awaitKey(_ message: String) {
-        KeptTerminal.write(Array("\r\n[\(TerminalText(message).string)] ".utf8))
+        DetachableTerminal.write(Array("\r\n[\(TerminalText(message).string)] ".utf8))
         tcflush(STDIN_FILENO, TCIFLUSH)
         var key: UInt8 = 0
         while read(STDIN_FILENO, &key, 1) < 0, errno == EINTR {}
@@ -70,14 +70,14 @@ struct TerminalRelay {
         case size(TerminalExtent)
     }
 
-    private func carry(_ typed: AsyncStream<Piece>.Continuation, until bell: Int32) -> End {
+    private func carry(_ typed: AsyncStream<Piece>.Continuation, until wakeup: Int32) -> End {
         var known = size
         var keys = keys
         var buffer = [UInt8](repeating: 0, count: 4_096)
         while true {
             var watched = [
                 pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0),
-                pollfd(fd: bell, events: Int16(POLLIN), revents: 0),
+                pollfd(fd: wakeup, events: Int16(POLLIN), revents: 0),
             ]
             // Poll the terminal size, because the console handles SIGWINCH.
             let found = poll(&watched, 2, 300)

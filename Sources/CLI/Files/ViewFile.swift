@@ -8,10 +8,10 @@ enum ViewFile {
     /// Reads the file.
     ///
     /// - Returns: the saved layouts, or the defaults and a notice if the file is unreadable.
-    static func read() -> (memory: ViewMemory, note: String?) {
-        guard let file, file.exists else { return (ViewMemory(), nil) }
-        guard let text = file.text, let memory = ViewMemory(text) else {
-            return (ViewMemory(), "\(file.path) is corrupt: using the default table layouts")
+    static func read() -> (memory: SavedLayouts, note: String?) {
+        guard let file, file.exists else { return (SavedLayouts(), nil) }
+        guard let text = file.text, let memory = SavedLayouts(text) else {
+            return (SavedLayouts(), "\(file.path) is corrupt: using the default table layouts")
         }
         return (memory, nil)
     }
@@ -19,7 +19,7 @@ enum ViewFile {
     /// Replaces the file atomically.
     ///
     /// - Returns: the error, or `nil` on success.
-    static func write(_ memory: ViewMemory) -> EngineError? {
+    static func write(_ memory: SavedLayouts) -> EngineError? {
         do {
             try file?.write(memory.text)
             return nil

@@ -27,11 +27,11 @@ struct LogMerger: Sendable {
 
     /// Runs until all streams end, the task is canceled or `deliver` returns false.
     func run(_ feed: LogFeed, progress: ProgressLine, deliver: ([LogFeed.Entry]) throws -> Bool)
-        async throws -> CommandEnd
+        async throws -> SkepExitCode
     {
         let (events, sink) = AsyncStream<Event>.makeStream()
         var feed = feed
-        var (waiting, open, quiet, end) = ([LogFeed.Entry](), 0, 0, CommandEnd.done)
+        var (waiting, open, quiet, end) = ([LogFeed.Entry](), 0, 0, SkepExitCode.done)
         func flush() throws -> Bool {
             defer { waiting = [] }
             // The sort is stable, so the lines of a task keep their order.

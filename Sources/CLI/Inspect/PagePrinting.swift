@@ -27,9 +27,9 @@ struct PagePrinting {
             return
         }
         progress.end()
-        let ink = Ink(isColored: progress.standardOutput.isColored && !output.noColor)
+        let ansi = ANSIColors(isColored: progress.standardOutput.isColored && !output.noColor)
         let lines = page.map { line in
-            let pieces = line.pieces.map { ink.paint($0.text, $0.role.color) }
+            let pieces = line.pieces.map { ansi.paint($0.text, $0.role.color) }
             return TerminalText(joining: pieces).withoutTrailingSpaces + "\n"
         }
         try progress.write(TerminalText(joining: lines))
@@ -38,7 +38,7 @@ struct PagePrinting {
 
 extension StyleRole {
     /// The closest ANSI color.
-    fileprivate var color: Ink.Color? {
+    fileprivate var color: ANSIColors.Color? {
         switch self {
         case .ok, .added: .good
         case .warn, .progress: .warning
@@ -51,7 +51,7 @@ extension StyleRole {
 }
 
 extension ClusterFinding.Severity {
-    var color: Ink.Color {
+    var color: ANSIColors.Color {
         switch self {
         case .note: .dim
         case .warning: .warning

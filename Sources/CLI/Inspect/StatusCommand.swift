@@ -32,7 +32,7 @@ struct StatusCommand: ScriptCommand {
     )
 
     @Flag(name: .customLong("exit-code"), help: "Exit with 1 if there are errors or warnings.")
-    var tellsByExitCode = false
+    var setsExitCode = false
 
     @Flag(name: .customLong("checks"), help: "Also check the whole swarm for potential risks.")
     var looksForRisks = false
@@ -51,8 +51,8 @@ struct StatusCommand: ScriptCommand {
         try await run.run { session in
             var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
-            func end(_ severity: ClusterFinding.Severity?) -> CommandEnd {
-                let isWrong = tellsByExitCode && severity ?? .note > .note
+            func end(_ severity: ClusterFinding.Severity?) -> SkepExitCode {
+                let isWrong = setsExitCode && severity ?? .note > .note
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
             if looksForRisks {

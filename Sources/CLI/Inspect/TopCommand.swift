@@ -84,7 +84,7 @@ struct TopCommand: ScriptCommand {
         _ engines: NodeEngines,
         _ session: any ClusterSession,
         _ progress: ProgressLine
-    ) async throws -> CommandEnd {
+    ) async throws -> SkepExitCode {
         let (replies, sink) = AsyncStream<UsageReply>.makeStream()
         let asking = Task {
             await engines.ask(.usage(call)) { if case .usage(let reply) = $0 { sink.yield(reply) } }
@@ -102,12 +102,12 @@ struct TopCommand: ScriptCommand {
         }
         let begin = ContinuousClock.now
         var next = begin
-        var book = UsageBook()
+        var history = UsageHistory()
         for await reply in replies {
             let snapshot = await session.snapshot()
-            book.add(reply, in: snapshot.store, at: .now)
+            history.add(reply, in: snapshot.store, at: .now)
             guard ContinuousClock.now >= next else { continue }
-            let ranking = UsageRanking(by, by: sort, of: call, book, in: snapshot)
+            let ranking = UsageRanking(by, by: sort, of: call, history, in: snapshot)
             let isOver = ranking.missing == 0 || ContinuousClock.now - begin > Self.timeLimit
             guard isOver else { continue }
             guard try output.print(response(ranking), after: progress), follow else { return .done }

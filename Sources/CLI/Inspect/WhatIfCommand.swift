@@ -36,7 +36,7 @@ struct WhatIfCommand: ScriptCommand {
     var isFireDrill = false
 
     @Flag(name: .customLong("exit-code"), help: "Exit with 1 if the forecast finds a problem.")
-    var tellsByExitCode = false
+    var setsExitCode = false
 
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
@@ -53,7 +53,7 @@ struct WhatIfCommand: ScriptCommand {
             if isFireDrill {
                 let drill = try await FireDrill(of: snapshot, progress: progress)
                 try output.print(drill.report, after: progress)
-                return tellsByExitCode && drill.hasWeakness ? .failed : .done
+                return setsExitCode && drill.hasWeakness ? .failed : .done
             }
             let question = try WhatIfQuestion(
                 arguments[0],
@@ -74,7 +74,7 @@ struct WhatIfCommand: ScriptCommand {
             response.rows = [row]
             let printing = PagePrinting(output: output, progress: progress)
             try printing.print(question.page(forecast, width: printing.width), or: response)
-            return tellsByExitCode && expected.verdict.severity != nil ? .failed : .done
+            return setsExitCode && expected.verdict.severity != nil ? .failed : .done
         }
     }
 }

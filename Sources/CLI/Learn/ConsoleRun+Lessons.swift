@@ -10,7 +10,7 @@ import Localization
 /// Serves the most recently opened lesson at the requested addresses.
 ///
 /// Learners can then move to the next lesson without changing `DOCKER_HOST`.
-actor LessonDoor {
+actor LessonServer {
     private var server: EngineServer?
 
     func open(_ server: EngineServer?) { self.server = server }
@@ -39,7 +39,7 @@ extension ConsoleRun {
     func open(_ lesson: Lesson, step: Int, of library: LessonLibrary) async throws {
         var run = self
         run.otherLibrary = library
-        run.door = LessonDoor()
+        run.lessonServer = LessonServer()
         let screen = try openScreen(theme: try loadTheme(for: lesson.name))
         do {
             await run.run([try await run.start(lesson, step: step, on: screen)], on: screen)
@@ -61,7 +61,7 @@ extension ConsoleRun {
         let step = max(0, min(step, lesson.steps.count - 1))
         let stage = try await LessonStage.open(lesson, step: step, directory: directory, seat: seat)
         let serving: Serving?
-        await door?.close()
+        await lessonServer?.close()
         do {
             serving = try await serve(
                 stage.session,
@@ -72,7 +72,7 @@ extension ConsoleRun {
             await stage.session.close()
             throw error
         }
-        await door?.open(serving?.server)
+        await lessonServer?.open(serving?.server)
         seat?.report(lesson, reached: step)
         var start = await start(
             stage.session,

@@ -61,7 +61,7 @@ struct LessonPage {
         let environment = SystemEnvironment(session: stage.session, screen: nil, theme: "")
         var settings = ConsoleSettings()
         settings.language = language
-        var console = UnseenConsole(
+        var console = HeadlessConsole(
             session: stage.session,
             environment: environment,
             settings: settings,

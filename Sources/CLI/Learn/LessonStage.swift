@@ -140,7 +140,7 @@ final class LessonStage: Sendable {
             let docker = UnattendedDocker(session: session, environment: environment)
             return await docker.run(text).map { (text, $0) }
         case .console(let text):
-            var console = UnseenConsole(session: session, environment: environment)
+            var console = HeadlessConsole(session: session, environment: environment)
             await console.pass()
             let problem = await console.run(line: text)
             await console.end()
@@ -151,7 +151,7 @@ final class LessonStage: Sendable {
 
     // MARK: - Requests
 
-    func carryOut(_ request: LessonRequest) async -> EngineError? {
+    func execute(_ request: LessonRequest) async -> EngineError? {
         do {
             switch request {
             case .note(let step, _, let took):
@@ -204,8 +204,8 @@ final class LessonStage: Sendable {
 }
 
 extension SystemEnvironment {
-    func carryOut(_ request: LessonRequest) async -> EngineError? {
-        if let stage { return await stage.carryOut(request) }
+    func execute(_ request: LessonRequest) async -> EngineError? {
+        if let stage { return await stage.execute(request) }
         guard case .write(let path) = request else {
             return EngineError(status: 501, message: "no lesson is open: start one with skep learn")
         }

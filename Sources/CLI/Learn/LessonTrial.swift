@@ -17,7 +17,7 @@ struct LessonTrial {
     /// The preceding lessons, whose keys and commands the learner already knows.
     let earlier: [Lesson]
     private let stage: LessonStage
-    private var console: UnseenConsole
+    private var console: HeadlessConsole
     private(set) var problems: [(line: Int, message: String)] = []
 
     /// - Throws: an error if the lesson's initial cluster cannot be created.
@@ -39,7 +39,7 @@ struct LessonTrial {
             stage: stage
         )
         _ = environment.changeDirectory(to: directory)
-        console = UnseenConsole(session: stage.session, environment: environment)
+        console = HeadlessConsole(session: stage.session, environment: environment)
         await console.pass()
     }
 

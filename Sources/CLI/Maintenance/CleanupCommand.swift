@@ -63,7 +63,7 @@ struct CleanupCommand: ScriptCommand {
             for line in lines { progress.note(line) }
             let copies = Self.partialCopies(in: snapshot)
             if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }
-            var end = CommandEnd.done
+            var end = SkepExitCode.done
             for (volume, node) in copies {
                 let name = "the partial copy of volume \(volume) on \(node.displayName)"
                 do {
@@ -83,7 +83,7 @@ struct CleanupCommand: ScriptCommand {
         _ extent: RecordCleanup.Extent,
         in session: any ClusterSession,
         _ progress: ProgressLine
-    ) async throws -> CommandEnd {
+    ) async throws -> SkepExitCode {
         let snapshot = await session.snapshot()
         try snapshot.requireAccess(to: ["config"])
         let cleanup = RecordCleanup(extent, in: snapshot)

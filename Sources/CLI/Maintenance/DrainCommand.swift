@@ -30,10 +30,10 @@ struct DrainCommand: ScriptCommand {
     @OptionGroup var change: ChangeOptions
 
     private var safe: Bool { arguments.safe }
-    private var manner: DrainOptions { arguments.manner }
+    private var drainOptions: DrainOptions { arguments.drainOptions }
 
     func validate() throws {
-        guard safe || change.isDryRun || !manner.impliesSafeDrain else {
+        guard safe || change.isDryRun || !drainOptions.impliesSafeDrain else {
             throw ValidationError("--accept and --parallel require --safe or --dry-run")
         }
     }
@@ -41,15 +41,15 @@ struct DrainCommand: ScriptCommand {
     func run(in console: HostingConsole?) async throws {
         try await change.run(in: console, probing: probe) { session, progress in
             let wait = change.wait || probe.url != nil
-            let nodes = NodeWork(session: session, progress: progress)
-            try await manner.checkNames(in: session)
+            let nodes = NodeRunner(session: session, progress: progress)
+            try await drainOptions.checkNames(in: session)
             let node = try await nodes.node(called: arguments.name)
             let options = SafeDrain.Options(
                 for: node,
-                parallelism: manner.parallel,
-                accepted: manner.accept
+                parallelism: drainOptions.parallel,
+                accepted: drainOptions.accept
             )
-            let work = DrainWork(nodes: nodes, options: options)
+            let work = DrainRunner(nodes: nodes, options: options)
             if change.isDryRun { return try await report(of: node, work, progress) }
             try await session.writeGate.check()
             guard node.spec.availability != .drain || node.marker != nil else {
@@ -69,8 +69,8 @@ struct DrainCommand: ScriptCommand {
     }
 
     /// Drains a node safely, unless there is a risk that the user has not accepted.
-    static func drain(_ node: Node, _ work: DrainWork, isDryRun: Bool = false) async throws
-        -> CommandEnd
+    static func drain(_ node: Node, _ work: DrainRunner, isDryRun: Bool = false) async throws
+        -> SkepExitCode
     {
         let progress = work.nodes.progress
         let risks = try await work.risks(of: node).risks
@@ -109,11 +109,11 @@ struct DrainCommand: ScriptCommand {
 
     private func report(
         of node: Node,
-        _ work: DrainWork,
+        _ work: DrainRunner,
         _ progress: ProgressLine
-    ) async throws -> CommandEnd {
+    ) async throws -> SkepExitCode {
         // Only a safe drain has these options, so they imply --safe in a dry run.
-        let safe = safe || manner.impliesSafeDrain
+        let safe = safe || drainOptions.impliesSafeDrain
         let (risks, expected) = try await safe ? work.risks(of: node) : work.plainRisks(of: node)
         var response = CommandReport(
             schema: "skep.drain/1",

@@ -74,7 +74,7 @@ struct ExpectedResult {
         ]
     }
 
-    private static func service(_ outlook: Forecast.Outlook) -> JSONValue {
+    private static func service(_ outlook: Forecast.ServiceOutcome) -> JSONValue {
         [
             "Name": .string(outlook.name), "Before": .number("\(outlook.before)"),
             "Lowest": .number("\(outlook.lowest)"), "After": .number("\(outlook.after)"),

@@ -17,7 +17,7 @@ struct MaintenanceCheck {
 
     var passes: Bool { errors.isEmpty && rejected.isEmpty }
 
-    init(of id: String, _ plan: MaintenancePlan, _ nodes: NodeWork) async throws {
+    init(of id: String, _ plan: MaintenancePlan, _ nodes: NodeRunner) async throws {
         let node = try await nodes.node(called: id)
         let snapshot = await nodes.session.snapshot()
         let store = snapshot.store
@@ -46,11 +46,11 @@ struct MaintenanceCheck {
                 errors.append("\(service.name): \(error.message)")
             }
         }
-        var options = SafeDrain.Options(parallelism: plan.manner.parallelism)
+        var options = SafeDrain.Options(parallelism: plan.drainOptions.parallelism)
         options.accepted = plan.acceptances
-        let work = DrainWork(nodes: nodes, options: options)
+        let work = DrainRunner(nodes: nodes, options: options)
         var risks = DrainRisk.quorum(without: node, snapshot.managers)
-        if plan.manner.parallelism > 0, node.spec.availability != .drain {
+        if plan.drainOptions.parallelism > 0, node.spec.availability != .drain {
             risks = try await work.risks(of: node, for: .maintenance).risks
         } else {
             risks += DrainRisk.operations(on: node, in: snapshot, for: .maintenance)

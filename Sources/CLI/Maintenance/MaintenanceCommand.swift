@@ -73,7 +73,7 @@ struct MaintenanceCommand: ScriptCommand {
     )
     var drainsPlainly = false
 
-    @OptionGroup var manner: DrainOptions
+    @OptionGroup var drainOptions: DrainOptions
 
     @Option(
         name: .customLong("stop-in-place"),
@@ -133,7 +133,7 @@ struct MaintenanceCommand: ScriptCommand {
     @OptionGroup var change: ChangeOptions
 
     /// The parallelism as stored in a plan, where 0 means Docker's drain.
-    private var parallelism: UInt64? { drainsPlainly ? 0 : manner.parallel }
+    private var parallelism: UInt64? { drainsPlainly ? 0 : drainOptions.parallel }
 
     private var parts: (names: [String], command: [String]) {
         let names = arguments.prefix { $0 != "--" }
@@ -166,20 +166,20 @@ struct MaintenanceCommand: ScriptCommand {
             throw ValidationError("a command is required: NODE… -- COMMAND")
         }
         try await change.run(in: console, probing: probe) { session, progress in
-            let nodes = NodeWork(session: session, progress: progress)
-            try await manner.checkNames(in: session)
+            let nodes = NodeRunner(session: session, progress: progress)
+            try await drainOptions.checkNames(in: session)
             try await session.snapshot().requireAccess(to: ["config"])
             if change.isDryRun {
                 let snapshot = await session.snapshot()
                 let record = MaintenanceRecord(in: snapshot.store)
-                try MaintenanceWork.requireInterrupted(record, in: snapshot)
-                return try await MaintenanceWork.check(
+                try MaintenanceRunner.requireInterrupted(record, in: snapshot)
+                return try await MaintenanceRunner.check(
                     try await begin(nodes, besides: record?.plan),
                     nodes,
                     isDryRun: true
                 )
             }
-            let work = try await MaintenanceWork(locking: nodes)
+            let work = try await MaintenanceRunner(locking: nodes)
             let left = work.interrupted
             if forget {
                 try await session.discardMaintenance()
@@ -191,16 +191,16 @@ struct MaintenanceCommand: ScriptCommand {
                 return .done
             }
             var plan = try await resume ? resumed(work, nodes) : begin(nodes, besides: left)
-            if let expectedVersion { plan.manner.expectedVersion = "\(expectedVersion)" }
-            if let timeLimit { plan.manner.nodeTimeout = timeLimit.duration }
-            if let steadiness { plan.manner.steadiness = steadiness.duration }
-            if skipsDiscovery { plan.manner.skipsDiscovery = true }
+            if let expectedVersion { plan.drainOptions.expectedVersion = "\(expectedVersion)" }
+            if let timeLimit { plan.drainOptions.nodeTimeout = timeLimit.duration }
+            if let steadiness { plan.drainOptions.steadiness = steadiness.duration }
+            if skipsDiscovery { plan.drainOptions.skipsDiscovery = true }
             return try await work.run(plan)
         }
     }
 
     /// The full names of the services in `--stop-in-place`.
-    private func stoppedServices(_ nodes: NodeWork) async throws -> [String] {
+    private func stoppedServices(_ nodes: NodeRunner) async throws -> [String] {
         let store = await nodes.session.snapshot().store
         let known = ServiceSelection(in: store, nodes.progress)
         return try stoppedInPlace.map {
@@ -208,22 +208,22 @@ struct MaintenanceCommand: ScriptCommand {
         }
     }
 
-    private func resumed(_ work: MaintenanceWork, _ nodes: NodeWork) async throws
+    private func resumed(_ work: MaintenanceRunner, _ nodes: NodeRunner) async throws
         -> MaintenancePlan
     {
         var plan = try await work.interruptedPlan(command: parts.command)
         if skipsNode { plan.skipNode() } else { plan.resume(isCommandDone: skipsCommand) }
         // Merge in options such as `--accept`, which the error from the previous attempt may have
         // suggested.
-        plan.manner.accepted += manner.accept.map(\.description)
-        plan.manner.stoppedInPlace =
-            (plan.manner.stoppedInPlace ?? []) + (try await stoppedServices(nodes))
-        if let parallelism { plan.manner.parallelism = parallelism }
+        plan.drainOptions.accepted += drainOptions.accept.map(\.description)
+        plan.drainOptions.stoppedInPlace =
+            (plan.drainOptions.stoppedInPlace ?? []) + (try await stoppedServices(nodes))
+        if let parallelism { plan.drainOptions.parallelism = parallelism }
         return plan
     }
 
     private func begin(
-        _ nodes: NodeWork,
+        _ nodes: NodeRunner,
         besides left: MaintenancePlan?
     ) async throws -> MaintenancePlan {
         if let left, left.hasStarted {
@@ -245,12 +245,12 @@ struct MaintenanceCommand: ScriptCommand {
         return MaintenancePlan(
             nodes: found,
             command: command,
-            manner: .init(
+            drainOptions: .init(
                 parallelism: parallelism ?? 1,
-                accepted: manner.accept.map(\.description),
+                accepted: drainOptions.accept.map(\.description),
                 stoppedInPlace: try await stoppedServices(nodes)
             ),
-            lame: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
+            alreadyDegraded: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
             cluster: snapshot.store.cluster.id.description,
             at: .now
         )

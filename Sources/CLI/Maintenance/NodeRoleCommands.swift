@@ -32,7 +32,7 @@ struct ActivateCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         try await change.run(in: console) { session, progress in
-            let nodes = NodeWork(session: session, progress: progress)
+            let nodes = NodeRunner(session: session, progress: progress)
             // Resolve all names before changing any node.
             var found: [Node] = []
             for name in names { found.append(try await nodes.node(called: name)) }
@@ -138,7 +138,7 @@ struct RoleOptions: ParsableArguments {
     /// Changes the role of each node, waiting for each change before starting the next.
     func run(to role: NodeRole, in console: HostingConsole?) async throws {
         try await change.run(in: console) { session, progress in
-            let nodes = NodeWork(session: session, progress: progress)
+            let nodes = NodeRunner(session: session, progress: progress)
             var found: [Node] = []
             for name in names { found.append(try await nodes.node(called: name)) }
             found = found.filter { node in
@@ -162,7 +162,7 @@ struct RoleOptions: ParsableArguments {
     }
 
     /// Prints the expected result of changing the nodes in order, and returns whether to continue.
-    private func check(_ changed: [Node], to role: NodeRole, _ nodes: NodeWork) async -> Bool {
+    private func check(_ changed: [Node], to role: NodeRole, _ nodes: NodeRunner) async -> Bool {
         guard !changed.isEmpty else { return true }
         let (snapshot, progress) = (await nodes.session.snapshot(), nodes.progress)
         if role == .worker,
@@ -182,7 +182,7 @@ struct RoleOptions: ParsableArguments {
         return !change.isDryRun || expected.forecast.rejections.isEmpty
     }
 
-    private func set(_ node: Node, to role: NodeRole, _ nodes: NodeWork) async throws {
+    private func set(_ node: Node, to role: NodeRole, _ nodes: NodeRunner) async throws {
         let name = node.displayName
         try await nodes.update(node.id, .role(role), accepting: risks.accept)
         nodes.progress.show("\(name): becoming a \(role.rawValue)")

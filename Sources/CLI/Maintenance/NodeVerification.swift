@@ -14,8 +14,8 @@ struct NodeVerification: Sendable {
     private static let timeout = Duration.seconds(45)
 
     let node: NodeID
-    let manner: MaintenancePlan.Manner
-    let nodes: NodeWork
+    let drainOptions: MaintenancePlan.DrainSettings
+    let nodes: NodeRunner
 
     /// Returns what is still wrong with the node after the timeout, or `nil`.
     func problem() async throws -> String? {
@@ -35,10 +35,10 @@ struct NodeVerification: Sendable {
         let store = await nodes.session.snapshot().store
         guard let current = store.node(node) else { return nil }
         let (name, version) = (current.displayName, current.description.engineVersion)
-        if let expected = manner.expectedVersion, DockerVersion(version)?.description != expected {
+        if let expected = drainOptions.expectedVersion, DockerVersion(version)?.description != expected {
             return "\(name) runs Docker \(version), not \(expected)"
         }
-        guard manner.skipsDiscovery != true else { return nil }
+        guard drainOptions.skipsDiscovery != true else { return nil }
         let report: NetworkReport
         do throws(EngineError) {
             report = try await engines.check(NetworkCall(focus: node))

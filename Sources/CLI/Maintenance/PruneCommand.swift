@@ -57,7 +57,7 @@ struct PruneCommand: ScriptCommand {
         try await change.run(in: console) { session, progress in
             // Fail before the user is asked to confirm.
             if !change.isDryRun { try await session.writeGate.check() }
-            let work = PruneWork(session: session, progress: progress)
+            let work = PruneRunner(session: session, progress: progress)
             let (found, silent) = try await work.plan(volumes: volumes)
             var plan = found
             if let parallel { plan.parallelism = parallel }
@@ -72,13 +72,13 @@ struct PruneCommand: ScriptCommand {
             for name in plan.missing {
                 progress.warn("skep: volume \(name) was not found on any node")
             }
-            let end: CommandEnd = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
+            let end: SkepExitCode = silent.isEmpty && plan.missing.isEmpty ? .done : .failed
             if change.isDryRun || plan.isEmpty { return end }
             if !isConfirmed, try await !agrees(to: plan, progress) {
                 progress.note("nothing was removed")
                 return .failed
             }
-            return try await work.carryOut(plan, in: store) ? end : .failed
+            return try await work.execute(plan, in: store) ? end : .failed
         }
     }
 
@@ -143,7 +143,7 @@ struct PruneResponse {
 }
 
 /// Finds and removes unused data on the nodes.
-struct PruneWork: Sendable {
+struct PruneRunner: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
 
@@ -191,7 +191,7 @@ struct PruneWork: Sendable {
 
     /// - Returns: whether every item was removed.
     /// - Throws: `CancellationError` if the task is canceled.
-    func carryOut(_ plan: PrunePlan, in store: Store) async throws -> Bool {
+    func execute(_ plan: PrunePlan, in store: Store) async throws -> Bool {
         let outcomes = Mutex<[NodeID: PruneOutcome]>([:])
         let engines = NodeEngines.ofUser(session)
         let total = plan.nodes.count

@@ -37,26 +37,26 @@ struct RebalanceCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         try await change.run(in: console, probing: probe) { session, progress in
-            let nodes = NodeWork(session: session, progress: progress)
-            return try await RebalanceWork(service: service, change: change).run(nodes)
+            let nodes = NodeRunner(session: session, progress: progress)
+            return try await RebalanceRunner(service: service, change: change).run(nodes)
         }
     }
 }
 
-struct RebalanceWork {
+struct RebalanceRunner {
     let service: String?
     let change: ChangeOptions
 
-    func run(_ nodes: NodeWork) async throws -> CommandEnd {
+    func run(_ nodes: NodeRunner) async throws -> SkepExitCode {
         let work = try await plan(nodes)
-        let end = try await carryOut(work, nodes)
+        let end = try await execute(work, nodes)
         // If this pass restored services from an interrupted rebalance, plan again, because
         // those services can move now.
         guard work.hasLeftovers, end == .done, !change.isDryRun else { return end }
-        return try await carryOut(try await plan(nodes), nodes)
+        return try await execute(try await plan(nodes), nodes)
     }
 
-    private func plan(_ nodes: NodeWork) async throws -> RebalancePlan {
+    private func plan(_ nodes: NodeRunner) async throws -> RebalancePlan {
         let snapshot = await nodes.session.snapshot()
         let only = try service.map {
             try NameResolver(changing: snapshot, nodes.progress).service($0).id
@@ -64,7 +64,7 @@ struct RebalanceWork {
         return RebalancePlan(snapshot.store, only: only)
     }
 
-    private func carryOut(_ plan: RebalancePlan, _ nodes: NodeWork) async throws -> CommandEnd {
+    private func execute(_ plan: RebalancePlan, _ nodes: NodeRunner) async throws -> SkepExitCode {
         let progress = nodes.progress
         progress.show("computing the forecast: \(plan.response)")
         let dryRun = OperationDryRun { _ in Rebalance(plan) }

@@ -202,7 +202,7 @@ struct RecoverCommand: ScriptCommand {
             isEmbedded ? session : try await EngineSession.attach(to: engine)
         // A new leader marks every node as unknown until the node registers again.
         let deadline = ContinuousClock.now + .seconds(60)
-        let nodes = NodeWork(session: recovered, progress: progress)
+        let nodes = NodeRunner(session: recovered, progress: progress)
         progress.show("waiting for the nodes to reconnect")
         try await nodes.pause()
         try await nodes.wait { snapshot in

@@ -54,7 +54,7 @@ struct UpgradePlanCommand: ScriptCommand {
             if output.format == "table", !output.quiet {
                 report.remarks += try await commands(
                     for: plan.order,
-                    NodeWork(session: session, progress: ProgressLine(isQuiet: true))
+                    NodeRunner(session: session, progress: ProgressLine(isQuiet: true))
                 )
             }
             try output.print(report, after: progress)
@@ -130,7 +130,7 @@ struct UpgradePlanCommand: ScriptCommand {
     }
 
     /// Suggests only commands that pass the checks of a maintenance now.
-    private func commands(for order: [Node], _ nodes: NodeWork) async throws -> [CommandReport.Cell]
+    private func commands(for order: [Node], _ nodes: NodeRunner) async throws -> [CommandReport.Cell]
     {
         let store = await nodes.session.snapshot().store
         var lines: [CommandReport.Cell] = [.init("")]
@@ -139,8 +139,8 @@ struct UpgradePlanCommand: ScriptCommand {
             var plan = MaintenancePlan(
                 nodes: [node],
                 command: ["ssh", "{}"],
-                manner: .init(parallelism: 1, accepted: [], stoppedInPlace: []),
-                lame: [],
+                drainOptions: .init(parallelism: 1, accepted: [], stoppedInPlace: []),
+                alreadyDegraded: [],
                 cluster: "",
                 at: .now
             )
@@ -150,8 +150,8 @@ struct UpgradePlanCommand: ScriptCommand {
             let quorum = check.rejected.filter {
                 $0.kind == .quorum && store.nodes.count { $0.manager != nil } < 3
             }
-            plan.manner.stoppedInPlace = stopped
-            plan.manner.accepted = quorum.map { _ in "quorum:\(check.name)" }
+            plan.drainOptions.stoppedInPlace = stopped
+            plan.drainOptions.accepted = quorum.map { _ in "quorum:\(check.name)" }
             if !check.passes { check = try await MaintenanceCheck(of: "\(node.id)", plan, nodes) }
             guard check.passes else {
                 lines += (check.errors + check.rejected.map(\.text)).map {
@@ -167,7 +167,7 @@ struct UpgradePlanCommand: ScriptCommand {
                 (
                     store.argument(for: node.id),
                     stopped.map { "--stop-in-place=\($0)" }
-                        + plan.manner.accepted.map { "--accept=\($0)" }
+                        + plan.drainOptions.accepted.map { "--accept=\($0)" }
                 )
             )
         }

@@ -75,11 +75,11 @@ struct OperationSelection: ParsableArguments {
     func run(
         _ verb: String,
         in console: HostingConsole?,
-        _ body: @escaping @Sendable (ClaimWork) async throws -> CommandEnd
+        _ body: @escaping @Sendable (ClaimRunner) async throws -> SkepExitCode
     ) async throws {
         var script = change.script(in: console)
         if name.hasPrefix(Claim.Kind.volumeMove.rawValue) {
-            script.shutdownTime = VolumeWork.abortTime
+            script.shutdownTime = VolumeRunner.abortTime
         }
         try await script.run { [progress = script.progress] session in
             if !change.isDryRun { try await session.writeGate.check() }
@@ -98,7 +98,7 @@ struct OperationSelection: ParsableArguments {
             if change.isDryRun {
                 progress.note("would \(verb) \(claim.description): \(claim.progress)")
             }
-            let work = ChangeWork(
+            let work = ChangeRunner(
                 wait: RolloutWait(session: session, progress: progress),
                 output: change.output,
                 accepted: risks.accept,
@@ -106,7 +106,7 @@ struct OperationSelection: ParsableArguments {
                 waits: change.wait
             )
             return try await body(
-                ClaimWork(claim: claim, snapshot: snapshot, options: change, work: work)
+                ClaimRunner(claim: claim, snapshot: snapshot, options: change, work: work)
             )
         }
     }

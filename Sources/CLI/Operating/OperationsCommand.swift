@@ -127,7 +127,7 @@ struct OperationsWaitCommand: ScriptCommand {
         let run = ScriptRun(target: target, progress: progress, timeout: timeout, onlyReads: true)
         try await run.run { session in
             try await session.snapshot().requireAccess(to: ["config"])
-            try await NodeWork(session: session, progress: progress).wait { snapshot in
+            try await NodeRunner(session: session, progress: progress).wait { snapshot in
                 guard snapshot.lostContact == nil else { return false }
                 let claims = Claim.all(in: snapshot.store, now: snapshot.now)
                     .filter { $0.name == name ?? $0.name }

@@ -28,7 +28,7 @@ struct TerminalText: ExpressibleByStringLiteral {
 
     init(stringLiteral value: String) { self.init(value) }
 
-    init(_ text: SafeText, color: Ink.Color? = nil) {
+    init(_ text: SafeText, color: ANSIColors.Color? = nil) {
         string = color.map { "\u{1B}[\($0.rawValue)m\(text.string)\u{1B}[0m" } ?? text.string
     }
 

@@ -37,7 +37,7 @@ struct ChangeOptions: ParsableArguments {
     func run(
         in console: HostingConsole?,
         probing probe: ProbeOptions? = nil,
-        _ work: @escaping @Sendable (any ClusterSession, ProgressLine) async throws -> CommandEnd
+        _ work: @escaping @Sendable (any ClusterSession, ProgressLine) async throws -> SkepExitCode
     ) async throws {
         let script = script(in: console)
         try await script.run { [progress = script.progress] session in
@@ -64,12 +64,12 @@ struct UpdateOptions: ParsableArguments {
     func run(
         in console: HostingConsole?,
         probing probe: ProbeOptions? = nil,
-        _ work: @escaping @Sendable (ChangeWork, ClusterSnapshot) async throws -> CommandEnd
+        _ work: @escaping @Sendable (ChangeRunner, ClusterSnapshot) async throws -> SkepExitCode
     ) async throws {
         try await waiting.run(on: target, ProgressLine(output, in: console), probe) {
             session,
             rollout in
-            let change = ChangeWork(
+            let change = ChangeRunner(
                 wait: rollout,
                 output: output,
                 accepted: risks.accept,

@@ -10,10 +10,10 @@ import SwarmModel
 struct CommandReport {
     struct Cell {
         var text: SafeText
-        var color: Ink.Color?
+        var color: ANSIColors.Color?
 
         /// Creates a cell, replacing characters that are unsafe to display.
-        init(_ text: String, _ color: Ink.Color? = nil) {
+        init(_ text: String, _ color: ANSIColors.Color? = nil) {
             self.text = SafeText(sanitizing: text)
             self.color = color
         }
@@ -66,14 +66,14 @@ struct CommandReport {
     ///
     /// - Parameters:
     ///   - form: the output format.
-    ///   - ink: colors for the table.
+    ///   - ansi: colors for the table.
     ///   - isShown: whether the output goes to a terminal, which also hides invisible characters.
     /// - Returns: the text for stdout.
     /// - Throws: an error if the template fails.
-    func text(_ form: OutputFormat, ink: Ink, isShown: Bool) throws -> TerminalText {
+    func text(_ form: OutputFormat, ansi: ANSIColors, isShown: Bool) throws -> TerminalText {
         var lines: [String]
         switch form {
-        case .table: return table(ink)
+        case .table: return table(ansi)
         case .names: lines = quietLines ?? rows.map(\.name)
         case .json: lines = [try OrderedJSON.indented(document)]
         case .lines: lines = try rows.map { try OrderedJSON.compact(JSONValue.object($0.json)) }
@@ -99,7 +99,7 @@ struct CommandReport {
 
     /// Renders a table in Docker's style, with columns sized to their widest cell and three spaces
     /// apart.
-    private func table(_ ink: Ink) -> TerminalText {
+    private func table(_ ansi: ANSIColors) -> TerminalText {
         let head = titles.isEmpty ? [] : [Row(name: "", json: [:], cells: titles.map { Cell($0) })]
         let lines = (head + rows).map(\.cells)
         let count = lines.map(\.count).max() ?? 0
@@ -112,17 +112,17 @@ struct CommandReport {
             var missing = 0
             for (column, cell) in cells.enumerated() where !cell.text.isEmpty || column == 0 {
                 line.append(TerminalText(String(repeating: " ", count: missing)))
-                line.append(ink.paint(cell.text, cell.color))
+                line.append(ansi.paint(cell.text, cell.color))
                 missing = widths[column] + 3 - cell.text.width
                 for next in column + 1..<max(cells.count, column + 1) {
                     guard cells[next].text.isEmpty else { break }
                     missing += widths[next] + 3
                 }
             }
-            for cell in row.below { line += ["\n", ink.paint(cell.text, cell.color)] }
+            for cell in row.below { line += ["\n", ansi.paint(cell.text, cell.color)] }
             return TerminalText(joining: line) + "\n"
         }
-        let footer = remarks.map { ink.paint($0.text, $0.color) + "\n" }
+        let footer = remarks.map { ansi.paint($0.text, $0.color) + "\n" }
         return TerminalText(joining: body + footer)
     }
 }

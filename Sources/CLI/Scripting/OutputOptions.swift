@@ -58,10 +58,10 @@ struct OutputOptions: ParsableArguments {
         progress.end()
         progress.markReported()
         let terminal = progress.standardOutput
-        let ink = Ink(isColored: terminal.isColored && !noColor)
+        let ansi = ANSIColors(isColored: terminal.isColored && !noColor)
         let text = try response.text(
             quiet && format == "table" ? .names : form,
-            ink: ink,
+            ansi: ansi,
             isShown: terminal.isTerminal
         )
         return try progress.write(text)

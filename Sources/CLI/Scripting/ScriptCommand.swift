@@ -17,7 +17,7 @@ extension ScriptCommand {
     func run() async throws { try await run(in: nil) }
 }
 
-/// A subcommand that sends its requests through ``ChangeWork``.
+/// A subcommand that sends its requests through ``ChangeRunner``.
 protocol RequestCommand: ScriptCommand {}
 
 extension RequestCommand {

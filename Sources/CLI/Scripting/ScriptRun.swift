@@ -20,7 +20,7 @@ struct ScriptRun {
     /// Runs instead of the work if the manager has no leader.
     ///
     /// By default, the command prints the report and fails.
-    var withoutLeader: (@Sendable (QuorumReport) async throws -> CommandEnd)?
+    var withoutLeader: (@Sendable (QuorumReport) async throws -> SkepExitCode)?
     /// Whether the work needs the cluster's state, which a manager without a leader cannot report.
     var needsState = true
     /// Whether the work reports a locked engine itself, which otherwise fails the command.
@@ -32,7 +32,7 @@ struct ScriptRun {
     var reportsOutcome = false
 
     private enum Outcome {
-        case ended(CommandEnd)
+        case ended(SkepExitCode)
         case interrupted
         case timedOut(TimeLimit)
     }
@@ -42,13 +42,13 @@ struct ScriptRun {
     /// - Parameter work: receives the session and returns the exit code.
     /// - Throws: a nonzero exit code, or an error with a user-facing message.
     func run(
-        _ work: @escaping @Sendable (any ClusterSession) async throws -> CommandEnd
+        _ work: @escaping @Sendable (any ClusterSession) async throws -> SkepExitCode
     ) async throws {
         // The reader can close the pipe at any time.
         signal(SIGPIPE, SIG_IGN)
         // A console handles signals itself, and cancels this task.
         let handlesSignals = progress.console == nil
-        if Termination.isRequested { return try CommandEnd.interrupted.finish() }
+        if Termination.isRequested { return try SkepExitCode.interrupted.finish() }
         if handlesSignals { Termination.intercept() }
         defer { if handlesSignals, !Termination.isRequested { Termination.release() } }
         let outcome = try await withThrowingTaskGroup(of: Outcome?.self) { group in
@@ -80,8 +80,8 @@ struct ScriptRun {
     }
 
     private func open(
-        _ work: @Sendable (any ClusterSession) async throws -> CommandEnd
-    ) async throws -> CommandEnd {
+        _ work: @Sendable (any ClusterSession) async throws -> SkepExitCode
+    ) async throws -> SkepExitCode {
         if let console = progress.console {
             try target.requireNone()
             return try await work(console.session)
@@ -112,7 +112,7 @@ struct ScriptRun {
         }
     }
 
-    private static func end(of outcome: Outcome) -> CommandEnd {
+    private static func end(of outcome: Outcome) -> SkepExitCode {
         switch outcome {
         case .ended(let end): end
         case .interrupted: .interrupted

@@ -23,8 +23,8 @@ struct ConfigWatch {
     func run(from start: UserConfig, post: @escaping ConsoleLoop.Post) async {
         var before = start
         var configuration = Watched(stamp(ofConfiguration: UserConfig.path))
-        var worn = environment.themeName
-        var locations = ThemeLibrary.ofThisProgram.locations(ofThemeNamed: worn)
+        var activeTheme = environment.themeName
+        var locations = ThemeLibrary.ofThisProgram.locations(ofThemeNamed: activeTheme)
         var theme = Watched(FileStamp(of: locations))
         var isBeingWritten = false
         while (try? await Task.sleep(for: isBeingWritten ? Self.shortPause : Self.pause)) != nil {
@@ -38,14 +38,14 @@ struct ConfigWatch {
                 }
             }
             let name = environment.themeName
-            let isRewritten = name == worn && theme.hasChanged(to: FileStamp(of: locations))
-            if name != worn || isRewritten {
-                worn = name
+            let isRewritten = name == activeTheme && theme.hasChanged(to: FileStamp(of: locations))
+            if name != activeTheme || isRewritten {
+                activeTheme = name
                 // A modified theme may have a different base theme.
-                locations = ThemeLibrary.ofThisProgram.locations(ofThemeNamed: worn)
+                locations = ThemeLibrary.ofThisProgram.locations(ofThemeNamed: activeTheme)
                 theme = Watched(FileStamp(of: locations))
             }
-            if isRewritten { post(.themeRequested(worn)) }
+            if isRewritten { post(.themeRequested(activeTheme)) }
             isBeingWritten = configuration.isMoving || theme.isMoving
         }
     }

@@ -81,7 +81,7 @@ struct VolumeBackupCommand: ScriptCommand {
         }
     }
 
-    private func backUp(to file: VolumeOutput, _ work: VolumeWork) async throws -> CommandEnd {
+    private func backUp(to file: VolumeOutput, _ work: VolumeRunner) async throws -> SkepExitCode {
         let progress = work.progress
         let source = try await work.open(on: node)
         let store = await work.nodes.session.snapshot().store

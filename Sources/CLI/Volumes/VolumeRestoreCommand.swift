@@ -82,7 +82,7 @@ struct VolumeRestoreCommand: ScriptCommand {
         )
     }
 
-    private func verifiedInput(_ work: VolumeWork) async throws -> VolumeInput {
+    private func verifiedInput(_ work: VolumeRunner) async throws -> VolumeInput {
         let transfer = TransferProgress(work.progress)
         let input = try await VolumeInput(verifying: StackFiles.expanded(file)) {
             transfer.show("verifying", $0, of: nil)
@@ -124,7 +124,7 @@ struct VolumeRestoreCommand: ScriptCommand {
         to target: NodeVolume,
         mayReplace: Bool,
         _ plan: VolumeMovePlan?,
-        _ work: VolumeWork
+        _ work: VolumeRunner
     ) async throws {
         let copy: @Sendable (TransferProgress) async throws -> Void = { transfer in
             // The service can have written its first file before it stopped.
@@ -155,7 +155,7 @@ struct VolumeRestoreCommand: ScriptCommand {
     }
 
     /// Without a service to mark, the volume's record keeps a later one away from partial data.
-    private func record(on node: Node, isComplete: Bool, _ work: VolumeWork) async throws {
+    private func record(on node: Node, isComplete: Bool, _ work: VolumeRunner) async throws {
         let lists = isComplete ? await work.engines.volumeLists() : [:]
         let others = lists.filter { id, names in id != node.id && names.contains(volume) }
         let session = work.nodes.session

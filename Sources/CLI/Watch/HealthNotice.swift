@@ -15,7 +15,7 @@ struct HealthNotice: Hashable, Codable, Sendable {
         var end: String
         var fix: String?
 
-        init(_ problem: HealthMemory.Problem) {
+        init(_ problem: AlertTracker.Problem) {
             kind = problem.kind
             id = problem.id
             name = problem.name
@@ -23,7 +23,7 @@ struct HealthNotice: Hashable, Codable, Sendable {
             reason = problem.reason
             fix = problem.fix
             since = problem.since
-            end = problem.goneSince == nil ? "" : problem.end
+            end = problem.resolvedAt == nil ? "" : problem.end
         }
     }
 

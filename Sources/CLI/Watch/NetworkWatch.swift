@@ -27,8 +27,8 @@ final class NetworkWatch: Sendable {
                 let snapshot = await session.snapshot()
                 let alerts = NetworkText(report, store: snapshot.store).alerts
                 // If no engine was read, the problems are unknown rather than resolved.
-                let isBlind = report.nodes.allSatisfy { report.unchecked[$0] != nil }
-                if !isBlind { latest.withLock { $0 = alerts } }
+                let isUnreachable = report.nodes.allSatisfy { report.unchecked[$0] != nil }
+                if !isUnreachable { latest.withLock { $0 = alerts } }
                 let names = report.nodes.filter {
                     report.unchecked[$0] != nil && unchecked.insert($0).inserted
                 }

@@ -9,7 +9,7 @@ struct NoticeDelivery {
     let record: StateRecord<WatchState>
     private(set) var state: WatchState
     let receivers: NoticeReceivers
-    let timeout: HealthMemory.Timeout
+    let timeout: AlertTracker.Timeout
     let output: OutputOptions
     let progress: ProgressLine
 
@@ -17,7 +17,7 @@ struct NoticeDelivery {
         _ state: WatchState,
         record: StateRecord<WatchState>,
         receivers: NoticeReceivers,
-        timeout: HealthMemory.Timeout,
+        timeout: AlertTracker.Timeout,
         output: OutputOptions,
         progress: ProgressLine
     ) {
@@ -42,10 +42,10 @@ struct NoticeDelivery {
     mutating func read(
         _ findings: [ClusterFinding],
         at now: WallTime,
-        isThere: (String) -> Bool = { _ in true }
+        exists: (String) -> Bool = { _ in true }
     ) throws {
         let before = state
-        if let notice = state.memory.read(findings, at: now, timeout, isThere: isThere) {
+        if let notice = state.memory.read(findings, at: now, timeout, exists: exists) {
             try print(notice)
             state.queue.add(notice, to: receivers.names)
             if state.queue.dropped > before.queue.dropped {

@@ -103,7 +103,7 @@ struct WatchCommand: AsyncParsableCommand {
         var waited: WatchState?
         if target.cluster.statePath == nil {
             // A manager without a leader does not report the swarm's ID.
-            var watch = WatchWork(notices: notices(known ?? WatchState(cluster: "")))
+            var watch = WatchRunner(notices: notices(known ?? WatchState(cluster: "")))
             try await watch.awaitResponse(of: target, isFirstRun: known == nil)
             waited = watch.notices.state
         }
@@ -121,7 +121,7 @@ struct WatchCommand: AsyncParsableCommand {
                         + "Alerts for the previous swarm are discarded."
                 )
             }
-            var watch = WatchWork(notices: notices(state))
+            var watch = WatchRunner(notices: notices(state))
             progress.note("watching \(location)")
             try await watch.run(session)
             return .done

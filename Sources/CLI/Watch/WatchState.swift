@@ -5,7 +5,7 @@ struct WatchState: Hashable, Codable, Sendable {
     private(set) var version = currentVersion
     /// The ID of the watched cluster.
     let cluster: String
-    var memory = HealthMemory()
+    var memory = AlertTracker()
     var queue = NoticeQueue()
 
     init(cluster: String) { self.cluster = cluster }

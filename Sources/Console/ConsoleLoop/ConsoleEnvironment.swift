@@ -26,7 +26,7 @@ package protocol ConsoleEnvironment: Sendable {
     /// Saves the table layouts for the next start.
     ///
     /// - Returns: the error, or `nil` on success.
-    func remember(_ memory: ViewMemory) -> EngineError?
+    func remember(_ memory: SavedLayouts) -> EngineError?
 
     /// Runs a plugin in the background, or on the terminal while the console is suspended.
     ///
@@ -61,21 +61,21 @@ package protocol ConsoleEnvironment: Sendable {
         _ operation: OperationID,
         isStopped: @escaping @Sendable () -> Bool,
         report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationEnd
+    ) async -> OperationOutcome
 
     /// Runs the undo that a dialog has shown, and waits for its services.
     func rollBackStack(
         _ rollback: StackRollback,
         isStopped: @escaping @Sendable () -> Bool,
         report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationEnd
+    ) async -> OperationOutcome
 
     /// Removes a stack, except for its named volumes.
     func removeStack(
         _ name: String,
         isStopped: @Sendable () -> Bool,
         report: @Sendable (SafeText) -> Void
-    ) async -> OperationEnd
+    ) async -> OperationOutcome
 
     /// Opens text in the user's editor, which takes over the terminal.
     ///
@@ -115,7 +115,7 @@ package protocol ConsoleEnvironment: Sendable {
     /// Performs an action for the open lesson, such as saving progress or rewinding the cluster.
     ///
     /// - Returns: the error, or `nil` on success.
-    func carryOut(_ request: LessonRequest) async -> EngineError?
+    func execute(_ request: LessonRequest) async -> EngineError?
 
     /// Queries the nodes' engines and passes replies to `report` until done or canceled.
     func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async
@@ -140,7 +140,7 @@ package protocol ConsoleEnvironment: Sendable {
 }
 
 extension ConsoleEnvironment {
-    package func carryOut(_ request: LessonRequest) async -> EngineError? {
+    package func execute(_ request: LessonRequest) async -> EngineError? {
         EngineError(status: 501, message: "lessons are only available in skep learn")
     }
 

@@ -28,7 +28,7 @@ package struct ConsoleLoop: Sendable {
     private let screen: any Screen
     private let finder: any ClusterOpener
 
-    package init(screen: any Screen, finder: any ClusterOpener = NoFinder()) {
+    package init(screen: any Screen, finder: any ClusterOpener = SingleClusterOpener()) {
         self.screen = screen
         self.finder = finder
     }
@@ -78,14 +78,14 @@ package struct ConsoleLoop: Sendable {
     ) async {
         var pace = FramePace()
         var alarm = Alarm(inbox: sessions.inbox)
-        var bell = sessions.inbox.makeIterator()
+        var wakeup = sessions.inbox.makeIterator()
         for start in starts { await sessions.open(start, in: &group) }
         guard sessions.showFirst(in: &group) else { return }
-        var drawn = DrawingMemory()
+        var drawn = RenderCache()
         show(sessions, starts.first?.watcher, &drawn)
         while true {
             alarm.set(pace.earliest(sessions.tabs.nextWake), in: &group)
-            guard let items = await sessions.inbox.take(&bell) else { return }
+            guard let items = await sessions.inbox.take(&wakeup) else { return }
             guard sessions.handle(.time(.now), of: nil, in: &group) else { return }
             let bar = sessions.tabs.barStamp
             for item in items {
@@ -118,7 +118,7 @@ extension ConsoleLoop {
     {
         sessions.interruptOperations(in: &group)
         let deadline = ContinuousClock.now + Self.cleanupTime
-        var drawn = DrawingMemory()
+        var drawn = RenderCache()
         while sessions.hasOperations, .now < deadline, !Task.isCancelled {
             _ = sessions.handle(.time(.now), of: nil, in: &group)
             show(sessions, nil, &drawn)
@@ -137,7 +137,7 @@ extension ConsoleLoop {
     private func show(
         _ sessions: TabSessions,
         _ watcher: (any ConsoleWatcher)?,
-        _ drawn: inout DrawingMemory
+        _ drawn: inout RenderCache
     ) {
         let tabs = sessions.tabs
         if let own = sessions.watcher, let address = tabs.address { own.viewed(address) }

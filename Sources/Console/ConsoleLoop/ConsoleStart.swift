@@ -58,7 +58,7 @@ package protocol ClusterOpener: Sendable {
 }
 
 /// An opener that always fails, for a console that is limited to one cluster.
-package struct NoFinder: ClusterOpener {
+package struct SingleClusterOpener: ClusterOpener {
     package init() {}
     package func open(_ message: String) async -> Result<ConsoleStart, EngineError> {
         .failure(EngineError(status: 501, message: "other clusters cannot be opened here"))

@@ -19,11 +19,11 @@ struct DataRotating {
     ///   - isStopped: checked between steps, and returns true to stop.
     ///   - report: receives each step before it runs.
     /// - Returns: the outcome of the rotation.
-    func carryOut(
+    func execute(
         _ contents: Result<[UInt8], EngineError>,
         isStopped: @Sendable () -> Bool,
         report: @Sendable (SafeText) -> Void
-    ) async -> OperationEnd {
+    ) async -> OperationOutcome {
         let name = rotation.newName
         let store = await session.snapshot().store
         let users = rotation.users(in: store)
@@ -37,7 +37,7 @@ struct DataRotating {
             next += 1
             return true
         }
-        func end(unanswered: String? = nil) -> OperationEnd {
+        func end(unanswered: String? = nil) -> OperationOutcome {
             .stopped(
                 left: lines[next...].map { SafeText(sanitizing: $0) },
                 unanswered: unanswered.map { SafeText(sanitizing: $0) }

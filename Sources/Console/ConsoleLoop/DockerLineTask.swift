@@ -158,14 +158,14 @@ private struct ConsoleCaller: DockerCaller {
 
     /// Runs a multi-step operation and collects its progress lines.
     private func output(
-        of work: (@escaping @Sendable (SafeText) -> Void) async -> OperationEnd
+        of work: (@escaping @Sendable (SafeText) -> Void) async -> OperationOutcome
     ) async throws(CommandFailure) -> ShellRun.Outcome {
         let lines = Mutex<[String]>([])
         let end = await work { line in lines.withLock { $0.append(line.string) } }
         let text = lines.withLock { $0 }.map { $0 + "\n" }.joined()
         switch end {
         case .done: return ShellRun.Outcome(output: text)
-        case .failed(let error), .halfDone(let error, _):
+        case .failed(let error), .partlyApplied(let error, _):
             return ShellRun.Outcome(output: text, errors: error.message + "\n", status: 1)
         case .stopped: return ShellRun.Outcome(output: text, status: 130)
         }

@@ -56,7 +56,7 @@ struct EffectRunner {
         return Array(plugins.values) + works.values.map(\.task)
     }
 
-    mutating func carryOut(_ effect: ConsoleEffect, in group: inout DiscardingTaskGroup) {
+    mutating func execute(_ effect: ConsoleEffect, in group: inout DiscardingTaskGroup) {
         switch effect {
         case .suspend: screen.suspend()
         case .redraw: environment.repaint()
@@ -72,10 +72,10 @@ struct EffectRunner {
 
         case .lesson(let lessonRequest):
             beside(&group) { runner in
-                let rejection = await runner.environment.carryOut(lessonRequest)
+                let rejection = await runner.environment.execute(lessonRequest)
                 runner.inbox.post(.snapshot(await runner.session.snapshot()))
                 let message = rejection.map { SafeText(sanitizing: $0.message) }
-                runner.inbox.post(.lesson(.carriedOut(lessonRequest, rejection: message)))
+                runner.inbox.post(.lesson(.executed(lessonRequest, rejection: message)))
             }
 
         case .listLessons:
@@ -126,7 +126,7 @@ struct EffectRunner {
             }
         case .rotateData(let rotation, let id):
             start(id) { [environment, session] isStopped, report in
-                await DataRotating(session: session, rotation: rotation).carryOut(
+                await DataRotating(session: session, rotation: rotation).execute(
                     environment.read(rotation.path),
                     isStopped: isStopped,
                     report: report

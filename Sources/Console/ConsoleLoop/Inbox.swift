@@ -39,11 +39,11 @@ package final class Inbox: Sendable {
     }
 
     private let waiting = Mutex(Waiting())
-    private let bell: AsyncStream<Void>
+    private let wakeup: AsyncStream<Void>
     private let ring: AsyncStream<Void>.Continuation
 
     package init() {
-        (bell, ring) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        (wakeup, ring) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     }
 
     package func post(_ message: ConsoleMessage, to tab: TabID? = nil) {
@@ -80,7 +80,7 @@ package final class Inbox: Sendable {
         return takeWaiting()
     }
 
-    package func makeIterator() -> AsyncStream<Void>.Iterator { bell.makeAsyncIterator() }
+    package func makeIterator() -> AsyncStream<Void>.Iterator { wakeup.makeAsyncIterator() }
 
     /// Takes all queued items without waiting.
     func takeWaiting() -> [Item] {

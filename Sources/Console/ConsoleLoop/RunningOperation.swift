@@ -37,7 +37,7 @@ extension EffectRunner {
             @escaping @Sendable (
                 @escaping @Sendable () -> Bool, @escaping @Sendable (SafeText) -> Void
             ) async ->
-            OperationEnd
+            OperationOutcome
     ) {
         works = works.filter { !$0.value.request.hasEnded }
         let request = StopRequest()

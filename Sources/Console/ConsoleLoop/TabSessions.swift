@@ -68,12 +68,12 @@ struct TabSessions {
         for note in start.notes { own.post(.notice(SafeText(sanitizing: note), .warning)) }
         var all = effects + tabs.update(.time(.now))
         all += tabs.update(.snapshot(snapshot), of: id)
-        for effect in all { _ = carryOut(effect, in: &group) }
+        for effect in all { _ = execute(effect, in: &group) }
     }
 
     /// Shows the first of the initial tabs.
     mutating func showFirst(in group: inout DiscardingTaskGroup) -> Bool {
-        carryOut(tabs.showFirst(), in: &group)
+        execute(tabs.showFirst(), in: &group)
     }
 
     /// The recorder of the focused tab, or `nil` if the tab is not recorded.
@@ -89,21 +89,21 @@ struct TabSessions {
         of id: TabID?,
         in group: inout DiscardingTaskGroup
     ) -> Bool {
-        carryOut(tabs.update(message, of: id), in: &group)
+        execute(tabs.update(message, of: id), in: &group)
     }
 
     /// Performs the effects and returns whether the console keeps running.
-    mutating func carryOut(_ effects: [TabEffect], in group: inout DiscardingTaskGroup) -> Bool {
-        effects.allSatisfy { carryOut($0, in: &group) }
+    mutating func execute(_ effects: [TabEffect], in group: inout DiscardingTaskGroup) -> Bool {
+        effects.allSatisfy { execute($0, in: &group) }
     }
 
-    private mutating func carryOut(
+    private mutating func execute(
         _ effect: TabEffect,
         in group: inout DiscardingTaskGroup
     ) -> Bool {
         switch effect {
         case .quit: return false
-        case .console(let effect, let id): locations[id]?.runner.carryOut(effect, in: &group)
+        case .console(let effect, let id): locations[id]?.runner.execute(effect, in: &group)
         case .open(let message, let client):
             group.addTask { [finder, inbox] in
                 inbox.post(await finder.open(message), client: client)
@@ -137,7 +137,7 @@ struct TabSessions {
     mutating func interruptOperations(in group: inout DiscardingTaskGroup) {
         stopped += locations.values.flatMap(\.runner.works.values)
         for operation in stopped { operation.stop(awaitsStep: false) }
-        _ = carryOut(tabs.interruptOperations(), in: &group)
+        _ = execute(tabs.interruptOperations(), in: &group)
     }
 
     /// Whether an interrupted operation is still cleaning up.

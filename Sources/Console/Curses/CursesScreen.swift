@@ -74,14 +74,14 @@ package final class CursesScreen: Screen {
         _ setup: TerminalSetup,
         theme: Theme
     ) throws(ScreenError) -> CursesScreen {
-        let bell = cn_guard_install()
-        guard bell >= 0 else { throw .failed(setup.term) }
+        let wakeup = cn_guard_install()
+        guard wakeup >= 0 else { throw .failed(setup.term) }
         let mailbox = Mailbox(ring: { cn_ring() })
         let (stream, continuation) = AsyncStream.makeStream(
             of: InputEvent.self,
             bufferingPolicy: .bufferingNewest(eventLimit)
         )
-        let launch = Launch(setup: setup, theme: theme, bell: bell)
+        let launch = Launch(setup: setup, theme: theme, wakeup: wakeup)
         guard launch.run(mailbox: mailbox, events: continuation) else {
             cn_thread_join()
             cn_guard_remove()

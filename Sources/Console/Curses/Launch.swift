@@ -13,7 +13,7 @@ import Darwin
 struct Launch: Sendable {
     let setup: TerminalSetup
     let theme: Theme
-    let bell: Int32
+    let wakeup: Int32
 
     /// The closure that is passed to the new thread.
     private final class ThreadArguments: Sendable {
@@ -72,7 +72,7 @@ struct Launch: Sendable {
             terminal: terminal,
             mailbox: mailbox,
             events: events,
-            bell: bell
+            wakeup: wakeup
         )
         report(true)
         thread.serve()

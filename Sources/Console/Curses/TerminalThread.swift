@@ -15,7 +15,7 @@ struct TerminalThread {
     private let mailbox: Mailbox
     private let events: AsyncStream<InputEvent>.Continuation
     /// The read end of the wakeup pipe for signals and requests.
-    private let bell: Int32
+    private let wakeup: Int32
     private var terminal: CursesTerminal
     private var size: Size
     private var signals = TerminalSignals()
@@ -26,30 +26,30 @@ struct TerminalThread {
         terminal: CursesTerminal,
         mailbox: Mailbox,
         events: AsyncStream<InputEvent>.Continuation,
-        bell: Int32
+        wakeup: Int32
     ) {
         self.terminal = terminal
         self.mailbox = mailbox
         self.events = events
-        self.bell = bell
+        self.wakeup = wakeup
         size = terminal.size
         mailbox.size = size
     }
 
     /// Runs until a stop is requested or the terminal is closed.
     mutating func serve() {
-        var goesOn = true
-        while goesOn {
+        var continues = true
+        while continues {
             var watched = [
                 pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0),
-                pollfd(fd: bell, events: Int16(POLLIN), revents: 0),
+                pollfd(fd: wakeup, events: Int16(POLLIN), revents: 0),
             ]
             // Use a timeout during a paste, because its end marker may have been lost.
             let response = poll(&watched, 2, terminal.isPasting ? Self.pasteStall : -1)
             if response == 0 { for event in terminal.pause() { events.yield(event) } }
             guard response > 0 else { continue }
             if watched[1].revents != 0 { respondToSignals() }
-            goesOn = readKeys(watched[0].revents) && readMail()
+            continues = readKeys(watched[0].revents) && readMail()
         }
         terminal.close()
     }
@@ -57,7 +57,7 @@ struct TerminalThread {
     private mutating func respondToSignals() {
         var bytes = [UInt8](repeating: 0, count: 64)
         var received: Set<UInt8> = []
-        while case let count = read(bell, &bytes, bytes.count), count > 0 {
+        while case let count = read(wakeup, &bytes, bytes.count), count > 0 {
             received.formUnion(bytes[..<count])
         }
         if received.contains(UInt8(ascii: "Z")) {
@@ -100,7 +100,7 @@ struct TerminalThread {
     private func forgetContinuation() {
         var bytes = [UInt8](repeating: 0, count: 64)
         var kept: Set<UInt8> = []
-        while case let count = read(bell, &bytes, bytes.count), count > 0 {
+        while case let count = read(wakeup, &bytes, bytes.count), count > 0 {
             kept.formUnion(bytes[..<count])
         }
         if kept.contains(where: { $0 != UInt8(ascii: "C") }) { cn_ring() }

@@ -155,7 +155,7 @@ extension Agents {
         _ session: Int32,
         now: Moment
     ) -> Container {
-        var random = Random.generator(seed, task.id.seed, .process)
+        var random = KeyedRandom.generator(seed, task.id.seed, .process)
         var acceptedAt = now + .nanoseconds(DurationRange.response.draw(using: &random))
         var preparingAt = acceptedAt + .nanoseconds(DurationRange.response.draw(using: &random))
         let replica = replicaLife(of: task)
@@ -184,7 +184,7 @@ extension Agents {
 
     func plannedExit(_ recipe: ContainerTemplate, _ id: UInt64) -> Container.PlannedExit? {
         recipe.exit.map {
-            .init(after: Random.duration($0.after, seed, id, .exit), code: $0.code)
+            .init(after: KeyedRandom.duration($0.after, seed, id, .exit), code: $0.code)
         }
     }
 

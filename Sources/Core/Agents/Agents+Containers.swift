@@ -59,7 +59,7 @@ extension Agents {
         if let stored = session.images.first(where: { $0.image == container.image }) {
             return stored.from
         }
-        let time = Random.duration(
+        let time = KeyedRandom.duration(
             profile.pull,
             seed ^ session.node.seed,
             UInt64(container.image),
@@ -235,7 +235,7 @@ extension Agents {
         let profile = images.profiles[Int(container.image)]
         let signal = other ?? container.stopSignal ?? StopSignal.terminate
         if signal == StopSignal.kill { return (.zero, Self.killed) }
-        let time = Random.duration(profile.stop, seed, container.seed, .stop)
+        let time = KeyedRandom.duration(profile.stop, seed, container.seed, .stop)
         if time > container.stopGrace { return (.nanoseconds(container.stopGrace), Self.killed) }
         return (.nanoseconds(time), StopSignal.exitCode(profile.stopExitCode, on: signal))
     }
@@ -261,9 +261,9 @@ extension Agents {
     private func drawn(
         _ range: DurationRange,
         _ container: Container,
-        _ purpose: Random.Purpose
+        _ purpose: KeyedRandom.Purpose
     ) -> Duration {
-        .nanoseconds(Random.duration(range, seed, container.seed, purpose))
+        .nanoseconds(KeyedRandom.duration(range, seed, container.seed, purpose))
     }
 }
 

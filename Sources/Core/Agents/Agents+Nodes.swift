@@ -155,7 +155,7 @@ extension Agents {
         sessions[slot]?.isConnected = false
         guard wasConnected, session.standing != .down else { return }
         let epoch = startEpoch(slot)
-        var random = Random.generator(
+        var random = KeyedRandom.generator(
             seed ^ session.node.seed,
             UInt64(bitPattern: now.nanoseconds),
             .hardware
@@ -186,7 +186,7 @@ extension Agents {
         now: Moment
     ) {
         guard let session = sessions[slot], session.canConnect else { return }
-        let time = Random.duration(
+        let time = KeyedRandom.duration(
             range,
             seed ^ session.node.seed,
             UInt64(bitPattern: now.nanoseconds),

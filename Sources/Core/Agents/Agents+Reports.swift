@@ -153,7 +153,7 @@ extension Agents {
         _ container: Container,
         known: ContainerStatus?
     ) -> ContainerStatus {
-        var random = Random.generator(seed, container.seed, .container)
+        var random = KeyedRandom.generator(seed, container.seed, .container)
         let id = container.replica?.id ?? known?.id ?? ContainerID(using: &random)
         let hasProcess = report.state == .running || report.state == .starting
         let number = container.replica?.pid ?? Int32(1_000 + container.seed % 60_000)

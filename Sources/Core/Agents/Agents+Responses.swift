@@ -40,8 +40,8 @@ extension Agents {
         else { return nil }
         let response = Self.mainResponse(of: profile)
         let extra = container.extraRequests + Int64(others) + 1
-        let isWell = container.health?.isWell(at: age, extra: extra) ?? true
-        return isWell ? response?.status ?? 200 : response?.failingStatus ?? 500
+        let isHealthy = container.health?.isHealthy(at: age, extra: extra) ?? true
+        return isHealthy ? response?.status ?? 200 : response?.failingStatus ?? 500
     }
 
     private func profile(of task: TaskID) -> ImageProfile? {

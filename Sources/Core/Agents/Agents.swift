@@ -47,7 +47,7 @@ package struct Agents: Codable, Sendable {
     /// This value is derived and not saved.
     var hasSkewedClocks = false
     /// The container commands that run in the simulated shell, with their output.
-    var runs = SlotTable<CommandLife>()
+    var runs = SlotTable<ContainerCommandState>()
     /// The health check results of real replicas, and of simulated containers that were stopped as
     /// unhealthy.
     ///
@@ -76,7 +76,7 @@ package struct Agents: Codable, Sendable {
     /// Commands advance only on the 100 ms status ticks, so their output must not be dated before
     /// the current tick.
     var writingAt = Moment.zero
-    /// Incremented whenever the desired containers of a real runtime (``ReplicaOrder``) may have
+    /// Incremented whenever the desired containers of a real runtime (``DesiredContainerState``) may have
     /// changed.
     package internal(set) var orderEdition: UInt64 = 0
 
@@ -220,7 +220,7 @@ extension Agents {
         epochCount = try fields.decode(UInt32.self, forKey: .epochCount)
         heartbeatPeriod = try fields.decode(Int64.self, forKey: .heartbeatPeriod)
         images = try fields.decode(ImageTable.self, forKey: .images)
-        runs = try fields.decodeIfPresent(SlotTable<CommandLife>.self, forKey: .runs) ?? runs
+        runs = try fields.decodeIfPresent(SlotTable<ContainerCommandState>.self, forKey: .runs) ?? runs
         replicas = try fields.decodeIfPresent(ReplicaSource.self, forKey: .replicas) ?? replicas
         isRuntimeSilent = try fields.decodeIfPresent(Bool.self, forKey: .isRuntimeSilent) ?? false
         taskFaults = try fields.decodeIfPresent([TaskFault].self, forKey: .taskFaults) ?? []

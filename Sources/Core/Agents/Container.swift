@@ -71,7 +71,7 @@ struct Container: Codable, Sendable {
     /// Whether the status update is held until the node reconnects.
     var isReportHeld = false
     /// The state that a real runtime reported, or `nil` for a simulated container.
-    @Boxed var replica: ReplicaLife?
+    @Boxed var replica: ObservedContainerState?
 
     struct PlannedExit: Codable, Sendable {
         /// The time of the exit, in nanoseconds since the process started.

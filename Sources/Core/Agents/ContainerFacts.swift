@@ -63,7 +63,7 @@ extension Agents {
     }
 
     func containerID(ofTaskSeed id: UInt64) -> ContainerID {
-        var random = Random.generator(seed, id, .container)
+        var random = KeyedRandom.generator(seed, id, .container)
         return ContainerID(using: &random)
     }
 }

@@ -113,7 +113,7 @@ struct HealthSettings: Sendable {
             check,
             profile: profile,
             isBreakable: isBreakable,
-            probeTime: Random.duration(profile.health.probeTime, seed, id, .probe),
+            probeTime: KeyedRandom.duration(profile.health.probeTime, seed, id, .probe),
             fixedResult: fixedResult
         )
     }

@@ -86,7 +86,7 @@ struct HealthWatch: Hashable, Codable, Sendable {
     }
 
     /// Whether the application is healthy at `time`, after `extra` external requests.
-    func isWell(at time: Int64, extra: Int64) -> Bool {
+    func isHealthy(at time: Int64, extra: Int64) -> Bool {
         switch failure {
         case .afterTime(let limit): time < limit.nanoseconds
         case .afterRequests(let limit): requests(by: time, extra: extra) <= limit
@@ -161,12 +161,12 @@ struct HealthWatch: Hashable, Codable, Sendable {
     /// Returns `nil` while the image catalog makes the probes pass, because they have no output.
     func record(at time: Int64, startedAt: WallTime) -> HealthRecord? {
         let ended = max(0, min(schedule.endedCount(by: time), unhealthyProbe))
-        if fixedResult == nil, ended == 0 || isWell(ended) { return nil }
+        if fixedResult == nil, ended == 0 || isHealthy(ended) { return nil }
         let log = (max(0, ended - Int64(HealthRecord.logLength))..<ended).map { index in
             let start = startedAt + .nanoseconds(schedule.start(of: index + 1))
             let end = start + .nanoseconds(schedule.length)
             guard let fixedResult else {
-                let (code, output) = isWell(index + 1) ? (Int32(0), "") : (1, Self.catalogFailure)
+                let (code, output) = isHealthy(index + 1) ? (Int32(0), "") : (1, Self.catalogFailure)
                 return HealthRecord.Probe(start: start, end: end, exitCode: code, output: output)
             }
             return HealthRecord.Probe(
@@ -182,7 +182,7 @@ struct HealthWatch: Hashable, Codable, Sendable {
     }
 
     /// Whether the probe with this number succeeds.
-    func isWell(_ probe: Int64) -> Bool { probe >= firstHealthy && probe < firstFailing }
+    func isHealthy(_ probe: Int64) -> Bool { probe >= firstHealthy && probe < firstFailing }
 }
 
 extension ProbeSchedule {

@@ -48,7 +48,7 @@ package struct ClusterSnapshot: Sendable {
     /// How many requests a client should send at once, which is more than one over a slow link.
     package var concurrentRequests = 1
     /// The standalone containers on the nodes whose engines are reachable.
-    package var singleContainers: [SingleContainerInfo] = []
+    package var singleContainers: [StandaloneContainerInfo] = []
     /// A warning about the attached engine, shown to the user.
     package var caution: String?
     /// Why skep cannot write this cluster's state directory and how to fix it, or `nil` if it can.

@@ -83,7 +83,7 @@ package struct Forecast: Hashable, Sendable {
     }
 
     /// The outcome for a whole service.
-    package struct Outlook: Hashable, Sendable {
+    package struct ServiceOutcome: Hashable, Sendable {
         package var service: ServiceID
         package var name: String
         /// The number of running replicas before the commands, at the lowest point, and at the end.
@@ -158,7 +158,7 @@ package struct Forecast: Hashable, Sendable {
     }
 
     /// The final state of a task, for comparing the forecast with the actual result.
-    package struct TaskEnd: Hashable, Sendable {
+    package struct FinalTaskState: Hashable, Sendable {
         package var id: TaskID
         package var service: ServiceID
         package var slot: TaskSlot
@@ -203,9 +203,9 @@ package struct Forecast: Hashable, Sendable {
     /// The slots that differ at the end, sorted by service and slot.
     package var replicas: [Replica]
     /// The affected services, sorted by name.
-    package var services: [Outlook]
+    package var services: [ServiceOutcome]
     /// The final tasks of the affected services, sorted by ID.
-    package var tasks: [TaskEnd]
+    package var tasks: [FinalTaskState]
     /// The nodes that differ at the end, sorted by name.
     package var nodes: [NodeChange] = []
     /// The tasks that the commands cause the scheduler to skip, or that it skips although the

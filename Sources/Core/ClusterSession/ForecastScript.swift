@@ -19,7 +19,7 @@ package protocol ForecastScript: Sendable {
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment)
 
     /// Whether the script has finished and will send no more commands.
-    var isThrough: Bool { get }
+    var isFinished: Bool { get }
 
     /// The delay after which the script must be polled again even if the cluster has not changed,
     /// or `nil` for no polling.

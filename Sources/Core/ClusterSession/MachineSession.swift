@@ -20,7 +20,7 @@ package protocol MachineSession: Sendable {
     ///
     /// The cluster is blocked during the call, so `read` must be fast.
     func readWithMachines<Value: Sendable>(
-        _ read: @Sendable (ClusterSnapshot, MachineStandings) -> Value
+        _ read: @Sendable (ClusterSnapshot, MachineStates) -> Value
     ) async -> Value
 
     /// Returns the current state of a node's machine, or `nil` if the node no longer exists.
@@ -43,7 +43,7 @@ package protocol MachineSession: Sendable {
 /// Looks up each machine's power state and read error, as of one point in time.
 ///
 /// See ``MachineSession``.
-package struct MachineStandings {
+package struct MachineStates {
     package let status: (NodeID) -> MachineStatus
     package let readingRejection: (NodeID?) -> EngineError?
 

@@ -16,5 +16,5 @@ struct CommandScript: ForecastScript {
 
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {}
 
-    var isThrough: Bool { commands.isEmpty }
+    var isFinished: Bool { commands.isEmpty }
 }

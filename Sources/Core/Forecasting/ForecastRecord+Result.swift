@@ -7,7 +7,7 @@ import SwarmWorld
 
 /// The part of a forecast that describes one service.
 struct ServiceResult {
-    var outlook: Forecast.Outlook
+    var outlook: Forecast.ServiceOutcome
     var replicas: [Forecast.Replica]
 }
 
@@ -21,7 +21,7 @@ extension ForecastRecord {
         forecast.services = sorted.map(\.outlook)
         forecast.replicas = sorted.flatMap(\.replicas)
         forecast.tasks = sorted.flatMap { last.tasks(of: $0.outlook.service) }.map(
-            Forecast.TaskEnd.init
+            Forecast.FinalTaskState.init
         )
         forecast.tasks.sort { $0.id < $1.id }
         forecast.nodes = nodes.changes(from: first, to: last)
@@ -35,7 +35,7 @@ extension ForecastRecord {
         guard let service = last.service(id) ?? first.service(id),
             let curve = curves[id]?.summary(at: world.now, without: ignored)
         else { return nil }
-        var outlook = Forecast.Outlook(
+        var outlook = Forecast.ServiceOutcome(
             service: id,
             name: service.name,
             before: curve.first,
@@ -49,7 +49,7 @@ extension ForecastRecord {
             curve.first == 0 && first.tally(of: id).desired > 0 && !service.spec.mode.isJob
         outlook.isRolledBackBySwarm = service.isRolledBackBySwarm
         outlook.candidates = candidates(for: id, in: world)
-        let replicas = replicas(of: id, at: world.now, goesOn: world.managersSummary.hasQuorum)
+        let replicas = replicas(of: id, at: world.now, continues: world.managersSummary.hasQuorum)
         return ServiceResult(outlook: outlook, replicas: replicas)
     }
 
@@ -69,7 +69,7 @@ extension ForecastRecord {
     private func replicas(
         of service: ServiceID,
         at end: Moment,
-        goesOn: Bool
+        continues: Bool
     ) -> [Forecast.Replica] {
         let slots = Set(first.shownSlots(of: service)).union(last.shownSlots(of: service))
         return slots.sorted().compactMap { slot in
@@ -93,7 +93,7 @@ extension ForecastRecord {
                     tasks,
                     in: SlotKey(service: service, slotKey: slot),
                     at: end,
-                    goesOn: goesOn
+                    continues: continues
                 ),
                 after: new.flatMap { $0.state == .running ? $0.status.timestamp - start : nil }
             )
@@ -139,7 +139,7 @@ extension ForecastRecord {
         _ all: [SwarmTask],
         in slot: SlotKey,
         at end: Moment,
-        goesOn: Bool
+        continues: Bool
     ) -> Forecast.Replica.Outcome {
         if let failed = failures[slot], failed >= Self.failuresMaximum || task == nil {
             let errors = all.filter(\.hasEndedBadly)
@@ -155,10 +155,10 @@ extension ForecastRecord {
         }
         guard let task else { return all.last?.state == .complete ? .complete : .stopped }
         if task.state == .running { return .running }
-        if goesOn, task.state == .new, end - task.meta.createdAt > .seconds(1) {
+        if continues, task.state == .new, end - task.meta.createdAt > .seconds(1) {
             return .unallocated
         }
-        if goesOn, isTravelling(task) { return .underWay(task.state) }
+        if continues, isTravelling(task) { return .underWay(task.state) }
         let message = task.status.error.isEmpty ? task.status.message : task.status.error
         return .waiting(message)
     }

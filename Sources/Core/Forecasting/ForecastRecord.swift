@@ -104,16 +104,16 @@ struct ForecastRecord {
     }
 
     /// Records a command's effect on machines, which the store shows only later.
-    mutating func willGive(_ command: ClusterCommand, at now: Moment) {
+    mutating func noteEffect(_ command: ClusterCommand, at now: Moment) {
         switch command {
-        case .fault(.powerOff(let id)), .leaveSwarm(let id, _): darken(id, at: now)
+        case .fault(.powerOff(let id)), .leaveSwarm(let id, _): markPoweredOff(id, at: now)
         case .fault(.isolate(let id)): unnoticed.insert(id)
         case .fault(.powerOn(let id)): dark.remove(id)
         default: break
         }
     }
 
-    private mutating func darken(_ id: NodeID, at now: Moment) {
+    private mutating func markPoweredOff(_ id: NodeID, at now: Moment) {
         guard !dark.contains(id) else { return }
         for task in last.tasks(on: id) where services.contains(task.serviceID) && runs(task) {
             curves[task.serviceID]?.add(-1, for: task.id, at: now)

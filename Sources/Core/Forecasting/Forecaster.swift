@@ -18,7 +18,7 @@ package struct Forecaster {
     /// The maximum time to wait when no leader can be elected.
     private static let timeout = Duration.seconds(30)
     /// The time without changes after which a cluster that has not converged counts as stalled.
-    private static let standstill = Duration.seconds(60)
+    private static let stallReason = Duration.seconds(60)
     /// The number of steps between cancellation checks.
     private static let stepsBetweenQuestions = 32
     /// The first of the request IDs that forecasts use, which never collide with the cluster's own
@@ -193,7 +193,7 @@ package struct Forecaster {
             for command in commands {
                 let id = Self.firstRequest + RequestID(given)
                 given += 1
-                record.willGive(command, at: world.now)
+                record.noteEffect(command, at: world.now)
                 take(world.apply(.request(id, command.withoutSecrets), at: world.now))
             }
             noteChanges()
@@ -207,7 +207,7 @@ package struct Forecaster {
             let before = (version, responded)
             advance(to: due)
             let hasChanged = before != (version, responded)
-            if !script.isThrough, hasChanged || wakening.map({ $0 <= due }) == true {
+            if !script.isFinished, hasChanged || wakening.map({ $0 <= due }) == true {
                 giveCommands()
             }
             steps += 1
@@ -222,7 +222,7 @@ package struct Forecaster {
     }
 
     private var wakening: Moment? {
-        script.isThrough ? nil : script.pause.map { askedAt + $0 }
+        script.isFinished ? nil : script.pause.map { askedAt + $0 }
     }
 
     private mutating func take(_ effects: [Effect]) {
@@ -265,7 +265,7 @@ package struct Forecaster {
     }
 
     private var isInProgress: Bool {
-        !script.isThrough || responded < given || world.managers.leader == nil
+        !script.isFinished || responded < given || world.managers.leader == nil
             || record.isInProgress(in: world)
     }
 
@@ -281,7 +281,7 @@ package struct Forecaster {
         forecast.isSettled = !isInProgress
         forecast.isStuck =
             isInProgress && nextMoment.map { $0 > horizon } != false
-            && horizon - record.lastChange > Self.standstill
+            && horizon - record.lastChange > Self.stallReason
         forecast.rejections = rejections
         forecast.obstacles = script.obstacles
         forecast.managersAfter = world.managersSummary
@@ -299,7 +299,7 @@ package struct Forecaster {
     }
 
     /// Whether an update's own settings explain why nothing changes until the horizon.
-    private func isDelayed(_ outlook: Forecast.Outlook, in forecast: Forecast) -> Bool {
+    private func isDelayed(_ outlook: Forecast.ServiceOutcome, in forecast: Forecast) -> Bool {
         guard outlook.update?.isActive == true, let spec = outlook.spec,
             let config = outlook.update == .rollbackStarted ? spec.rollback : spec.update
         else { return false }

@@ -9,8 +9,8 @@ package import SwarmModel
 /// exits. The state is kept when the machine leaves the swarm.
 package struct MachineEngine: Codable, Sendable {
     package let machine: String
-    package internal(set) var containers: [ContainerID: SingleContainer] = [:]
-    package internal(set) var images = ImageStock()
+    package internal(set) var containers: [ContainerID: StandaloneContainer] = [:]
+    package internal(set) var images = ImageStore()
     package internal(set) var networks: [MachineNetwork] = []
     package internal(set) var volumes: [String: MachineVolume] = [:]
     package internal(set) var plugins: [String: MachinePlugin] = [:]
@@ -59,7 +59,7 @@ package struct MachineEngine: Codable, Sendable {
 
     mutating func report(
         _ action: String,
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         _ more: [String: String] = [:],
         at now: WallTime
     ) {
@@ -90,7 +90,7 @@ package struct MachineEngine: Codable, Sendable {
     // MARK: - Lookup
 
     /// All containers, newest first.
-    package var listed: [SingleContainer] {
+    package var listed: [StandaloneContainer] {
         containers.values.sorted {
             ($0.createdAt, $0.id.description) > ($1.createdAt, $1.id.description)
         }
@@ -101,12 +101,12 @@ package struct MachineEngine: Codable, Sendable {
     /// Returns `nil` if there is no match.
     ///
     /// - Throws: 400 for an ambiguous prefix.
-    package func find(_ reference: String) throws(EngineError) -> SingleContainer? {
+    package func find(_ reference: String) throws(EngineError) -> StandaloneContainer? {
         try ContainerID.find(reference, in: containers.values) { ($0.id, $0.name) }
     }
 
     /// - Throws: 404 with Docker's message if the container does not exist.
-    package func container(_ reference: String) throws(EngineError) -> SingleContainer {
+    package func container(_ reference: String) throws(EngineError) -> StandaloneContainer {
         if let container = try find(reference) { return container }
         throw .noContainer(reference)
     }
@@ -115,7 +115,7 @@ package struct MachineEngine: Codable, Sendable {
     package mutating func reseed(_ seed: UInt64) { random = SeededGenerator(seed: seed) }
 
     /// Restores a saved container.
-    package mutating func restore(_ container: SingleContainer) {
+    package mutating func restore(_ container: StandaloneContainer) {
         containers[container.id] = container
     }
 }

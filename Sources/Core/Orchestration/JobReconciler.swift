@@ -84,8 +84,7 @@ struct JobReconciler: Codable, Sendable {
     ) {
         guard var work = progress[service.id] else { return }
         progress[service.id] = nil
-        let concurrent = limits.concurrent
-        for _ in 0..<work.missing(concurrent: concurrent, total: limits.total) {
+        for _ in 0..<work.missing(concurrent: limits.concurrent, total: limits.total) {
             let slot = work.nextFreeSlot()
             let task = turn.makeTask(of: service, in: .slot(slot), desired: .complete)
             store.create(task)

@@ -108,8 +108,7 @@ extension Orchestrator {
     ///
     /// - Source: REP-2, GLB-10, JOB-12.
     private mutating func removeTasks(of service: ServiceID, in store: inout Store) {
-        let desired: TaskState = .remove
-        for task in store.tasks(of: service) { store.raiseDesired(of: task.id, to: desired) }
+        for task in store.tasks(of: service) { store.raiseDesired(of: task.id, to: .remove) }
         supervisor.history.forget(service)
         updates.cancel(service)
         global.forget(service)

@@ -30,8 +30,8 @@ struct UpdateSupervisor: Codable, Sendable {
         turn: inout ReconcileContext
     ) {
         if let running = updaters[service.id] {
-            let goesOn = !running.isStopped || service.isUpdatePaused
-            if running.service.spec == service.spec, goesOn { return }
+            let continues = !running.isStopped || service.isUpdatePaused
+            if running.service.spec == service.spec, continues { return }
             updaters[service.id] = nil
         }
         if service.isUpdatePaused { return }

@@ -74,7 +74,7 @@ extension Updater {
         let isOvertaken = plan.order == .stopFirst && hadDesired && outgoing.isEmpty
         guard store.service(serviceID) != nil, !isOvertaken else { return false }
         let task = turn.makeTask(of: service, in: slot.place, desired: .ready)
-        progress.made[task.id] = Made()
+        progress.made[task.id] = CreatedTask()
         store.create(task)
         switch plan.order {
         case .startFirst:

@@ -49,7 +49,7 @@ struct Updater: Sendable {
     }
 
     /// A replacement task that this updater created.
-    struct Made: Codable, Sendable {
+    struct CreatedTask: Codable, Sendable {
         /// When the task was observed to start or to fail to start, or `nil` before that.
         var startedAt: Moment?
     }
@@ -62,7 +62,7 @@ struct Updater: Sendable {
         @SavedInOrder var working: [TaskID: Step] = [:]
         /// When the update delay after each finished slot ends, earliest first.
         var resting: [Moment] = []
-        @SavedInOrder var made: [TaskID: Made] = [:]
+        @SavedInOrder var made: [TaskID: CreatedTask] = [:]
         /// The terminated tasks that have not been checked yet, in order.
         var ended: [TaskID] = []
         @SavedInOrder var failed: [TaskID: Moment] = [:]

@@ -27,12 +27,12 @@ package struct Connections<Context: OverlayState> {
         package let entryAddress: String
         /// The container port, or `nil` for the port that the image exposes.
         package let port: UInt32?
-        let key: BalancerTurns.Key?
+        let key: RoundRobinState.Key?
         let backends: [Backend]
 
         /// Returns the task that receives the next connection, with its node and address.
         package func next(
-            _ turns: inout BalancerTurns
+            _ turns: inout RoundRobinState
         ) -> (task: SwarmTask, node: NodeID, address: String)? {
             guard let key else {
                 return backends.first.map { ($0.task, $0.node, $0.address) }
@@ -205,7 +205,7 @@ extension Connections {
             return Backend(task: task, node: node, address: record.address)
         }
         let service = backends.first?.task.serviceID
-        var key: BalancerTurns.Key?
+        var key: RoundRobinState.Key?
         if let network, let service, backends.count > 1 {
             key = .init(node: client.node, network: network, service: service)
         }

@@ -51,7 +51,7 @@ extension OverlayState {
     {
         store.tasks(of: service)
             .compactMap { backend($0, on: network, seenFrom: node) }
-            .sorted { BalancerTurns.Turn($0.task) < BalancerTurns.Turn($1.task) }
+            .sorted { RoundRobinState.Turn($0.task) < RoundRobinState.Turn($1.task) }
     }
 
     func backend(_ task: SwarmTask, on network: NetworkID, seenFrom node: NodeID) -> Backend? {

@@ -9,36 +9,36 @@ package struct HealthCount: Sendable {
     package var timeout: Duration { rule.timeout }
 
     /// Whether the replica is healthy, or `nil` while the status is still undecided.
-    package private(set) var isWell: Bool?
+    package private(set) var isHealthy: Bool?
     private var failures = 0
 
     /// Creates the tracker for a health check, starting from a previous status.
     ///
     /// Returns `nil` if the check has no command.
-    package init?(_ check: HealthConfig?, isWell: Bool?) {
+    package init?(_ check: HealthConfig?, isHealthy: Bool?) {
         guard let rule = HealthCheckRule(try? JSONValue(encoding: check)) else { return nil }
         self.rule = rule
-        self.isWell = isWell
+        self.isHealthy = isHealthy
     }
 
     /// Returns the delay before the next probe, given the replica's age.
     package func pause(after age: Duration) -> Duration {
-        isWell == nil ? rule.pause("starting", after: age) : rule.interval
+        isHealthy == nil ? rule.pause("starting", after: age) : rule.interval
     }
 
     /// Records the result of a probe that started at the given age.
     ///
     /// Returns whether the status changed.
     package mutating func take(succeeded: Bool, after age: Duration) -> Bool {
-        let before = isWell
+        let before = isHealthy
         if succeeded {
             failures = 0
-            isWell = true
-        } else if isWell != nil || age >= rule.startPeriod {
+            isHealthy = true
+        } else if isHealthy != nil || age >= rule.startPeriod {
             failures += 1
-            if failures >= rule.retries { isWell = false }
+            if failures >= rule.retries { isHealthy = false }
         }
-        return isWell != before
+        return isHealthy != before
     }
 
     /// Probes repeatedly until the task is canceled.
@@ -61,9 +61,9 @@ package struct HealthCount: Sendable {
             let (begun, before) = (age(), count.failures)
             guard let result = await probe(), !Task.isCancelled else { continue }
             let hasChanged = count.take(succeeded: result.exitCode == 0, after: begun)
-            let isNewResult = log.isEmpty || (count.failures != before && count.isWell != false)
+            let isNewResult = log.isEmpty || (count.failures != before && count.isHealthy != false)
             let record = HealthRecord(
-                status: count.isWell.map { $0 ? "healthy" : "unhealthy" } ?? "starting",
+                status: count.isHealthy.map { $0 ? "healthy" : "unhealthy" } ?? "starting",
                 failingStreak: count.failures,
                 log: log + [result]
             )

@@ -77,7 +77,7 @@ extension NodeSet {
         let info = self[position]
         return needs.nanoCPUs <= info.availableCPU && needs.memoryBytes <= info.availableMemory
             && needs.generic.allSatisfy {
-                GenericStock.amount(of: $0) <= availableGeneric($0.kind, on: position)
+                GenericResourcePool.amount(of: $0) <= availableGeneric($0.kind, on: position)
             }
     }
 

@@ -13,7 +13,7 @@ struct GroupRun: Sendable {
     var fit: FixedFit
     /// How many nodes each filter has rejected since a node last passed all filters.
     var tally = RejectionTally()
-    var turns: BranchTurns
+    var turns: BranchTieBreaker
     private let rules: RuleVersion
     /// The total number of tasks in the group.
     private(set) var size: Int
@@ -38,8 +38,8 @@ struct GroupRun: Sendable {
         waiting = tasks.reversed()
     }
 
-    private static func turns(of task: TaskID?, _ rules: RuleVersion) -> BranchTurns {
-        BranchTurns(of: rules < .second ? nil : task)
+    private static func turns(of task: TaskID?, _ rules: RuleVersion) -> BranchTieBreaker {
+        BranchTieBreaker(of: rules < .second ? nil : task)
     }
 
     var count: Int { waiting.count }

@@ -60,7 +60,7 @@ struct HostPorts: Sendable {
 
 /// Accounting for generic resources: those that a node advertises, minus those assigned to its
 /// tasks.
-enum GenericStock {
+enum GenericResourcePool {
     /// The available amount of a resource kind.
     static func available(
         _ kind: String,

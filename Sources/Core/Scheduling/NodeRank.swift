@@ -11,7 +11,7 @@ struct NodeRank: Comparable, Sendable {
     let node: Int32
 
     init(failures: Int32, serviceTasks: Int32, info: NodeInfo, node: Int32) {
-        let counted = failures >= FaultMemory.limit ? failures : 0
+        let counted = failures >= RecentTaskFailures.limit ? failures : 0
         major = UInt64(UInt32(bitPattern: counted)) << 32 | UInt64(UInt32(bitPattern: serviceTasks))
         minor = UInt64(UInt32(bitPattern: info.activeTasks)) << 32 | UInt64(info.turn)
         self.node = node

@@ -52,7 +52,7 @@ struct NodeSet: Sendable {
 
     /// The available amount of a generic resource (SCH-20).
     func availableGeneric(_ kind: String, on position: Int32) -> Int64 {
-        GenericStock.available(
+        GenericResourcePool.available(
             kind,
             of: boxes[Int(position)]?.node.description.resources.generic ?? [],
             given: givenGenerics[Int(position)]
@@ -62,7 +62,7 @@ struct NodeSet: Sendable {
     /// The generic resources to assign on this node to a task that reserves `desired` (ACC-3).
     func takeGenerics(_ desired: [GenericResource], on position: Int32) -> [GenericResource] {
         guard !desired.isEmpty else { return [] }
-        return GenericStock.take(
+        return GenericResourcePool.take(
             desired,
             of: boxes[Int(position)]?.node.description.resources.generic ?? [],
             given: givenGenerics[Int(position)]

@@ -114,7 +114,7 @@ extension Scheduler {
         var copy = self
         if task.holdsRoom { copy.nodes.follow(task, nil) }
         var run = copy.open([], like: task, in: store)
-        let subject = FaultMemory.Subject(task)
+        let subject = RecentTaskFailures.Subject(task)
         return store.nodes.compactMap { node in
             guard let position = copy.nodes.position(of: node.id) else { return nil }
             return NodeVerdict(

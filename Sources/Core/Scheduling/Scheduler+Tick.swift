@@ -63,7 +63,7 @@ extension Scheduler {
     mutating func open(_ tasks: [TaskID], like task: SwarmTask, in store: Store) -> GroupRun {
         let needs = TaskNeeds(of: task, in: store)
         var faulty: [Int32: Int32] = [:]
-        for (node, count) in faults.faulty(FaultMemory.Subject(task)) {
+        for (node, count) in faults.faulty(RecentTaskFailures.Subject(task)) {
             if let position = nodes.position(of: node) { faulty[position] = count }
         }
         return GroupRun(

@@ -15,7 +15,7 @@ package import SwarmStore
 package struct Scheduler: Sendable {
     var nodes = NodeSet()
     var fits = FixedFits()
-    var faults = FaultMemory()
+    var faults = RecentTaskFailures()
     var pending = PendingQueue()
     /// The tasks that were created for a specific node and are not yet confirmed to fit, in arrival
     /// order (SCH-3).
@@ -184,7 +184,7 @@ extension Scheduler: Codable {
 
     package init(from decoder: any Decoder) throws {
         let container = try decoder.container(keyedBy: CodingKeys.self)
-        faults = try container.decode(FaultMemory.self, forKey: .faults)
+        faults = try container.decode(RecentTaskFailures.self, forKey: .faults)
         pending = try container.decode(PendingQueue.self, forKey: .pending)
         preassigned = try container.decode([TaskID].self, forKey: .preassigned)
         debounce = try container.decode(Debounce.self, forKey: .debounce)

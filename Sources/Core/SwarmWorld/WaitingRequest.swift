@@ -35,11 +35,11 @@ extension World {
         isSmall: Bool
     ) {
         if managers.isEmpty {
-            let result = carryOut(command)
+            let result = execute(command)
             if !store.changes.isEmpty { commit(over: nil) }
             return respond(id, result)
         }
-        if Self.needsNoLeader(command) { return respond(id, carryOut(command)) }
+        if Self.needsNoLeader(command) { return respond(id, execute(command)) }
         if let node, let rejection = rejection(by: node) { return respond(id, .failure(rejection)) }
         if let since = leaderlessSince(at: node), now - since >= WaitingRequest.timeout {
             return respond(id, .failure(.noLeader))

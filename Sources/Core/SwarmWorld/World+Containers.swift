@@ -63,7 +63,7 @@ extension World {
     /// The desired state of each container that a real runtime runs for this cluster.
     ///
     /// Empty if replicas are simulated.
-    package var replicaOrders: [ReplicaOrder] { agents.replicaOrders(store) }
+    package var replicaOrders: [DesiredContainerState] { agents.replicaOrders(store) }
 
     /// A copy of this `World` for forecasts, in which real containers are replaced with simulated
     /// ones.

@@ -6,7 +6,7 @@ import SwarmStore
 // Operations on machines that need no leader: power, leaving the swarm and unlocking.
 extension World {
     /// Injects or clears a fault.
-    mutating func bringAbout(_ fault: Fault) throws(EngineError) -> CommandOutcome {
+    mutating func inject(_ fault: Fault) throws(EngineError) -> CommandOutcome {
         switch fault {
         case .powerOff(let id):
             _ = try existing(id)

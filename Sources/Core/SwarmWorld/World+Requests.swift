@@ -9,7 +9,7 @@ extension World {
     ///   - command: The command.
     ///   - isSmall: Whether the command is known to be below the transaction size limit.
     /// - Returns: The outcome or the error.
-    mutating func carryOut(
+    mutating func execute(
         _ command: ClusterCommand,
         isSmall: Bool = false
     ) -> Result<CommandOutcome, EngineError> {
@@ -68,7 +68,7 @@ extension World {
         case .leaveSwarm(let id, let force): try leaveSwarm(id, force: force)
         case .unlockSwarm(let id, let key): try unlockSwarm(id, key: key)
         case .forceNewCluster(let id): try forceNewCluster(id)
-        case .fault(let fault): try bringAbout(fault)
+        case .fault(let fault): try inject(fault)
         case .removeContainer(let task): try removeContainer(of: task)
         case .stopContainer(let task, let grace): try stopContainer(of: task, grace: grace)
         case .signalContainer(let task, let signal): try sendSignal(signal, toContainerOf: task)

@@ -51,7 +51,7 @@ package struct World: Codable, Sendable {
     /// Every node's engine with its simulated containers.
     package internal(set) var agents: Agents
     /// The round-robin position of each load balancer on the overlay networks.
-    var turns = BalancerTurns()
+    var turns = RoundRobinState()
     var waiting: [WaitingRequest] = []
     var roleChanges = DeadlineQueue<NodeID>()
     /// The machines' zones and links.
@@ -193,7 +193,7 @@ package struct World: Codable, Sendable {
                 if managers.isHandingOver { return }
                 if let request = takeRequest() {
                     base = baseForWriting
-                    client = carryOut(request)
+                    client = execute(request)
                 } else {
                     let roles = changeMembers()
                     guard canWrite else { continue }
@@ -211,8 +211,8 @@ package struct World: Codable, Sendable {
     ///
     /// - Returns: The client to respond to after the commit, or `nil` if it already has its
     ///   response.
-    private mutating func carryOut(_ request: WaitingRequest) -> Proposal.Client? {
-        switch carryOut(request.command, isSmall: request.isSmall) {
+    private mutating func execute(_ request: WaitingRequest) -> Proposal.Client? {
+        switch execute(request.command, isSmall: request.isSmall) {
         case .success(let outcome) where !store.changes.isEmpty:
             return Proposal.Client(id: request.id, outcome: outcome)
         case let result:
@@ -277,7 +277,7 @@ extension World {
         credentials =
             try fields.decodeIfPresent(Credentials.self, forKey: .credentials)
             ?? Credentials(seed: store.cluster.id.seed)
-        turns = try fields.decodeIfPresent(BalancerTurns.self, forKey: .turns) ?? BalancerTurns()
+        turns = try fields.decodeIfPresent(RoundRobinState.self, forKey: .turns) ?? RoundRobinState()
         draft = try fields.decodeIfPresent(Proposal.self, forKey: .draft)
         shownTicket = try fields.decode(ProposalID.self, forKey: .shownTicket)
         stores = try fields.decode([ProposalID: Store].self, forKey: .stores)

@@ -23,7 +23,7 @@ package struct EngineView: ObjectLookup, Sendable {
     /// simulated.
     package var engine: MachineEngine?
     /// The API version that responses are formatted for.
-    package var form = APIForm.newest
+    package var form = ResponseVersion.newest
     /// The cached JSON of objects that have not changed since they were last listed.
     let lists: EncodedLists
     /// The swarm's root CA information for `TLSInfo` fields, or `nil` if it is not available.

@@ -198,7 +198,7 @@ extension Route {
             ServedCall("POST /plugins/{name}/set", slashes: true) { .change(.setPlugin($0)) },
             ServedCall("DELETE /plugins/{name}", slashes: true) { .change(.removePlugin($0)) },
         ]
-        + ContainerAct.allCases.map { act in
+        + ContainerAction.allCases.map { act in
             ServedCall("POST /containers/{name}/\(act.rawValue)") { .container(.act(act, $0)) }
         }
 }

@@ -69,14 +69,14 @@ package enum Route: Hashable, Sendable {
     package enum Container: Hashable, Sendable {
         case list, inspect(String), top(String)
         case create, remove(String), prune, resize(String)
-        case act(ContainerAct, String)
+        case act(ContainerAction, String)
         case connect(network: String), disconnect(network: String)
         case changes(String), export(String), commit
         case files(String), fileStatus(String), putFiles(String)
     }
 
     /// An action on an existing container.
-    package enum ContainerAct: String, Hashable, Sendable, CaseIterable {
+    package enum ContainerAction: String, Hashable, Sendable, CaseIterable {
         case start, stop, restart, kill, pause, unpause, rename, update
     }
 

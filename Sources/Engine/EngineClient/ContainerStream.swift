@@ -9,7 +9,7 @@ package typealias ByteChannel = NIOAsyncChannel<ByteBuffer, ByteBuffer>
 package typealias ByteStream = NIOAsyncChannelInboundStream<ByteBuffer>
 
 /// The destination of traffic for a container's port.
-package enum ContainerEnd: Hashable, Sendable {
+package enum PortDestination: Hashable, Sendable {
     /// The stdin and stdout of a command that is started in a container.
     case command([String], container: String)
     /// A port that this machine can reach directly.
@@ -33,7 +33,7 @@ extension EngineConnection {
     package func carry(
         _ client: ByteChannel,
         _ input: ByteStream,
-        to end: ContainerEnd,
+        to end: PortDestination,
         begun: () -> Void
     ) async throws -> String {
         switch end {

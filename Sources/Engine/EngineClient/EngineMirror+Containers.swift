@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 
-extension SingleContainerInfo {
+extension StandaloneContainerInfo {
     /// Parses an element of `GET /containers/json`, or returns `nil` if it is invalid or belongs to
     /// a task.
     init?(_ value: JSONValue, on node: NodeID) {

@@ -20,7 +20,7 @@ struct EngineMirror: Sendable {
         }
     }
     /// The standalone containers on the attached engine's node.
-    private(set) var singleContainers: [SingleContainerInfo] = []
+    private(set) var singleContainers: [StandaloneContainerInfo] = []
     /// The last raw response for each list, so that an identical response is not decoded again.
     private var bytes: [EngineRead: [UInt8]] = [:]
     private var counts: [ServiceID: EngineServiceCounts] = [:]
@@ -179,7 +179,7 @@ struct EngineMirror: Sendable {
         let listed = try JSONValue(bytes: bytes).elements
         singleContainers =
             ownNode.map { node in
-                listed.compactMap { SingleContainerInfo($0, on: node) }
+                listed.compactMap { StandaloneContainerInfo($0, on: node) }
             } ?? []
     }
 

@@ -31,7 +31,7 @@ extension EngineSession {
             let path = "/volumes/\(percentEncoded(name))"
             _ = try await change(EngineRequest(.delete, path, query: query))
             return CommandOutcome()
-        default: return try await carryOut(command, options)
+        default: return try await execute(command, options)
         }
     }
 
@@ -40,7 +40,7 @@ extension EngineSession {
         if let problem { throw EngineError(status: 0, message: problem) }
     }
 
-    private func carryOut(
+    private func execute(
         _ command: ClusterCommand,
         _ options: RequestOptions
     ) async throws(EngineError) -> CommandOutcome {
@@ -72,8 +72,8 @@ extension EngineSession {
         from old: JSONValue? = nil,
         _ options: RequestOptions
     ) async throws(EngineError) -> CommandOutcome {
-        let (furnished, warnings) = try await furnished(request, options)
-        var outcome = Self.outcome(of: try await change(furnished, from: old))
+        let (withRegistryDetails, warnings) = try await withRegistryDetails(request, options)
+        var outcome = Self.outcome(of: try await change(withRegistryDetails, from: old))
         outcome.warnings = warnings + outcome.warnings
         return outcome
     }

@@ -70,7 +70,7 @@ extension EngineSession {
     /// - Throws: an error if the credentials cannot be loaded. The request must not be sent in that
     ///   case.
     /// - Source: docker/cli `cli/command/service/update.go`; moby/client `service_update.go`.
-    func furnished(
+    func withRegistryDetails(
         _ request: EngineRequest,
         _ options: RequestOptions
     ) async throws(EngineError) -> (request: EngineRequest, warnings: [String]) {
@@ -104,14 +104,14 @@ extension EngineSession {
                 )
             }
         }
-        var furnished = EngineRequest(
+        var withRegistryDetails = EngineRequest(
             request.method,
             request.path,
             query: query,
             body: resolved.map { spec.running($0) } ?? spec
         )
-        furnished.credentials = credentials
-        return (furnished, warnings)
+        withRegistryDetails.credentials = credentials
+        return (withRegistryDetails, warnings)
     }
 }
 

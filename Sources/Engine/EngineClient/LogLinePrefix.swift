@@ -20,7 +20,7 @@ struct LogLinePrefix {
         ///
         /// The engine adds a line ending only to the last fragment. A shorter text without a line
         /// ending is the container's final output.
-        var goesOn: Bool
+        var continues: Bool
 
         var line: LogLine {
             let text = String(decoding: bytes, as: UTF8.self)
@@ -73,15 +73,15 @@ struct LogLinePrefix {
             var text = text
             let isEnded = text.last == UInt8(ascii: "\n")
             if isEnded { text.removeLast() }
-            let goesOn = !isEnded && text.count == LogLinePrefix.piece
-            if !goesOn, text.last == UInt8(ascii: "\r") { text.removeLast() }
+            let continues = !isEnded && text.count == LogLinePrefix.piece
+            if !continues, text.last == UInt8(ascii: "\r") { text.removeLast() }
             return Part(
                 moment: moment,
                 task: task,
                 node: node,
                 stream: stream,
                 bytes: Array(text),
-                goesOn: goesOn
+                continues: continues
             )
         }
     }

@@ -106,10 +106,10 @@ final class LogPane: Sendable {
         var whole = part
         if var beginning = state.beginnings.removeValue(forKey: source) {
             beginning.bytes += part.bytes
-            beginning.goesOn = part.goesOn
+            beginning.continues = part.continues
             whole = beginning
         }
-        if whole.goesOn, whole.bytes.count < Self.longest {
+        if whole.continues, whole.bytes.count < Self.longest {
             state.beginnings[source] = whole
             return nil
         }

@@ -7,7 +7,7 @@ package final class SSHPortForward: Sendable {
     private let relay: SSHRelay
 
     /// The tunnel's local socket, as a destination for forwarded traffic.
-    package var end: ContainerEnd { .socket(path: relay.socket) }
+    package var end: PortDestination { .socket(path: relay.socket) }
     /// The last error message from `ssh`, or `nil`.
     package var complaint: String? { relay.complaint }
 

@@ -124,7 +124,7 @@ package actor EngineServer {
             identity: identity,
             machine: listener.machine
         )
-        let brief = BriefResponses(executor: executor) { [count] request in
+        let brief = InlineResponses(executor: executor) { [count] request in
             count.isFew && endpoint.isBrief(request)
         }
         // Check write permission here, because standalone containers, images and exec do not go

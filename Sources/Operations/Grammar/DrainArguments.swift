@@ -8,7 +8,7 @@ package struct DrainArguments: SharedArguments {
     @Flag(help: "Start each replacement task before stopping the old task. Implies --wait.")
     package var safe = false
 
-    @OptionGroup package var manner: DrainOptions
+    @OptionGroup package var drainOptions: DrainOptions
 
     package init() {}
 }

@@ -14,7 +14,7 @@ import SwarmModel
 struct ContainerPort: Sendable {
     /// How traffic reaches the container's port.
     enum Route: Sendable {
-        case end(ContainerEnd)
+        case end(PortDestination)
         case tunnel(SSHPortForward)
         /// A simulated container, which handles HTTP requests instead of raw bytes.
         ///
@@ -75,7 +75,7 @@ struct ContainerPort: Sendable {
             ? try await engine.output(of: RelayProgram.search(port), in: container) : ""
         let fields = looked.split(whereSeparator: \.isWhitespace).map(String.init)
         if let program = fields.lazy.compactMap({ RelayProgram(rawValue: $0) }).first {
-            let end = ContainerEnd.command(program.command(to: port), container: container)
+            let end = PortDestination.command(program.command(to: port), container: container)
             return found(.end(end), program.name, fields.contains("listening"))
         }
         if let address, let tunnel = SSHPortForward(by: engine, to: address, port: port) {

@@ -65,7 +65,7 @@ extension NodeEngines {
     private func inspection(
         of container: String,
         by engine: EngineConnection
-    ) async -> Result<ContainerRemains, EngineError> {
+    ) async -> Result<ContainerExitState, EngineError> {
         do throws(EngineError) {
             let response = try await engine.send(
                 EngineRequest(.get, "/containers/\(container)/json")
@@ -73,7 +73,7 @@ extension NodeEngines {
             guard let tree = try? JSONValue(bytes: response) else {
                 throw EngineError(status: 0, message: "cannot decode the engine's response")
             }
-            return .success(ContainerRemains(inspection: tree))
+            return .success(ContainerExitState(inspection: tree))
         } catch {
             return .failure(error)
         }

@@ -40,11 +40,11 @@ package actor NodeEngines {
     private let simulated: SimulatedEngines
     /// The published ports of a cluster that is simulated in this process.
     package nonisolated let sites: PublishedSites
-    private let turns = OpeningTurns(atOnce: 10)
+    private let turns = ConnectionLimiter(atOnce: 10)
     let leftovers = Leftovers()
-    private var standings: [NodeID: Status] = [:]
+    private var statuses: [NodeID: Status] = [:]
     /// Connections that had a failed request but are still in use, for example by a shell.
-    private var outworn: [EngineConnection] = []
+    private var retired: [EngineConnection] = []
     private var tunnels: [SSHPortForward] = []
     private var sweep: Task<Void, Never>?
     /// The transport that last reached a node, which is tried first for the next node.
@@ -111,10 +111,10 @@ package actor NodeEngines {
     /// Closes all connections.
     package func close() async {
         sweep?.cancel()
-        let (all, outworn) = (standings.values, outworn)
-        (standings, self.outworn) = ([:], [])
+        let (all, retired) = (statuses.values, retired)
+        (statuses, self.retired) = ([:], [])
         await withDiscardingTaskGroup { group in
-            for connection in outworn { group.addTask { await connection.close() } }
+            for connection in retired { group.addTask { await connection.close() } }
             for status in all {
                 switch status {
                 case .open(let link): group.addTask { await link.connection.close() }
@@ -170,15 +170,15 @@ extension NodeEngines {
             return NodeLink(connection: own.connection.quick, isShared: true)
         }
         var times = 0
-        switch standings[id] {
+        switch statuses[id] {
         case .open(let link):
             if !link.connection.hasFailed {
                 link.connection.keepOpen()
                 return link
             }
-            standings[id] = nil
+            statuses[id] = nil
             if link.connection.idleSince == nil {
-                outworn.append(link.connection)
+                retired.append(link.connection)
             } else {
                 Task { await link.connection.close() }
             }
@@ -192,12 +192,12 @@ extension NodeEngines {
 
     private func opened(_ node: Node, times: Int) async throws(UnreachedNode) -> NodeLink {
         let task: Task<Result<NodeLink, UnreachedNode>?, Never>
-        if case .opening(let other, let desired) = standings[node.id] {
+        if case .opening(let other, let desired) = statuses[node.id] {
             task = other
-            standings[node.id] = .opening(other, isNeeded: desired + 1)
+            statuses[node.id] = .opening(other, isNeeded: desired + 1)
         } else {
             task = Task { await turns.take { await self.search(for: node) } }
-            standings[node.id] = .opening(task, isNeeded: 1)
+            statuses[node.id] = .opening(task, isNeeded: 1)
             Task { settle(await task.value, of: node, times: times, task) }
         }
         let result = await withTaskCancellationHandler {
@@ -213,11 +213,11 @@ extension NodeEngines {
 
     /// Cancels the connection attempt when its last caller stops waiting.
     private func leave(_ node: NodeID, _ task: Task<Result<NodeLink, UnreachedNode>?, Never>) {
-        guard case .opening(task, let desired) = standings[node] else { return }
+        guard case .opening(task, let desired) = statuses[node] else { return }
         if desired > 1 {
-            standings[node] = .opening(task, isNeeded: desired - 1)
+            statuses[node] = .opening(task, isNeeded: desired - 1)
         } else {
-            standings[node] = nil
+            statuses[node] = nil
             task.cancel()
         }
     }
@@ -228,26 +228,26 @@ extension NodeEngines {
         times: Int,
         _ task: Task<Result<NodeLink, UnreachedNode>?, Never>
     ) {
-        guard case .opening(task, _) = standings[node.id] else {
+        guard case .opening(task, _) = statuses[node.id] else {
             // All callers have stopped waiting.
             if case .success(let link)? = result { Task { await link.connection.close() } }
             return
         }
         switch result {
         case .success(let link):
-            standings[node.id] = .open(link)
+            statuses[node.id] = .open(link)
             lastTransport = link.connection.target.address.kind
             if sweep == nil { sweep = Task { await closeIdle() } }
         case .failure(let failure):
             let longest = failure.isDenied ? limits.longestRestAfterDenial : limits.longestRest
             let rest = min(limits.rest * (1 << min(times, 10)), longest)
-            standings[node.id] = .failed(
+            statuses[node.id] = .failed(
                 failure,
                 until: .now + rest,
                 times: times + 1,
                 node.status.state
             )
-        case nil: standings[node.id] = nil
+        case nil: statuses[node.id] = nil
         }
     }
 
@@ -255,14 +255,14 @@ extension NodeEngines {
     private func closeIdle() async {
         while (try? await Task.sleep(for: limits.idle / 4)) != nil {
             var idle: [EngineConnection] = []
-            for (id, status) in standings {
+            for (id, status) in statuses {
                 guard case .open(let link) = status,
                     let since = link.connection.idleSince, .now - since > limits.idle
                 else { continue }
-                standings[id] = nil
+                statuses[id] = nil
                 idle.append(link.connection)
             }
-            outworn.removeAll { connection in
+            retired.removeAll { connection in
                 guard connection.idleSince != nil else { return false }
                 idle.append(connection)
                 return true

@@ -123,7 +123,7 @@ extension ContainerPort {
     fileprivate func carry(
         _ client: ByteChannel,
         _ input: ByteStream,
-        _ turnstile: Turnstile
+        _ turnstile: ExecLimiter
     ) async throws -> String {
         switch route {
         case .end(let end):
@@ -149,7 +149,7 @@ extension ContainerPort {
 /// Finds the container that a forwarded port leads to, following the task's replacements in the
 /// same slot.
 private actor ForwardRoute {
-    nonisolated let turnstile = Turnstile()
+    nonisolated let turnstile = ExecLimiter()
     private let engines: NodeEngines
     private let forward: PortForward
     private var slot: (service: ServiceID, slot: TaskSlot)?
@@ -199,7 +199,7 @@ private actor ForwardRoute {
 }
 
 /// Limits concurrent exec starts, because too many at once make all of them time out.
-private actor Turnstile {
+private actor ExecLimiter {
     private var free = 8
     private var waiting: [CheckedContinuation<Void, Never>] = []
 
@@ -213,12 +213,12 @@ private actor Turnstile {
     }
 }
 
-/// One permit from a ``Turnstile``, which is released only once however often it is returned.
+/// One permit from a ``ExecLimiter``, which is released only once however often it is returned.
 private final class Pass: Sendable {
-    private let turnstile: Turnstile
+    private let turnstile: ExecLimiter
     private let isBack = Mutex(false)
 
-    init(_ turnstile: Turnstile) { self.turnstile = turnstile }
+    init(_ turnstile: ExecLimiter) { self.turnstile = turnstile }
 
     func giveBack() {
         let wasBack = isBack.withLock { isBack in

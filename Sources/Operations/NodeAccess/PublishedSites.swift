@@ -25,12 +25,12 @@ package final class PublishedSites: Sendable {
     package typealias Report = @Sendable (PublishedSite, Event) -> Void
 
     private let session: any ClusterSession
-    private let board: SiteBoard
+    private let board: PortRequestTracker
     private let ports: OpenPorts
 
     package init(session: any ClusterSession) {
         self.session = session
-        let board = SiteBoard()
+        let board = PortRequestTracker()
         let pages = PublishedPages(session: session)
         self.board = board
         ports = OpenPorts {
@@ -87,7 +87,7 @@ package final class PublishedSites: Sendable {
         _ client: ByteChannel,
         at port: UInt32,
         _ pages: PublishedPages,
-        _ board: SiteBoard
+        _ board: PortRequestTracker
     ) async {
         guard let site = board.site(at: port) else { return client.channel.close(promise: nil) }
         try? await client.executeThenClose { input, _ in
@@ -136,7 +136,7 @@ package struct PublishedSite: Hashable, Sendable {
 }
 
 /// Tracks the ports that each caller requested, and their status.
-private final class SiteBoard: Sendable {
+private final class PortRequestTracker: Sendable {
     private struct Request {
         var sites: Set<PublishedSite> = []
         let report: PublishedSites.Report
@@ -145,7 +145,7 @@ private final class SiteBoard: Sendable {
     private struct State {
         var requests: [Int: Request] = [:]
         /// The status of each port, keyed by its local port number.
-        var standings: [UInt32: OpenPorts.State] = [:]
+        var statuses: [UInt32: OpenPorts.State] = [:]
         var last = 0
 
         /// The published port that each local port leads to.
@@ -180,7 +180,7 @@ private final class SiteBoard: Sendable {
                     let message = "port \(site.local) is used by another service"
                     return (site, .refused(message))
                 }
-                return state.standings[site.local].map { (site, $0) }
+                return state.statuses[site.local].map { (site, $0) }
             }
             return (known, state.requests[requested]?.report)
         }
@@ -197,13 +197,13 @@ private final class SiteBoard: Sendable {
     private func keep(_ state: inout State, _ ports: OpenPorts) {
         let local = state.sites.keys
         ports.keep(Set(local.map { ListeningPort($0) }))
-        state.standings = state.standings.filter { local.contains($0.key) }
+        state.statuses = state.statuses.filter { local.contains($0.key) }
     }
 
     func note(_ status: OpenPorts.State, at port: UInt32) {
         let site = state.withLock { state in
             let site = state.sites[port]
-            if site != nil { state.standings[port] = status }
+            if site != nil { state.statuses[port] = status }
             return site
         }
         if let site { report(site, .init(status)) }

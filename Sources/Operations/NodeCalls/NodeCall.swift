@@ -39,7 +39,7 @@ package enum NodeCall: Hashable, Sendable {
 package enum NodeReply: Sendable {
     case access(NodeID, Result<ReachedNode, UnreachedNode>)
     /// All detached shells, and the shell that has just exited, if any.
-    case shells([LeftShell], ended: LeftShell?)
+    case shells([DetachedExec], ended: DetachedExec?)
     case postMortem(PostMortem)
     case forward(Result<ForwardedPort, EngineError>)
     case usage(UsageReply)

@@ -4,12 +4,12 @@ package import SwarmModel
 /// The details of a task's running or stopped container, as reported by its node's engine.
 package struct PostMortem: Hashable, Sendable {
     /// The result of `docker inspect`, or the error.
-    package var container: Result<ContainerRemains, EngineError>
+    package var container: Result<ContainerExitState, EngineError>
     /// The last log lines, or the error.
     package var log: Result<[String], EngineError>
 
     package init(
-        container: Result<ContainerRemains, EngineError>,
+        container: Result<ContainerExitState, EngineError>,
         log: Result<[String], EngineError>
     ) {
         self.container = container
@@ -18,7 +18,7 @@ package struct PostMortem: Hashable, Sendable {
 }
 
 /// A container's `State` and its memory limit.
-package struct ContainerRemains: Hashable, Sendable {
+package struct ContainerExitState: Hashable, Sendable {
     /// The container status, such as `exited`, `running` or `created`.
     package var status: String
     package var exitCode: Int32

@@ -45,7 +45,7 @@ package struct PrunePlan: Hashable, Sendable {
     }
 
     /// An unused item that is kept, with the reason.
-    package struct Spared: Hashable, Sendable {
+    package struct KeptItem: Hashable, Sendable {
         package var name: String
         package var reason: LocalizedText
     }
@@ -53,7 +53,7 @@ package struct PrunePlan: Hashable, Sendable {
     package struct Share: Hashable, Sendable {
         package var node: NodeID
         package var items: [Item]
-        package var spared: [Spared]
+        package var spared: [KeptItem]
 
         /// Whether an image has layers that its size leaves out, because other images share them.
         package var hasSharedLayers = false
@@ -70,7 +70,7 @@ package struct PrunePlan: Hashable, Sendable {
     /// The named volumes that exist on no node.
     package private(set) var missing: [String] = []
     /// The number of nodes to prune at the same time.
-    package var parallelism = PullOrder.standardParallelism
+    package var parallelism = ImagePullRequest.standardParallelism
 
     package var size: Int64 { shares.reduce(0) { $0 + $1.size } }
 
@@ -140,7 +140,7 @@ package struct PrunePlan: Hashable, Sendable {
         var share = Share(node: node, items: [], spared: [])
         if let refusal = ChangePlan(using: [.disk(node)], in: store, now: store.now).refusals.first
         {
-            share.spared = [Spared(name: "everything", reason: refusal.reason)]
+            share.spared = [KeptItem(name: "everything", reason: refusal.reason)]
             return share
         }
         let failures = lastFailures(on: node, store)
@@ -154,7 +154,7 @@ package struct PrunePlan: Hashable, Sendable {
             if let task, failures.contains(task.id) {
                 staying.append(container)
                 share.spared.append(
-                    Spared(
+                    KeptItem(
                         name: container.name,
                         reason: "needed to diagnose the slot's last failure"
                     )
@@ -178,7 +178,7 @@ package struct PrunePlan: Hashable, Sendable {
             let names = [image.id] + image.tags + image.digests
             guard mounted.isDisjoint(with: names) else { continue }
             if let reason = needed.reason(toKeep: image) {
-                share.spared.append(Spared(name: image.name, reason: reason))
+                share.spared.append(KeptItem(name: image.name, reason: reason))
             } else {
                 if image.ownSize < image.size { share.hasSharedLayers = true }
                 share.items.append(
@@ -200,7 +200,7 @@ package struct PrunePlan: Hashable, Sendable {
         }
         for volume in held.volumes where volumes.contains(volume.name) {
             if let reason = reason(toKeep: volume.name, staying, needed, store) {
-                share.spared.append(Spared(name: volume.name, reason: reason))
+                share.spared.append(KeptItem(name: volume.name, reason: reason))
             } else {
                 share.items.append(
                     Item(

@@ -5,7 +5,7 @@ package import SwarmModel
 package enum StorageCall: Hashable, Sendable {
     /// Lists the disk usage of each node.
     case list(StorageQuery)
-    case pull(PullOrder)
+    case pull(ImagePullRequest)
     /// Removes exactly the items in the plan.
     case prune(PrunePlan)
 }
@@ -26,7 +26,7 @@ package struct StorageQuery: Hashable, Sendable {
 }
 
 /// A request to pull an image on nodes before a task needs it.
-package struct PullOrder: Hashable, Sendable {
+package struct ImagePullRequest: Hashable, Sendable {
     /// The default number of nodes that pull at the same time.
     package static let standardParallelism = 4
 

@@ -4,7 +4,7 @@ package import SwarmModel
 /// A request for resource usage, which stays active while the data is displayed.
 package struct UsageCall: Hashable, Sendable {
     /// The additional tasks to sample, to find the objects with the highest usage.
-    package enum Surroundings: Hashable, Sendable {
+    package enum ExtraSamples: Hashable, Sendable {
         case nothing
         case tasks(of: ObjectReference)
         case everything
@@ -21,7 +21,7 @@ package struct UsageCall: Hashable, Sendable {
     ///
     /// A service, stack or node stands for all of its running tasks.
     package var subjects: [ObjectReference]
-    package var surroundings: Surroundings
+    package var surroundings: ExtraSamples
     /// A counter that selects which part of `surroundings` to sample, if it is too large for one
     /// request.
     package var turn: Int
@@ -30,7 +30,7 @@ package struct UsageCall: Hashable, Sendable {
 
     package init(
         _ subjects: [ObjectReference],
-        surroundings: Surroundings = .nothing,
+        surroundings: ExtraSamples = .nothing,
         turn: Int = 0
     ) {
         self.subjects = subjects

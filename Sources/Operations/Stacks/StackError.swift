@@ -16,7 +16,7 @@ package enum StackError: Error, Hashable, Sendable {
     /// `next` is the name of its replacement.
     case dataChanged(StackPlan.Kind, String, next: String)
     /// The stack was changed after the plan was created.
-    case outrun(String, expected: PlanIndex, found: PlanIndex)
+    case stalePlan(String, expected: PlanIndex, found: PlanIndex)
     /// The flags or the file cannot be deployed.
     case invalid(String)
     /// Another operation or a moved volume is in the way.
@@ -55,7 +55,7 @@ package enum StackError: Error, Hashable, Sendable {
         case .dataChanged(let kind, let name, _):
             "failed to update \(kind.rawValue) \(name): Error response from daemon: "
                 + "rpc error: code = InvalidArgument desc = only updates to Labels are allowed"
-        case .outrun(let name, let expected, let found):
+        case .stalePlan(let name, let expected, let found):
             "stack \(name) has changed since the plan was created (its index is \(found), "
                 + "not \(expected)): create a new plan"
         case .invalid(let message): message

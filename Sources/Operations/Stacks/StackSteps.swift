@@ -32,7 +32,7 @@ struct StackSteps {
     var rejection: StackError? {
         if let expected = request.expected {
             let index = PlanIndex(of: name.text, in: store)
-            if index != expected { return .outrun(name.text, expected: expected, found: index) }
+            if index != expected { return .stalePlan(name.text, expected: expected, found: index) }
         }
         if let error = rolloutRejection { return error }
         let all = networks + secrets + configs + services(resolver: nil) + leftOvers

@@ -50,13 +50,13 @@ extension ClusterHost {
     }
 
     func readWithMachines<Value: Sendable>(
-        _ read: @Sendable (ClusterSnapshot, MachineStandings) -> Value
+        _ read: @Sendable (ClusterSnapshot, MachineStates) -> Value
     ) -> Value {
-        let standings = MachineStandings(
+        let statuses = MachineStates(
             status: { self.lastStatus(of: $0) },
             readingRejection: { self.world.readingRejection(by: $0) }
         )
-        return read(snapshot(), standings)
+        return read(snapshot(), statuses)
     }
 
     /// Returns the error that a node's engine gives for a read of the swarm's state, if any.

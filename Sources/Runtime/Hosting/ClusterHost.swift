@@ -29,7 +29,7 @@ package actor ClusterHost {
     package nonisolated let hasRealReplicas: Bool
 
     let clock: any HostClock
-    var keeper: JournalKeeper
+    var keeper: JournalCheckpointer
     private(set) var world: World
     private(set) var virtualClock: VirtualClock
     var secrets: SecretSealing
@@ -41,7 +41,7 @@ package actor ClusterHost {
     var sleepers = LogReaders()
     /// The standalone containers and events of the simulated machines' engines, which are not part
     /// of the swarm.
-    nonisolated let board = EngineBoard()
+    nonisolated let board = EngineStateCache()
     nonisolated let engines: EngineHosts
     var topologyReading = TopologyCache()
     /// Runs the replicas in a cluster with real replicas.
@@ -105,7 +105,7 @@ package actor ClusterHost {
             state: configuration.clock
         )
         secrets = SecretSealing(location: opened.keyLocation)
-        keeper = JournalKeeper(opened, at: clock.now)
+        keeper = JournalCheckpointer(opened, at: clock.now)
         engines = EngineHosts(configuration.engineFiles, board)
     }
 

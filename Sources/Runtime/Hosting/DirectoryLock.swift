@@ -7,13 +7,13 @@ import Glibc
 /// case that file is deleted. Both use flock(2), so they belong to their descriptors and are
 /// unaffected by other files that this process opens and closes.
 final class DirectoryLock: Sendable {
-    private let directory: HeldFile
-    private let file: HeldFile
+    private let directory: LockedFile
+    private let file: LockedFile
 
     /// - Throws: `wouldBlock` if the lock is already held.
     init(directory path: String, file name: String) throws(SystemError) {
-        directory = try HeldFile(path, flags: O_RDONLY | O_DIRECTORY, isOptional: true)
-        file = try HeldFile(path + "/" + name, flags: O_RDWR | O_CREAT, isOptional: false)
+        directory = try LockedFile(path, flags: O_RDONLY | O_DIRECTORY, isOptional: true)
+        file = try LockedFile(path + "/" + name, flags: O_RDWR | O_CREAT, isOptional: false)
         // Record the PID for the error message of a process that finds the directory locked.
         file.write("\(SystemFiles.processNumber)\n")
     }
@@ -26,7 +26,7 @@ final class DirectoryLock: Sendable {
 }
 
 /// A file or directory that is locked for as long as it is open.
-private final class HeldFile: Sendable {
+private final class LockedFile: Sendable {
     private let descriptor: Int32
 
     /// Opens and locks the path.

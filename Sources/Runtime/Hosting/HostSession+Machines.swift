@@ -41,7 +41,7 @@ extension HostSession: MachineSession {
     }
 
     package func readWithMachines<Value: Sendable>(
-        _ read: @Sendable (ClusterSnapshot, MachineStandings) -> Value
+        _ read: @Sendable (ClusterSnapshot, MachineStates) -> Value
     ) async -> Value {
         await host.readWithMachines(read)
     }

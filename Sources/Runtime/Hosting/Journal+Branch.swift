@@ -30,7 +30,7 @@ extension Journal {
     ///
     /// - Returns: a message for the user that states what was lost and where the damaged journal is
     ///   saved.
-    func goOn(
+    func proceed(
         from snapshot: JournalSnapshot,
         despite damage: String
     ) throws(HostingError) -> String {

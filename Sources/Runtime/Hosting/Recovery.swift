@@ -62,7 +62,7 @@ struct Recovery: Sendable {
         _ = world.apply(.timePassed, at: try journal.clockMark())
         if let damage {
             let saved = try world.packed(after: sequence, path: journal.path)
-            notes.append(try journal.goOn(from: saved, despite: damage))
+            notes.append(try journal.proceed(from: saved, despite: damage))
         }
         Self.renewRules(of: &world, after: sequence, in: journal)
         self.identity = identity

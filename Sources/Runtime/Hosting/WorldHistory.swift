@@ -61,7 +61,7 @@ struct WorldHistory: Sendable {
 
     /// Returns whether it is time to save another state of a cluster with this many tasks.
     func isDue(at time: Duration, tasks: Int) -> Bool {
-        let spacing = tasks > Thinning.hugeCount ? Self.hugeSpacing : Self.spacing
+        let spacing = tasks > SnapshotRetention.hugeCount ? Self.hugeSpacing : Self.spacing
         return entries.last.map { time - $0.time >= spacing } ?? true
     }
 
@@ -70,7 +70,7 @@ struct WorldHistory: Sendable {
         guard isDue(at: time, tasks: world.store.taskCount) else { return }
         entries.append(Entry(world: world, sequence: sequence, time: time))
         boundInputs()
-        Thinning.thin(&entries, to: Self.limit, moment: \.world.now, store: \.world.store)
+        SnapshotRetention.thin(&entries, to: Self.limit, moment: \.world.now, store: \.world.store)
     }
 
     /// Drops old commands, so that a cluster that receives commands all day uses bounded memory.

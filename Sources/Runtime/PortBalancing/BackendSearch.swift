@@ -17,14 +17,14 @@ final class BackendSearch {
     private static let pause = TimeAmount.milliseconds(50)
 
     private let client: RelaySide
-    private let round: BackendRound
+    private let round: BackendSelector
     private let eventLoop: any EventLoop
     private let deadline: NIODeadline
     private var tried: [PortTable.Backend] = []
 
     private init(
         _ client: RelaySide,
-        _ round: BackendRound,
+        _ round: BackendSelector,
         _ eventLoop: any EventLoop,
         timeout: TimeAmount
     ) {
@@ -37,16 +37,16 @@ final class BackendSearch {
     /// Takes over a client's new channel before it is registered.
     static func begin(
         for channel: any Channel,
-        in round: BackendRound,
+        in round: BackendSelector,
         timeout: TimeAmount
     ) throws {
         try channel.syncOptions?.setOption(.autoRead, value: false)
         let client = RelaySide()
         try channel.pipeline.syncOperations.addHandler(client)
-        BackendSearch(client, round, channel.eventLoop, timeout: timeout).goOn()
+        BackendSearch(client, round, channel.eventLoop, timeout: timeout).proceed()
     }
 
-    private func goOn() {
+    private func proceed() {
         guard client.isOpen else { return }
         guard let entry = round.next(besides: tried) else { return wait() }
         ClientBootstrap(group: eventLoop)
@@ -66,7 +66,7 @@ final class BackendSearch {
                 }
                 self.round.refused(entry)
                 self.tried.append(entry.backend)
-                self.goOn()
+                self.proceed()
             }
     }
 
@@ -86,6 +86,6 @@ final class BackendSearch {
     private func wait() {
         guard .now() < deadline else { return client.end(.all) }
         tried = []
-        eventLoop.assumeIsolated().scheduleTask(in: Self.pause) { self.goOn() }
+        eventLoop.assumeIsolated().scheduleTask(in: Self.pause) { self.proceed() }
     }
 }

@@ -21,10 +21,10 @@ final class DatagramRelay: ChannelInboundHandler {
     private static let memory = TimeAmount.seconds(120)
     private static let early = 16
 
-    private let round: BackendRound
+    private let round: BackendSelector
     private var flows: [SocketAddress: Flow] = [:]
 
-    init(_ round: BackendRound) { self.round = round }
+    init(_ round: BackendSelector) { self.round = round }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let datagram = unwrapInboundIn(data)

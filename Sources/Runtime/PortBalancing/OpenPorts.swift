@@ -21,12 +21,12 @@ package final class OpenPorts: Sendable {
     /// The default listen addresses, which are reachable only from this host.
     package static let loopback = ["127.0.0.1", "::1"]
 
-    private struct Door {
+    private struct ProxySocket {
         let task: Task<Void, Never>
         var isDesired = true
     }
 
-    private let doors = Mutex<[ListeningPort: Door]>([:])
+    private let proxies = Mutex<[ListeningPort: ProxySocket]>([:])
     private let addresses: [String]
     private let report: @Sendable (ListeningPort, State) -> Void
     private let receive: Reception
@@ -48,20 +48,20 @@ package final class OpenPorts: Sendable {
 
     /// Opens the ports that are new and closes the ports that are no longer listed.
     package func keep(_ ports: Set<ListeningPort>) {
-        doors.withLock { doors in
-            for (port, door) in doors where door.isDesired && !ports.contains(port) {
-                door.task.cancel()
-                doors[port]?.isDesired = false
+        proxies.withLock { proxies in
+            for (port, proxy) in proxies where proxy.isDesired && !ports.contains(port) {
+                proxy.task.cancel()
+                proxies[port]?.isDesired = false
             }
-            for port in ports where doors[port]?.isDesired != true {
-                let former = doors[port]?.task
+            for port in ports where proxies[port]?.isDesired != true {
+                let former = proxies[port]?.task
                 let listener = PortListener(port: port, addresses: addresses, receive: receive)
                 let task = Task { [report] in
                     // The previous listener holds the port until it finishes.
                     await former?.value
                     await listener.run { report(port, $0) }
                 }
-                doors[port] = Door(task: task)
+                proxies[port] = ProxySocket(task: task)
             }
         }
     }
@@ -71,7 +71,7 @@ package final class OpenPorts: Sendable {
     /// Existing connections continue.
     package func close() async {
         keep([])
-        for task in doors.withLock({ $0.values.map(\.task) }) { await task.value }
+        for task in proxies.withLock({ $0.values.map(\.task) }) { await task.value }
     }
 }
 

@@ -7,7 +7,7 @@ import Synchronization
 ///
 /// This replaces Swarm's routing mesh, which relies on the kernel, and does not require root.
 package final class PortBalancer: Sendable {
-    private let rounds = RoundTable()
+    private let rounds = BackendSelectors()
     private let ports: OpenPorts
 
     /// - Parameters:
@@ -43,16 +43,16 @@ package final class PortBalancer: Sendable {
 }
 
 /// The round-robin state of every port.
-private final class RoundTable: Sendable {
-    private let rounds = Mutex<[ListeningPort: BackendRound]>([:])
+private final class BackendSelectors: Sendable {
+    private let rounds = Mutex<[ListeningPort: BackendSelector]>([:])
 
-    subscript(port: ListeningPort) -> BackendRound? { rounds.withLock { $0[port] } }
+    subscript(port: ListeningPort) -> BackendSelector? { rounds.withLock { $0[port] } }
 
     func set(_ table: [ListeningPort: [PortTable.Backend]]) {
         rounds.withLock { rounds in
             rounds = rounds.filter { table[$0.key] != nil }
             for (port, backends) in table {
-                let round = rounds[port] ?? BackendRound()
+                let round = rounds[port] ?? BackendSelector()
                 round.set(backends)
                 rounds[port] = round
             }

@@ -30,8 +30,8 @@ final class RelaySide: ChannelInboundHandler {
         early = nil
         other.context?.flush()
         if hasFinishedSending { other.end(.output) }
-        goOn()
-        other.goOn()
+        proceed()
+        other.proceed()
     }
 
     /// Closes one or both directions after all pending writes are flushed.
@@ -46,7 +46,7 @@ final class RelaySide: ChannelInboundHandler {
 
     private func write(_ bytes: ByteBuffer) { context?.write(wrapOutboundOut(bytes), promise: nil) }
 
-    private func goOn() {
+    private func proceed() {
         guard !hasFinishedSending, other?.context?.channel.isWritable == true else { return }
         context?.read()
     }
@@ -59,7 +59,7 @@ final class RelaySide: ChannelInboundHandler {
     func handlerRemoved(context: ChannelHandlerContext) { leave() }
 
     /// The backend may be connected before the client's channel is active.
-    func channelActive(context: ChannelHandlerContext) { goOn() }
+    func channelActive(context: ChannelHandlerContext) { proceed() }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let bytes = unwrapInboundIn(data)
@@ -68,11 +68,11 @@ final class RelaySide: ChannelInboundHandler {
 
     func channelReadComplete(context: ChannelHandlerContext) {
         other?.context?.flush()
-        goOn()
+        proceed()
     }
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
-        if context.channel.isWritable { other?.goOn() }
+        if context.channel.isWritable { other?.proceed() }
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {

@@ -11,7 +11,7 @@ package struct ClassDirectory: Sendable {
     /// A trainer's request to move all learners to a lesson step.
     ///
     /// `call` is the request's unique ID.
-    package struct Summons: Hashable, Sendable {
+    package struct StepChangeRequest: Hashable, Sendable {
         package let lesson: String
         package let step: Int
         package let call: String
@@ -79,8 +79,8 @@ package struct ClassDirectory: Sendable {
     }
 
     /// Returns the trainer's latest request to move to a step, or `nil` if there is none.
-    package func summons() -> Summons? {
-        Summons(text(of: Self.call).split(whereSeparator: \.isWhitespace).map(String.init))
+    package func summons() -> StepChangeRequest? {
+        StepChangeRequest(text(of: Self.call).split(whereSeparator: \.isWhitespace).map(String.init))
     }
 
     // MARK: - Trainer side
@@ -135,5 +135,5 @@ package struct ClassDirectory: Sendable {
     }
 
     /// Writes a request received from a remote trainer.
-    func pass(on summons: Summons) throws { try write(summons.fields, to: Self.call) }
+    func pass(on summons: StepChangeRequest) throws { try write(summons.fields, to: Self.call) }
 }

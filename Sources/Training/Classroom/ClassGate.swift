@@ -24,12 +24,12 @@ package actor ClassGate {
         let wire: Wire
         /// The progress last written to the class directory.
         var shown: [String] = []
-        var doors: [Door] = []
+        var proxies: [ProxySocket] = []
         var visitors: [ObjectIdentifier: Wire] = [:]
     }
 
     /// A socket in the class directory that proxies one of a learner's sockets.
-    private struct Door {
+    private struct ProxySocket {
         let target: String
         let name: String
         let file: SocketFile
@@ -201,13 +201,13 @@ package actor ClassGate {
     private func end(_ member: Member, _ name: String) {
         member.wire.close()
         for visitor in member.visitors.values { visitor.close() }
-        for door in member.doors { close(door) }
+        for proxy in member.proxies { close(proxy) }
         if !member.shown.isEmpty { directory.leave(name) }
     }
 
-    private func close(_ door: Door) {
-        door.channel.close(promise: nil)
-        door.file.remove()
+    private func close(_ proxy: ProxySocket) {
+        proxy.channel.close(promise: nil)
+        proxy.file.remove()
     }
 
     // MARK: - Progress reports
@@ -222,8 +222,8 @@ package actor ClassGate {
         }
         let shown = [location.lesson, "\(location.step)", "\(location.steps)", location.socket]
         guard members[name]?.shown != shown else { return }
-        let door = await door(to: location.socket, of: name, id)
-        guard members[name]?.id == id, let door else { return }
+        let proxy = await proxy(to: location.socket, of: name, id)
+        guard members[name]?.id == id, let proxy else { return }
         members[name]?.shown = shown
         let learner = ClassBoard.Learner(
             name: name,
@@ -231,16 +231,16 @@ package actor ClassGate {
             step: location.step,
             steps: location.steps,
             since: .now + (.zero - location.age),
-            socket: door
+            socket: proxy
         )
         // A failed write only hides the learner from the trainer, so the lesson can continue.
         try? directory.report(learner)
     }
 
     /// Returns the proxy socket for a learner's socket, or `nil` if it cannot be created.
-    private func door(to target: String, of name: String, _ id: Int) async -> String? {
-        if let door = members[name]?.doors.first(where: { $0.target == target }) {
-            return door.name
+    private func proxy(to target: String, of name: String, _ id: Int) async -> String? {
+        if let proxy = members[name]?.proxies.first(where: { $0.target == target }) {
+            return proxy.name
         }
         guard let seat = members[name]?.seat else { return nil }
         let owner = "\(seat) \(target)"
@@ -268,16 +268,16 @@ package actor ClassGate {
             file.remove()
             return nil
         }
-        let door = Door(target: target, name: socket, file: file, channel: channel)
+        let proxy = ProxySocket(target: target, name: socket, file: file, channel: channel)
         guard members[name]?.id == id else {
-            close(door)
+            close(proxy)
             return nil
         }
         if doorNames.count == Self.nameMaximum { doorNames = [:] }
         doorNames[owner] = socket
-        members[name]?.doors.append(door)
-        if let count = members[name]?.doors.count, count > Self.doorMaximum,
-            let oldest = members[name]?.doors.removeFirst()
+        members[name]?.proxies.append(proxy)
+        if let count = members[name]?.proxies.count, count > Self.doorMaximum,
+            let oldest = members[name]?.proxies.removeFirst()
         {
             close(oldest)
         }

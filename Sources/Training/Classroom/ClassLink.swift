@@ -155,7 +155,7 @@ package final class ClassLink: Sendable {
             }
             while let fields = await wire.fields(within: ClassGate.silence) {
                 if fields.first == ClassLine.here {
-                    follow(ClassDirectory.Summons(Array(fields.dropFirst())))
+                    follow(ClassDirectory.StepChangeRequest(Array(fields.dropFirst())))
                 } else if fields.count == 3, fields[0] == ClassLine.open {
                     group.addTask { await self.show(fields[2], to: fields[1], context) }
                 }
@@ -180,7 +180,7 @@ package final class ClassLink: Sendable {
     }
 
     /// Applies the trainer's request to move to a step if the request is new.
-    private func follow(_ summons: ClassDirectory.Summons?) {
+    private func follow(_ summons: ClassDirectory.StepChangeRequest?) {
         let hasChanged = known.withLock { known in
             defer { known = (false, summons?.call) }
             return !known.isFirst && known.call != summons?.call

@@ -126,7 +126,7 @@ struct CanaryScreenTests {
         )
         let comparison = CanaryComparison(
             canary,
-            usage: UsageBook(),
+            usage: UsageHistory(),
             errors: errors,
             in: live.store,
             now: now

@@ -73,8 +73,8 @@ struct ForecastDemo {
         _ name: String,
         _ counts: (Int, Int, Int),
         _ below: Duration
-    ) -> Forecast.Outlook {
-        Forecast.Outlook(
+    ) -> Forecast.ServiceOutcome {
+        Forecast.ServiceOutcome(
             service: service,
             name: name,
             before: counts.0,

@@ -123,7 +123,7 @@ import Testing
         try live.perform(.createService(Self.spec("web", replicas: 3)))
         live.run(.seconds(20))
         live.type("<f4><f4>2")
-        live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), rejection: nil)))
+        live.send(.lesson(.executed(.happen([.wait(.seconds(1))]), rejection: nil)))
         live.type("<f4>")
         guard case .note(nil, "first", let took?)? = live.lessonRequests.dropLast().last else {
             Issue.record("no time is kept")
@@ -148,10 +148,10 @@ import Testing
         #expect(live.lessonRequests == [.undo(since: began)])
         live.type("<f2>a")
         #expect(live.lessonRequests.count == 1)
-        live.send(.lesson(.carriedOut(.undo(since: began), rejection: "nothing was done")))
+        live.send(.lesson(.executed(.undo(since: began), rejection: "nothing was done")))
         #expect(live.text.contains("nothing was done"))
         live.type("<f2>a<f2>a")
-        live.send(.lesson(.carriedOut(.back(to: began), rejection: nil)))
+        live.send(.lesson(.executed(.back(to: began), rejection: nil)))
         live.type("<f4>")
         #expect(live.text.contains("the goal is not reached yet"))
         live.type("<f2>kn")
@@ -160,7 +160,7 @@ import Testing
         #expect(live.text.contains("Skip this step?"))
         live.type("y")
         #expect(live.lessonRequests.last == .skip(step: 0, from: began))
-        live.send(.lesson(.carriedOut(try #require(live.lessonRequests.last), rejection: nil)))
+        live.send(.lesson(.executed(try #require(live.lessonRequests.last), rejection: nil)))
         #expect(live.text.contains("step 2 of 2"))
     }
 
@@ -170,14 +170,14 @@ import Testing
         live.run(.seconds(20))
         live.type("<f4><f2>s")
         let began = try #require(live.driver.model.lessons.run).began
-        live.send(.lesson(.carriedOut(.back(to: began), rejection: nil)))
+        live.send(.lesson(.executed(.back(to: began), rejection: nil)))
         #expect(live.text.contains("playing the solution; press any key to stop"))
         live.run(.seconds(10))
         #expect(live.store.service(named: "web")?.spec.mode.replicas == 3)
         #expect(live.text.contains("that is more"))
         #expect(live.driver.model.usedLessonCommands == ["s"])
         live.type("<f2>s")
-        live.send(.lesson(.carriedOut(.back(to: began), rejection: nil)))
+        live.send(.lesson(.executed(.back(to: began), rejection: nil)))
         live.type("<down>")
         #expect(!live.driver.model.isLessonAtWork)
     }
@@ -196,7 +196,7 @@ import Testing
             ]
         )
         #expect(live.text.contains("running the scenario …"))
-        live.send(.lesson(.carriedOut(.happen([.wait(.seconds(1))]), rejection: nil)))
+        live.send(.lesson(.executed(.happen([.wait(.seconds(1))]), rejection: nil)))
         #expect(live.text.contains("You said all."))
         live.type("<f4>")
         #expect(live.text.contains("Lesson complete."))

@@ -72,7 +72,7 @@ struct LogScanTests {
         #expect(buffer.matches.count < 100)
         var pieces = 1
         while buffer.isScanning, pieces < 1_000 {
-            buffer.goOn(names: .none)
+            buffer.proceed(names: .none)
             pieces += 1
         }
         #expect(pieces > 10)
@@ -85,14 +85,14 @@ struct LogScanTests {
         buffer.keep(LogFilter("needle"), names: .none)
         let index = buffer.indices.upperBound - 1
         #expect(buffer.entry(at: index).line.text == "needle 99007")
-        while buffer.isScanning { buffer.goOn(names: .none) }
+        while buffer.isScanning { buffer.proceed(names: .none) }
         #expect(buffer.entry(at: index).line.text == "needle 99007")
         #expect(buffer.indices.count == 100)
         buffer.add([line(100_007), line(100_008)], ended: false, at: WallTime(nanoseconds: 0))
         #expect(buffer.indices.count == 101)
         #expect(buffer.entry(at: index + 1).line.text == "needle 100007")
         buffer.find(TextSearch(text: "9"))
-        while buffer.isScanning { buffer.goOn(names: .none) }
+        while buffer.isScanning { buffer.proceed(names: .none) }
         #expect(buffer.matches.allSatisfy { buffer.entry(at: $0).line.text.contains("9") })
         buffer.keep(.none, names: .none)
         #expect(buffer.indices == buffer.numbers)
@@ -102,7 +102,7 @@ struct LogScanTests {
         var buffer = buffer(20_000, capacity: 20_000)
         buffer.keep(LogFilter("needle"), names: .none)
         buffer.find(TextSearch(text: "needle"))
-        while buffer.isScanning { buffer.goOn(names: .none) }
+        while buffer.isScanning { buffer.proceed(names: .none) }
         let index = buffer.indices.upperBound - 1
         let text = buffer.entry(at: index).line.text
         buffer.add((20_000..<30_000).map(line), ended: false, at: WallTime(nanoseconds: 0))

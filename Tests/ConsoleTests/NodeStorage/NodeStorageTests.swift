@@ -105,7 +105,7 @@ import Testing
         driver.type("<enter>")
         let (call, id) = try #require(calls(&driver).first)
         let node = demo.nodes[3]
-        #expect(call == .pull(PullOrder(image: "postgres:17", nodes: [node], service: demo.db)))
+        #expect(call == .pull(ImagePullRequest(image: "postgres:17", nodes: [node], service: demo.db)))
         driver.send(.nodes(id, .storage(.pull(node, .pulling(done: 25, total: 100)))))
         #expect(driver.text.contains("25% of 100B"))
         driver.send(.nodes(id, .storage(.pull(node, .there(isNew: true)))))
@@ -114,7 +114,7 @@ import Testing
     }
 
     /// Presses `Pull first` in the image dialog and returns the resulting pull request.
-    private func pullFirst(_ driver: inout ConsoleDriver) throws -> (PullOrder, NodeCallID) {
+    private func pullFirst(_ driver: inout ConsoleDriver) throws -> (ImagePullRequest, NodeCallID) {
         driver.command("image shop_web shop/web:5")
         #expect(driver.text.contains("Pull first"))
         for _ in 0..<4 where driver.dialog?.focus != .alternative { driver.type("<tab>") }

@@ -45,8 +45,8 @@ struct PostMortemTests {
         }
     }
 
-    private static func remains(_ json: String) throws -> ContainerRemains {
-        ContainerRemains(inspection: try JSONValue(bytes: Array(json.utf8)))
+    private static func exitState(_ json: String) throws -> ContainerExitState {
+        ContainerExitState(inspection: try JSONValue(bytes: Array(json.utf8)))
     }
 
     private func call(_ driver: inout ConsoleDriver) throws -> (task: TaskID, id: NodeCallID) {
@@ -61,7 +61,7 @@ struct PostMortemTests {
 
     /// The containers are as dockerd 20.10 reports them: each is `unhealthy` once it has exited.
     @Test(arguments: [
-        (streak: 2, retries: 2, lastCode: 1, cause: DeathReport.Cause.unhealthy),
+        (streak: 2, retries: 2, lastCode: 1, cause: TaskExitReport.Cause.unhealthy),
         (streak: 3, retries: 0, lastCode: 1, cause: .unhealthy),
         (streak: 3, retries: 2, lastCode: 137, cause: .unhealthy),
         (streak: 0, retries: 2, lastCode: 0, cause: .done),
@@ -72,10 +72,10 @@ struct PostMortemTests {
         streak: Int,
         retries: Int,
         lastCode: Int,
-        cause: DeathReport.Cause
+        cause: TaskExitReport.Cause
     ) throws {
         let ward = Ward(.complete, error: "")
-        let container = try Self.remains(
+        let container = try Self.exitState(
             """
             {"Config": {"Healthcheck": {"Retries": \(retries)}},
              "State": {"Status": "exited", "ExitCode": 0, "Health": {"Status": "unhealthy",
@@ -83,7 +83,7 @@ struct PostMortemTests {
             """
         )
         let cluster = ClusterState(ward.builder.snapshot, receivedAt: ward.builder.wall)
-        let report = DeathReport(
+        let report = TaskExitReport(
             task: try #require(cluster.store.task(ward.second)),
             cluster: cluster,
             postMortem: PostMortem(container: .success(container), log: .success([]))
@@ -141,7 +141,7 @@ struct PostMortemTests {
         let call = try call(&driver)
         #expect(call.task == ward.second)
         #expect(driver.text.contains("loading from the node …"))
-        let remains = try Self.remains(
+        let exitState = try Self.exitState(
             """
             {"State": {"Status": "exited", "ExitCode": 137, "OOMKilled": true, "Error": "",
             "StartedAt": "2026-01-31T12:00:00Z", "FinishedAt": "2026-01-31T12:00:03.5Z"},
@@ -149,7 +149,7 @@ struct PostMortemTests {
             """
         )
         let response = PostMortem(
-            container: .success(remains),
+            container: .success(exitState),
             log: .success(["heap \u{1B}[31mfull"])
         )
         driver.send(.nodes(call.id, .postMortem(response)))
@@ -211,7 +211,7 @@ struct PostMortemTests {
         let ward = Ward(error: "task: non-zero exit (137): dockerexec: unhealthy container")
         var driver = ConsoleDriver(ward.builder)
         driver.command("why \(ward.second)")
-        let remains = try Self.remains(
+        let exitState = try Self.exitState(
             """
             {"State": {"Status": "exited", "ExitCode": 137, "StartedAt": "2026-01-31T12:00:00Z",
             "FinishedAt": "2026-01-31T12:00:30Z", "Health": {"Status": "unhealthy",
@@ -219,7 +219,7 @@ struct PostMortemTests {
             "End": "2026-01-31T12:00:30Z", "ExitCode": 7, "Output": "connection refused\\n"}]}}}
             """
         )
-        let response = PostMortem(container: .success(remains), log: .success([]))
+        let response = PostMortem(container: .success(exitState), log: .success([]))
         driver.send(.nodes(try call(&driver).id, .postMortem(response)))
         for message in [
             "web.1 was stopped: its health check failed", "failed 3 times in a row",

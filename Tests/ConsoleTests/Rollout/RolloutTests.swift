@@ -53,13 +53,13 @@ struct RolloutTests {
         let tracker = try reading(demo).tracker
         let later = try #require(tracker.completesAt) + .seconds(60)
         var snapshot = demo.snapshot
-        func standstill() -> RolloutTracker.Standstill? {
+        func stallReason() -> RolloutTracker.StallReason? {
             let cluster = ClusterState(snapshot, receivedAt: demo.builder.wall)
-            return RolloutProgress(tracker: tracker, now: later, in: cluster).standstill
+            return RolloutProgress(tracker: tracker, now: later, in: cluster).stallReason
         }
-        #expect(standstill() == .lostTask)
+        #expect(stallReason() == .lostTask)
         snapshot.lostContact = LostContact(since: demo.builder.wall, reason: "no answer")
-        #expect(standstill() == nil)
+        #expect(stallReason() == nil)
     }
 
     /// Marks the newest task of a slot as running now.
@@ -111,7 +111,7 @@ struct RolloutTests {
             _ state: TaskState,
             isSampled: Bool = true,
             _ note: (inout TaskMilestones, (Int) -> Moment) -> Void
-        ) throws -> [RolloutRow.Stretch] {
+        ) throws -> [RolloutRow.PhaseInterval] {
             var demo = demo
             let start = demo.builder.now
             func at(_ seconds: Int) -> Moment { start + .seconds(seconds) }
@@ -135,9 +135,9 @@ struct RolloutTests {
             let reading = RolloutProgress(tracker: tracker, now: demo.builder.now)
             return try #require(reading.rows(0..<1).first).stretches
         }
-        func stretch(_ phases: ClosedRange<RolloutRow.Phase>, _ seconds: Int) -> RolloutRow.Stretch
+        func stretch(_ phases: ClosedRange<RolloutRow.Phase>, _ seconds: Int) -> RolloutRow.PhaseInterval
         {
-            RolloutRow.Stretch(phases: phases, spent: .seconds(seconds))
+            RolloutRow.PhaseInterval(phases: phases, spent: .seconds(seconds))
         }
         #expect(
             try stretches(.running) { $0.running = $1(9) } == [

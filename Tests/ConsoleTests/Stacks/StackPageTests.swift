@@ -92,7 +92,7 @@ struct StackPageTests {
         #expect(driver.text.contains("there is no partial deployment to revert"))
         let error = EngineError(status: 400, message: "failed to create service s_a: no")
         let made: [SafeText] = ["Creating network s_n", "Creating secret s_key"]
-        driver.send(.workProgress(id, [], ended: .halfDone(error, made: made)))
+        driver.send(.workProgress(id, [], ended: .partlyApplied(error, made: made)))
         #expect(driver.text.contains("✗ failed to create service s_a: no"))
         #expect(driver.text.contains("u to revert the applied steps"))
         _ = driver.takeEffects()

@@ -40,7 +40,7 @@ struct TabTests {
         }
 
         mutating func ask(_ request: TabRequest, in id: TabID) {
-            effects += tabs.carryOut(request, client: id)
+            effects += tabs.execute(request, client: id)
         }
 
         mutating func type(_ keys: String) {

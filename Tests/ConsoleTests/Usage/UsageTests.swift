@@ -145,16 +145,16 @@ import Testing
         let store = DemoCluster().builder.store
         let task = try #require(store.allTasks.first { $0.state == .running })
         let node = try #require(task.nodeID)
-        var book = UsageBook()
+        var history = UsageHistory()
         var reading = UsageReading.test(at: ClusterBuilder.epoch)
         for step in [1, -3_600, 1, 1] {
             reading.at = reading.at + .seconds(step)
             reading.processorTime += 500_000_000
             reading.memory += 1_000_000
             let measured = UsageReply.Measured(task: task, node: node, reading: reading)
-            book.add(UsageReply(measured: [measured]), in: store, at: ClusterBuilder.epoch)
+            history.add(UsageReply(measured: [measured]), in: store, at: ClusterBuilder.epoch)
         }
-        let usage = try #require(book.usage(of: .task(task.id), in: store))
+        let usage = try #require(history.usage(of: .task(task.id), in: store))
         #expect(usage.processors == 0.5)
         #expect(usage.memory == reading.memory)
     }
@@ -164,7 +164,7 @@ import Testing
         var random = SeededGenerator(seed: seed)
         let store = DemoCluster().builder.store
         let running = store.allTasks.filter { $0.state == .running }
-        var book = UsageBook()
+        var history = UsageHistory()
         var readings: [TaskID: UsageReading] = [:]
         var now = ClusterBuilder.epoch
         for _ in 0..<30 {
@@ -179,12 +179,12 @@ import Testing
                 readings[task.id] = reading
                 reply.measured.append(.init(task: task, node: node, reading: reading))
             }
-            book.add(reply, in: store, at: now)
+            history.add(reply, in: store, at: now)
         }
         for service in store.services {
             let parts = store.tasks(of: service.id)
-                .compactMap { book.usage(of: .task($0.id), in: store) }
-            let sum = book.usage(of: .service(service.id), in: store)
+                .compactMap { history.usage(of: .task($0.id), in: store) }
+            let sum = history.usage(of: .service(service.id), in: store)
             #expect(sum?.memory ?? 0 == parts.reduce(0) { $0 + $1.memory })
             #expect(sum?.containers ?? 0 == parts.count)
         }
@@ -230,7 +230,7 @@ extension ConsoleDriver {
                 guard let node = task.nodeID else { return nil }
                 let (processors, memory) = use(task.id)
                 var reading =
-                    model.usage.book.entries[task.id]?.reading ?? .test(at: model.now)
+                    model.usage.history.entries[task.id]?.reading ?? .test(at: model.now)
                 let time = Double((model.now - reading.at) / .milliseconds(1)) * 1_000_000
                 reading.at = model.now
                 reading.processorTime += Int64(time * processors)

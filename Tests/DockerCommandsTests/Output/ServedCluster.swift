@@ -10,7 +10,7 @@ import SwarmStore
 /// It has four nodes, one of them drained, and runs a stack, a job, a failing service and a service
 /// with no suitable node.
 struct ServedCluster {
-    let engine: AskedEngine
+    let engine: TargetEngineState
     private let nodes: [JSONValue]
     private var store: Store { engine.store }
     private var epoch: WallTime { engine.snapshot.epoch }
@@ -75,7 +75,7 @@ struct ServedCluster {
             source: .simulated(name: "default"),
             managers: ManagersSummary(nodes: store.nodes)
         )
-        engine = AskedEngine(
+        engine = TargetEngineState(
             snapshot,
             node: first?.id,
             machine: Self.machine(first.map { store.tasks(on: $0.id) } ?? []),

@@ -17,7 +17,7 @@ extension World {
     }
 
     /// The number of log entries that each manager has applied, and the resulting state.
-    var carriedOut: [AppliedIndex] {
+    var executed: [AppliedIndex] {
         managers.managers.map {
             AppliedIndex(manager: $0.node, entries: $0.appliedIndex, state: $0.applied)
         }

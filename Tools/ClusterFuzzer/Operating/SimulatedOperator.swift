@@ -95,8 +95,8 @@ struct SimulatedOperator {
             let plan = MaintenancePlan(
                 nodes: names.compactMap { NameBindings.node($0, in: store) },
                 command: [],
-                manner: .init(parallelism: 1, accepted: ["data"], stoppedInPlace: stopped),
-                lame: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
+                drainOptions: .init(parallelism: 1, accepted: ["data"], stoppedInPlace: stopped),
+                alreadyDegraded: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
                 cluster: "",
                 at: snapshot.wallTime(of: now)
             )
@@ -206,10 +206,10 @@ struct SimulatedOperator {
 
     private mutating func maintain(_ plan: MaintenancePlan, _ now: Moment) {
         var plan = plan
-        plan.manner.steadiness = .seconds(20)
+        plan.drainOptions.steadiness = .seconds(20)
         let job = RunningJob(Maintenance(plan, owner: owner)) { before, after, _ in
             guard before.drain == nil, let node = after.drain?.node else { return [] }
-            return [.stopsInPlace(after.plan.manner.stoppedInPlace ?? [], on: node)]
+            return [.stopsInPlace(after.plan.drainOptions.stoppedInPlace ?? [], on: node)]
         }
         add(job, now)
     }

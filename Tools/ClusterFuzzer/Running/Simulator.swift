@@ -166,7 +166,7 @@ package struct Simulator {
                 canCommit: couldCommit && world.canCommitByCount,
                 mayHaveCommitted: couldCommit || world.canCommitByCount
             ),
-            carriedOut: world.carriedOut
+            executed: world.executed
         )
         describe(sight)
         var findings = Findings()

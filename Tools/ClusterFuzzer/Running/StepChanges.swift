@@ -16,7 +16,7 @@ struct StepChanges {
     let responses: [Answered]
     let leadership: Leadership
     /// Each manager's applied index after the instant.
-    let carriedOut: [AppliedIndex]
+    let executed: [AppliedIndex]
 
     /// Whether the leader or its term changed during the instant.
     var leaderChanged: Bool { leadership.before != leadership.after }

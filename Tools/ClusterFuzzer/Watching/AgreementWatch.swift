@@ -10,7 +10,7 @@ struct AgreementWatch {
     private var seen: [NodeID: UInt64] = [:]
 
     mutating func check(_ sight: StepChanges, _ findings: inout Findings) {
-        for report in sight.carriedOut where seen[report.manager] != report.entries {
+        for report in sight.executed where seen[report.manager] != report.entries {
             seen[report.manager] = report.entries
             let state = states[report.entries] ?? report.state
             states[report.entries] = state

@@ -9,7 +9,7 @@ struct UpdateWatch {
     /// The tolerance for comparing times, because status reports are written in periodic batches.
     private static let tolerance = Duration.milliseconds(400)
 
-    private struct Made {
+    private struct CreatedTask {
         let isReplacement: Bool
         var startedAt: Moment?
         var endedAt: Moment?
@@ -25,7 +25,7 @@ struct UpdateWatch {
         /// The minimum and maximum number of slots that must be replaced.
         let dirtySlots: ClosedRange<Int>
         var working: Set<TaskID> = []
-        var made: [TaskID: Made] = [:]
+        var made: [TaskID: CreatedTask] = [:]
 
         /// How long failures are monitored after the last slot is updated.
         var lastWatch: Duration {
@@ -156,7 +156,7 @@ struct UpdateWatch {
             && others.allSatisfy { other in
                 other.isLive && sight.hadValidNode(other) && !hasChanged(other.nodeID, sight)
             }
-        run.made[task.id] = Made(isReplacement: isReplacement)
+        run.made[task.id] = CreatedTask(isReplacement: isReplacement)
         guard isReplacement else { return }
         run.working.insert(task.id)
         findings.expect(

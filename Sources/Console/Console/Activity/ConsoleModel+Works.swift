@@ -6,19 +6,19 @@ import SwarmModel
 // Handles the progress of multi-step operations: stack deployment, stack removal, and config or
 // secret rotation.
 extension ConsoleModel {
-    mutating func handle(_ id: OperationID, progress: [SafeText], ended: OperationEnd?) {
+    mutating func handle(_ id: OperationID, progress: [SafeText], ended: OperationOutcome?) {
         operations.change(id) { $0.steps += progress }
         if let ended { finish(id, ended) }
         refreshText()
     }
 
-    private mutating func finish(_ id: OperationID, _ end: OperationEnd) {
+    private mutating func finish(_ id: OperationID, _ end: OperationOutcome) {
         noteForLesson(error: nil)
         switch end {
         case .done:
             guard let operation = operations.finish(id, .done(""), at: now) else { return }
             reportSuccess(of: operation)
-        case .failed(let error), .halfDone(let error, _):
+        case .failed(let error), .partlyApplied(let error, _):
             let message = error.message.safe
             noteForLesson(error: message.string)
             guard let operation = operations.finish(id, .failed(message), at: now) else { return }

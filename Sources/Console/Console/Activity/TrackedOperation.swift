@@ -39,7 +39,7 @@ extension ConsoleModel {
     /// The state on which operations act, or `nil` while the cluster cannot be changed.
     var changeableSnapshot: ClusterSnapshot? {
         guard let cluster = history.past?.present ?? cluster,
-            situation(in: cluster).standstill == nil
+            situation(in: cluster).stallReason == nil
         else { return nil }
         var snapshot = cluster.snapshot
         snapshot.now = presentTime

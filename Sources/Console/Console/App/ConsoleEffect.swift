@@ -93,7 +93,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case loadPastEvents(until: Moment)
     /// Write an incident report and reply with ``ConsoleMessage/saved(_:)``.
     case saveReport(IncidentReport.Request, destination: SaveDestination)
-    /// Perform a lesson request and reply with ``LessonMessage/carriedOut(_:rejection:)``.
+    /// Perform a lesson request and reply with ``LessonMessage/executed(_:rejection:)``.
     case lesson(LessonRequest)
     /// Load the list of lessons and reply with ``LessonMessage/listed(_:)``.
     case listLessons
@@ -103,7 +103,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Record that the user has followed all tips for new users, so they are not shown again.
     case hintsFollowed
     /// Save the table layouts for the next start.
-    case remember(ViewMemory)
+    case remember(SavedLayouts)
     /// Reload the cluster state now.
     case refresh
     /// Redraw the whole terminal.

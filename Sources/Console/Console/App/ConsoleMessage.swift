@@ -39,7 +39,7 @@ package indirect enum ConsoleMessage: Sendable {
     /// The plan for a stack deployment.
     case stackPlan(OperationID, Result<StackPlanText, EngineError>)
     /// The newly completed steps of a multi-step operation, and its result once it ends.
-    case workProgress(OperationID, [SafeText], ended: OperationEnd?)
+    case workProgress(OperationID, [SafeText], ended: OperationOutcome?)
     /// A full or partial result of a ``ConsoleEffect/askNodes(_:_:)``.
     case nodes(NodeCallID, NodeReply)
     case lesson(LessonMessage)
@@ -113,11 +113,11 @@ package struct StackPlanText: Hashable, Sendable {
 }
 
 /// The result of a multi-step operation.
-package enum OperationEnd: Hashable, Sendable {
+package enum OperationOutcome: Hashable, Sendable {
     case done
     case failed(EngineError)
     /// The operation failed after completing the steps in `made`, which can be undone.
-    case halfDone(EngineError, made: [SafeText])
+    case partlyApplied(EngineError, made: [SafeText])
     /// The user stopped the operation.
     ///
     /// `left` lists the skipped steps, and `unanswered` is the step whose result is unknown.

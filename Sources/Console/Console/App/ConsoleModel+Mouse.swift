@@ -2,7 +2,7 @@ import Basics
 import Cells
 
 /// Mouse state for gestures that span several events.
-struct MouseMemory: Sendable {
+struct MouseState: Sendable {
     /// The target and time of the last click.
     var click: (target: HitTarget, at: WallTime)?
     /// The border that is being dragged.
@@ -38,7 +38,7 @@ extension ConsoleModel {
         let targets = hits.targets(at: position)
         guard let target = targets.first else { return [] }
         let isDouble =
-            mouse.click.map { $0.target == target && now - $0.at <= MouseMemory.doubleClick }
+            mouse.click.map { $0.target == target && now - $0.at <= MouseState.doubleClick }
             ?? false
         mouse.click = isDouble ? nil : (target, now)
         switch layer {

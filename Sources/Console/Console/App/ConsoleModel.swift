@@ -32,16 +32,16 @@ package struct ConsoleModel: Sendable {
     /// would open.
     var isTrial = false
     /// The latest results of the cluster checks.
-    var checks = CheckMemory()
+    var checks = CheckCache()
     /// Whether this console is visible, rather than in a background tab.
     private(set) var isSeen = true
     /// The user's chosen columns, by table name.
     var columnChoices: [String: [ColumnID]] = [:]
     /// The table layouts to save for the next start.
-    var memory: ViewMemory
+    var memory: SavedLayouts
     /// The settings from the last time the configuration was loaded.
     var configured: ConsoleSettings
-    var mouse = MouseMemory()
+    var mouse = MouseState()
     var hints: Hints
     var showsHeader = true
     var showsCrumbs = true

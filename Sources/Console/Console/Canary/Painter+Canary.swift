@@ -19,7 +19,7 @@ extension Painter {
             headline += Span(" · \(canary.shareText(of: member))", isOverPlan ? .warn : .text)
             let comparison = CanaryComparison(
                 member,
-                usage: model.history.past == nil ? model.usage.book : UsageBook(),
+                usage: model.history.past == nil ? model.usage.history : UsageHistory(),
                 errors: model.canaries.errors[service.id],
                 in: store,
                 now: model.clusterNow

@@ -51,7 +51,7 @@ enum CheckActions {
 }
 
 /// Caches the check results so that the checks do not run on every frame.
-struct CheckMemory: Sendable {
+struct CheckCache: Sendable {
     /// The minimum interval between runs.
     ///
     /// Checking 1,000 nodes takes tens of milliseconds.
@@ -110,7 +110,7 @@ extension ConsoleModel {
 
     fileprivate mutating func openSelectedProblem() -> [ConsoleEffect] {
         guard let problem = selectedProblem, let cluster else { return [] }
-        if let command = problem.command, situation.standstill == nil {
+        if let command = problem.command, situation.stallReason == nil {
             return runOrWarn(String(command.text.trimmingPrefix("skep ")))
         }
         if let service = problem.object?.service {

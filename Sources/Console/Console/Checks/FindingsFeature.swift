@@ -17,7 +17,7 @@ struct FindingsFeature: ConsoleFeature {
     private(set) var all: [ClusterFinding] = []
     /// How often the findings have been computed.
     private(set) var readings = 0
-    private var context: CheckMemory.Context?
+    private var context: CheckCache.Context?
     private var readAt = WallTime(nanoseconds: .min / 2)
     private var due: WallTime?
 
@@ -33,7 +33,7 @@ struct FindingsFeature: ConsoleFeature {
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         guard case .sync = event, let cluster = model.shownCluster else { return [] }
         let before = model.findings
-        let context = CheckMemory.Context(cluster)
+        let context = CheckCache.Context(cluster)
         if context != before.context {
             let isSmall = cluster.store.taskTally.desired + cluster.nodeOrder.count <= smallCluster
             model.findings.due = isSmall ? model.now : before.readAt + interval
@@ -56,7 +56,7 @@ struct FindingsFeature: ConsoleFeature {
         )
         guard all != before.all else { return [] }
         if context == before.context || model.findings.problems.count != before.problems.count {
-            model.checks = CheckMemory()
+            model.checks = CheckCache()
         }
         if [.checks, .why, .maintenance].contains(model.surface) { model.refreshText() }
         return []

@@ -249,7 +249,7 @@ extension ConsoleModel {
         input: String? = nil,
         call: Command.Call
     ) throws(CommandRejection) -> [ConsoleEffect] {
-        if let reason = situation.standstill(needsQuorum: change.needsQuorum) {
+        if let reason = situation.stallReason(needsQuorum: change.needsQuorum) {
             throw CommandRejection(reason)
         }
         // `:whatif` can preview a simulation-only change on any cluster, because it applies

@@ -213,7 +213,7 @@ enum AlternativeAction: Hashable, Sendable {
     /// A safe drain, which keeps all replicas running, and its equivalent docker commands.
     case safeDrain(NodeID, docker: QuotedCommand)
     /// Pulls the new image on the nodes before the update starts.
-    case pullFirst(PullOrder)
+    case pullFirst(ImagePullRequest)
     /// A rollback that replaces all tasks at the same time.
     indirect case allAtOnce(Change, command: QuotedCommand)
 

@@ -114,7 +114,7 @@ extension ConsoleModel {
         case .field, .accept: return accept(dialog)
         case .alternative:
             guard let alternative = dialog.contents.alternative else { return [] }
-            if let reason = situation.standstill { return refuse(dialog, reason) }
+            if let reason = situation.stallReason { return refuse(dialog, reason) }
             layer = nil
             switch alternative {
             case .safeDrain, .allAtOnce:
@@ -171,7 +171,7 @@ extension ConsoleModel {
     mutating func accept(_ dialog: Dialog) -> [ConsoleEffect] {
         let needsQuorum = dialog.parts.contains { $0.change.needsQuorum }
         if dialog.change?.isLocal != true,
-            let reason = situation.standstill(needsQuorum: needsQuorum)
+            let reason = situation.stallReason(needsQuorum: needsQuorum)
         {
             return refuse(dialog, reason)
         }

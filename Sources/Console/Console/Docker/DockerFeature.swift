@@ -100,7 +100,7 @@ extension ConsoleModel {
                 )
             )
         }
-        if let reason = situation.standstill(needsQuorum: changes.contains(where: \.needsQuorum)) {
+        if let reason = situation.stallReason(needsQuorum: changes.contains(where: \.needsQuorum)) {
             handle(docker: id, [ShellRun.Piece(reason)], status: nil)
             return [.confirmDocker(id, agreed: [])]
         }

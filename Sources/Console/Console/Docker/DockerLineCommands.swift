@@ -79,10 +79,10 @@ extension ConsoleModel {
         case ["stack", "deploy"]:
             // Let the docker command report its own usage error.
             guard let stack = try? StackCall(call, input: nil) else { return nil }
-            if let reason = situation.standstill { throw CommandRejection(reason) }
+            if let reason = situation.stallReason { throw CommandRejection(reason) }
             return planStack(stack, line: (":" + line).safe)
         case ["stack", "rm"]:
-            if let reason = situation.standstill { throw CommandRejection(reason) }
+            if let reason = situation.stallReason { throw CommandRejection(reason) }
             let resolver = try resolver()
             var changes: [Change] = []
             for name in call.arguments {

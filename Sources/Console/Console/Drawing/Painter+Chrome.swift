@@ -10,7 +10,7 @@ import SwarmStore
 /// The values that the header is drawn from, used as its cache key while the current state is
 /// shown.
 struct HeaderContent: Equatable, Sendable {
-    let look: ClusterLook
+    let look: RenderCacheKey
     let connection: ConnectionState
     let isReadOnly: Bool
     let operations: Line

@@ -7,12 +7,12 @@ import Reports
 ///
 /// The result depends only on the model and the size.
 package func view(_ model: ConsoleModel, size: Size) -> Grid {
-    var memory = DrawingMemory()
+    var memory = RenderCache()
     return view(model, size: size, keeping: &memory)
 }
 
 /// Draws the screen, reusing unchanged parts of the previous frame.
-func view(_ model: ConsoleModel, size: Size, keeping memory: inout DrawingMemory) -> Grid {
+func view(_ model: ConsoleModel, size: Size, keeping memory: inout RenderCache) -> Grid {
     Wording.$language.withValue(model.settings.language) {
         var painter = Painter(model: model, size: size)
         swap(&painter.memory, &memory)
@@ -34,7 +34,7 @@ struct Painter {
     /// The regions that respond to the mouse.
     var hits = HitMap()
     /// The cached parts of the previous frame.
-    var memory = DrawingMemory()
+    var memory = RenderCache()
 
     init(model: ConsoleModel, size: Size) {
         layout = model.layout(for: size)

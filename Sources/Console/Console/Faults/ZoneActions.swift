@@ -27,7 +27,7 @@ enum ZoneActions {
             hint: "fault",
             keys: [.character("f")],
             in: [.nodes, .zones],
-            rejection: { $0.standstill(needsQuorum: false) ?? $0.whyNotSimulated },
+            rejection: { $0.stallReason(needsQuorum: false) ?? $0.whyNotSimulated },
             perform: {
                 $0.openPrompt(.command, text: "fault ")
                 return []
@@ -40,7 +40,7 @@ enum ZoneActions {
             keys: [.character("h")],
             in: [.zones],
             rejection: { situation in
-                if let reason = situation.standstill(needsQuorum: false)
+                if let reason = situation.stallReason(needsQuorum: false)
                     ?? situation.whyNotSimulated
                 {
                     return reason

@@ -149,12 +149,12 @@ struct DialogSummary {
         return text.managerLines(forecast).flatMap { $0.wrapped(toWidth: text.width) } + lines
     }
 
-    private static func severity(_ outlook: Forecast.Outlook) -> Int {
+    private static func severity(_ outlook: Forecast.ServiceOutcome) -> Int {
         if outlook.before > 0, outlook.lowest == 0 { return 2 }
         return outlook.isShort ? 1 : 0
     }
 
-    private func cells(of outlook: Forecast.Outlook, _ replicas: [Forecast.Replica]) -> [Span] {
+    private func cells(of outlook: Forecast.ServiceOutcome, _ replicas: [Forecast.Replica]) -> [Span] {
         [
             Span(outlook.name, .accent), Span(SafeText(outlook.before)),
             Span(SafeText(outlook.lowest), [.text, .warn, .bad][Self.severity(outlook)]),

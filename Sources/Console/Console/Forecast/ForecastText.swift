@@ -239,7 +239,7 @@ struct ForecastText {
         return lines
     }
 
-    private func line(_ outlook: Forecast.Outlook) -> Line {
+    private func line(_ outlook: Forecast.ServiceOutcome) -> Line {
         var line: Line = [Span("  \(outlook.name): ", .accent)]
         let isDown = outlook.lowest == 0 && outlook.isShort
         line += Span("\(outlook.before) running", .text)

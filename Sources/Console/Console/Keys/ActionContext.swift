@@ -38,15 +38,15 @@ struct ActionContext: Sendable {
     var claim: Claim?
     /// The subcommand whose output is on the current page.
     var subcommand: SubcommandRun?
-    var board: MaintenanceBoard?
+    var board: MaintenanceStatus?
     var problem: ProblemList.Row?
 
     /// The reason that all changes are currently blocked, or `nil` if changes are allowed.
-    var standstill: LocalizedText? { standstill(needsQuorum: true) }
+    var stallReason: LocalizedText? { stallReason(needsQuorum: true) }
 
     /// Returns the reason that changes are blocked, ignoring a lost quorum unless `needsQuorum` is
     /// set.
-    func standstill(needsQuorum: Bool) -> LocalizedText? {
+    func stallReason(needsQuorum: Bool) -> LocalizedText? {
         if let whyReadOnly { return whyReadOnly }
         guard let cluster else { return "the cluster has not responded yet" }
         if case .lost(_, let reason) = connection {
@@ -121,7 +121,7 @@ extension Action {
     ///
     /// Pass `hasObject` to avoid looking up the selected object again when checking many actions.
     func whyNot(in situation: ActionContext, hasObject: Bool? = nil) -> LocalizedText? {
-        if risk != .none, let reason = situation.standstill { return reason }
+        if risk != .none, let reason = situation.stallReason { return reason }
         if needsSelection {
             guard let selection = situation.selection else { return "nothing is selected" }
             guard hasObject ?? situation.hasSelectedObject else {

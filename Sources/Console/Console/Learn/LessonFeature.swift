@@ -51,7 +51,7 @@ extension ConsoleModel {
         case .refused(let text):
             noteForLesson(error: text)
             return []
-        case .carriedOut(let request, let rejection):
+        case .executed(let request, let rejection):
             guard lessons.run?.pending == request else {
                 if let rejection {
                     toast(rejection, .warning)
@@ -95,7 +95,7 @@ extension ConsoleModel {
             lessons.run?.phase = .working
             lessons.run?.rejection = nil
             if run.playsSolution { playSolution() }
-        case .skip: return goOn(from: snapshot)
+        case .skip: return proceed(from: snapshot)
         case .happen, .note, .write: break
         }
         return followLesson()
@@ -315,7 +315,7 @@ extension ConsoleModel {
             guard run.step.solution.docker.isEmpty else {
                 return model.submit(.skip(step: run.index, from: run.began))
             }
-            return model.lessonContext.map { model.goOn(from: $0) } ?? []
+            return model.lessonContext.map { model.proceed(from: $0) } ?? []
         }
     }
 
@@ -330,7 +330,7 @@ extension ConsoleModel {
                 let key = model.settings.keymap.text(for: "lesson.keys")
                 model.remark("the goal is not reached yet; to skip the step, press \(key), then k")
                 return []
-            case .reached: return model.goOn(from: snapshot)
+            case .reached: return model.proceed(from: snapshot)
             case .question:
                 model.remark("press the number of an answer")
                 return []
@@ -348,7 +348,7 @@ extension ConsoleModel {
         }
     }
 
-    private mutating func goOn(from snapshot: ClusterSnapshot) -> [ConsoleEffect] {
+    private mutating func proceed(from snapshot: ClusterSnapshot) -> [ConsoleEffect] {
         guard let run = lessons.run else { return [] }
         if !run.isLast {
             lessons.run?.begin(step: run.index + 1, in: snapshot, at: now)

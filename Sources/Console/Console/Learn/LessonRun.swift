@@ -31,7 +31,7 @@ package enum LessonMessage: Sendable {
     /// The trainer moved all learners to a step.
     case sent(lesson: String, step: Int)
     /// A request completed, with the error if it failed.
-    case carriedOut(LessonRequest, rejection: SafeText?)
+    case executed(LessonRequest, rejection: SafeText?)
     /// A command that was run for the learner was rejected.
     case refused(String)
 }

@@ -328,7 +328,7 @@ extension ConsoleModel {
     fileprivate mutating func goOnScanning() {
         let names = logNames
         for id in logs.buffers.keys.sorted() where logs.buffers[id]?.isScanning == true {
-            logs.buffers[id]?.goOn(names: names)
+            logs.buffers[id]?.proceed(names: names)
         }
     }
 }

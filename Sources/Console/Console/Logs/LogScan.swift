@@ -94,11 +94,11 @@ extension LogBuffer {
         scan.search = search
         scan.matches = []
         scan.searchedTo = indices.upperBound
-        goOn(names: names)
+        proceed(names: names)
     }
 
     /// Scans the next chunk.
-    mutating func goOn(names: LogNames) {
+    mutating func proceed(names: LogNames) {
         filterOlder(names)
         searchOlder()
     }

@@ -59,7 +59,7 @@ enum MaintenanceCommands {
                 }
                 let hasFailed =
                     board.isInterrupted && [.running, .broken].contains(board.current?.step)
-                return hasFailed ? situation.standstill : "no node is waiting for you"
+                return hasFailed ? situation.stallReason : "no node is waiting for you"
             },
             perform: { $0.askWhetherNodeIsDone() }
         ),
@@ -167,8 +167,8 @@ enum MaintenanceCommands {
         _ hint: LocalizedText,
         _ key: Character,
         _ options: String,
-        rejection: @escaping @Sendable (MaintenanceBoard) -> LocalizedText?,
-        _ change: @escaping @Sendable (MaintenanceBoard) -> Change
+        rejection: @escaping @Sendable (MaintenanceStatus) -> LocalizedText?,
+        _ change: @escaping @Sendable (MaintenanceStatus) -> Change
     ) -> Action {
         Action(
             id,

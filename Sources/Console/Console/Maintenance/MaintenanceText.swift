@@ -9,7 +9,7 @@ import SwarmStore
 
 /// Renders the maintenance board: the nodes, the quorum, the moving tasks and the output.
 struct MaintenanceText {
-    let board: MaintenanceBoard
+    let board: MaintenanceStatus
     let cluster: ClusterState
     let problems: ArraySlice<ClusterFinding>
     let size: Size

@@ -7,7 +7,7 @@ import SwarmModel
 
 /// The shells that were left running in containers.
 struct ShellFeature: ConsoleFeature {
-    fileprivate(set) var detached: [LeftShell] = []
+    fileprivate(set) var detached: [DetachedExec] = []
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -22,7 +22,7 @@ struct ShellFeature: ConsoleFeature {
 extension ConsoleModel {
     /// Updates the list of detached shells, and reports those that were just detached or have
     /// ended.
-    fileprivate mutating func handle(shells new: [LeftShell], ended: LeftShell?) {
+    fileprivate mutating func handle(shells new: [DetachedExec], ended: DetachedExec?) {
         for shell in new where !shells.detached.contains(shell) {
             toast(
                 "\(name(of: shell)) is still running: use :shells \(shell.number) to reattach",
@@ -35,7 +35,7 @@ extension ConsoleModel {
     }
 
     /// Returns a shell's display name, such as `sh in web.1`.
-    private func name(of shell: LeftShell) -> String {
+    private func name(of shell: DetachedExec) -> String {
         let task = cluster?.name(of: .task(shell.task)).string ?? "\(shell.task)"
         return localized("\(shell.command.joined(separator: " ")) in \(task)")
     }
@@ -54,7 +54,7 @@ extension ConsoleModel {
 
     /// Reattaches to a detached shell.
     mutating func comeBack(toShell number: Int) throws(CommandRejection) -> [ConsoleEffect] {
-        if let reason = situation.standstill(needsQuorum: false) { throw CommandRejection(reason) }
+        if let reason = situation.stallReason(needsQuorum: false) { throw CommandRejection(reason) }
         guard shells.detached.contains(where: { $0.number == number }) else {
             throw CommandRejection("shell \(number) not found: use :shells to list detached shells")
         }

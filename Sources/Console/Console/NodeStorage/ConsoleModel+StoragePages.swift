@@ -8,7 +8,7 @@ extension ConsoleModel {
     mutating func begin(_ change: StorageChange, origin: SafeText) -> [ConsoleEffect] {
         switch change {
         case .pull(let order): beginPull(order, origin: origin)
-        case .prune(let plan): carryOut(plan, origin: origin)
+        case .prune(let plan): execute(plan, origin: origin)
         }
     }
 

@@ -8,7 +8,7 @@ import SwarmStore
 
 /// A change to the data on the nodes' disks.
 enum StorageChange: Hashable, Sendable {
-    case pull(PullOrder)
+    case pull(ImagePullRequest)
     case prune(PrunePlan)
 }
 
@@ -20,7 +20,7 @@ extension DialogBuilder {
         }
     }
 
-    private func pullContents(_ order: PullOrder) -> DialogContent {
+    private func pullContents(_ order: ImagePullRequest) -> DialogContent {
         var contents = DialogContent(
             title: "Pull \(order.image)",
             docker: "docker pull \(order.image)",
@@ -76,7 +76,7 @@ extension DialogBuilder {
     /// Offers to pull a new image before an update to shorten downtime, and warns about low disk
     /// space.
     func reportPull(of image: String, for service: Service, _ contents: inout DialogContent) {
-        let order = try? PullOrder(image, for: service, in: store)
+        let order = try? ImagePullRequest(image, for: service, in: store)
         guard let order, !order.nodes.isEmpty else { return }
         contents.alternative = .pullFirst(order)
         let old = service.spec.task.container.image

@@ -9,12 +9,12 @@ import SwarmStore
 /// Renders the disk usage and free space of nodes.
 struct DisksText {
     let cluster: ClusterState
-    let storage: StorageMemory
+    let storage: StorageState
     /// The node to show, or `nil` for all nodes.
     let node: NodeID?
     let width: Int
 
-    private var held: HeldImages { storage.held }
+    private var held: NodeStorageReports { storage.held }
 
     func lines() -> [Line] {
         var text = Description()
@@ -100,7 +100,7 @@ struct DisksText {
         if cluster.store.node(id)?.status.state != .ready {
             return localized("the node is down").safe
         }
-        if index >= StorageMemory.mostNodes {
+        if index >= StorageState.mostNodes {
             return localized("not loaded: use disks NODE").safe
         }
         return "…"

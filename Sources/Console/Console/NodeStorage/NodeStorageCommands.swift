@@ -37,7 +37,7 @@ enum NodeStorageCommands {
             let resolver = try model.resolver()
             let service: Service? =
                 call.arguments.count > 1 ? try resolver.service(call.word(1)) : nil
-            let order = try PullOrder(call.word(0), for: service, in: resolver.cluster.store)
+            let order = try ImagePullRequest(call.word(0), for: service, in: resolver.cluster.store)
             return try model.ask(.storage(.pull(order)), call: call)
         },
         Command(
@@ -50,7 +50,7 @@ enum NodeStorageCommands {
             if model.storage.memory.prune?.phase == .working {
                 return model.openText(.storage(.prune))
             }
-            if let reason = model.situation.standstill(needsQuorum: false) {
+            if let reason = model.situation.stallReason(needsQuorum: false) {
                 throw CommandRejection(reason)
             }
             return model.beginPrune(volumes: call.arguments)

@@ -7,8 +7,8 @@ import SwarmModel
 
 /// Renders a prune's plan and result for each node.
 struct PruneText {
-    let prune: StorageMemory.Prune
-    let storage: StorageMemory
+    let prune: StorageState.Prune
+    let storage: StorageState
     let cluster: ClusterState
 
     /// The maximum number of items to list per node.

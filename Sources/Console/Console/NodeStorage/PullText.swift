@@ -7,7 +7,7 @@ import SwarmModel
 
 /// Renders the progress of an image pull on each node.
 struct PullText {
-    let pull: StorageMemory.Pull
+    let pull: StorageState.Pull
     let cluster: ClusterState
 
     private var run: PullRun { pull.run }

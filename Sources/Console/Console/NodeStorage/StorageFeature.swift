@@ -9,7 +9,7 @@ import SwarmStore
 
 /// The images, volumes and disks of the nodes, and the pulls and prunes in progress.
 struct StorageFeature: ConsoleFeature {
-    fileprivate(set) var memory = StorageMemory()
+    fileprivate(set) var memory = StorageState()
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -25,7 +25,7 @@ struct StorageFeature: ConsoleFeature {
 
 extension ConsoleModel {
     /// The nodes whose disk usage the screen shows, or `nil` if it shows none.
-    private var storageRequest: StorageMemory.Request? {
+    private var storageRequest: StorageState.Request? {
         guard history.past == nil, replay == nil, !isTrial, cluster != nil else { return nil }
         if case .dialog(let dialog) = layer, dialog.parts.count == 1,
             let service = dialog.parts.first?.change.serviceOfImage
@@ -56,7 +56,7 @@ extension ConsoleModel {
             self.cluster?.held = storage.memory.held
         }
         let request = storageRequest
-        let isOld = storage.memory.call == nil && now - storage.memory.askedAt >= StorageMemory.rest
+        let isOld = storage.memory.call == nil && now - storage.memory.askedAt >= StorageState.rest
         guard request != storage.memory.request || request != nil && isOld else { return [] }
         var effects: [ConsoleEffect] = []
         if let call = storage.memory.call { effects.append(.stopAsking(call)) }
@@ -132,7 +132,7 @@ extension ConsoleModel {
     ///
     /// If `update` is given, that service update is sent after all nodes have the image.
     mutating func beginPull(
-        _ order: PullOrder,
+        _ order: ImagePullRequest,
         origin: SafeText,
         then update: Dialog? = nil
     ) -> [ConsoleEffect] {
@@ -148,7 +148,7 @@ extension ConsoleModel {
             )
         )
         let call = takeNodeCallID()
-        storage.memory.pull = StorageMemory.Pull(
+        storage.memory.pull = StorageState.Pull(
             call: call,
             begunAt: now,
             run: PullRun(order),
@@ -197,7 +197,7 @@ extension ConsoleModel {
         guard let cluster else { return [] }
         let nodes = cluster.nodeOrder.filter { cluster.store.node($0)?.status.state == .ready }
         let call = takeNodeCallID()
-        storage.memory.prune = StorageMemory.Prune(
+        storage.memory.prune = StorageState.Prune(
             call: call,
             begunAt: now,
             origin: origin,
@@ -222,7 +222,7 @@ extension ConsoleModel {
         )
         storage.memory.prune?.plan = plan
         storage.memory.prune?.phase = .planned
-        guard !plan.isEmpty, situation.standstill(needsQuorum: false) == nil else { return [] }
+        guard !plan.isEmpty, situation.stallReason(needsQuorum: false) == nil else { return [] }
         let change = Change.storage(.prune(plan))
         open(
             late: Dialog([change], input: nil, origin: prune.origin, cluster: cluster),
@@ -232,7 +232,7 @@ extension ConsoleModel {
     }
 
     /// Removes the items that the user confirmed.
-    mutating func carryOut(_ plan: PrunePlan, origin: SafeText) -> [ConsoleEffect] {
+    mutating func execute(_ plan: PrunePlan, origin: SafeText) -> [ConsoleEffect] {
         let operation = operations.takeID()
         operations.add(
             Operation(
@@ -250,7 +250,7 @@ extension ConsoleModel {
         let call = takeNodeCallID()
         var prune =
             storage.memory.prune
-            ?? StorageMemory.Prune(call: call, begunAt: now, origin: origin, volumes: plan.volumes)
+            ?? StorageState.Prune(call: call, begunAt: now, origin: origin, volumes: plan.volumes)
         (prune.call, prune.phase, prune.plan) = (call, .working, plan)
         (prune.outcomes, prune.operation) = ([:], operation)
         storage.memory.prune = prune
@@ -302,17 +302,17 @@ extension ConsoleModel {
 
 extension ClusterState {
     /// Returns the nodes to query for a screen, skipping nodes that are down.
-    func nodes(asked request: StorageMemory.Request) -> [NodeID] {
+    func nodes(asked request: StorageState.Request) -> [NodeID] {
         let ids: [NodeID] =
             switch request {
             case .all: nodeOrder
             case .node(let id): [id]
             case .service(let id):
-                PullOrder.nodes(for: store.service(id)?.spec.task.placement, in: store)
+                ImagePullRequest.nodes(for: store.service(id)?.spec.task.placement, in: store)
             }
         return Array(
             ids.lazy.filter { store.node($0)?.status.state == .ready }
-                .prefix(StorageMemory.mostNodes)
+                .prefix(StorageState.mostNodes)
         )
     }
 }

@@ -64,14 +64,14 @@ enum NodeCommands {
             words.insert("--parallel", at: index)
         }
         guard let arguments: DrainArguments = try call.parsed(words),
-            arguments.manner.accept.isEmpty, arguments.safe || arguments.manner.parallel == nil
+            arguments.drainOptions.accept.isEmpty, arguments.safe || arguments.drainOptions.parallel == nil
         else { return try model.runSubcommand(call) }
         let node = try model.resolver().node(arguments.name)
         guard arguments.safe else {
             return try model.ask(.availability(node.id, .drain), call: call)
         }
         if model.drains[node.id]?.isOver == false { return model.openText(.safeDrain(node.id)) }
-        let options = SafeDrain.Options(for: node, parallelism: arguments.manner.parallel)
+        let options = SafeDrain.Options(for: node, parallelism: arguments.drainOptions.parallel)
         return try model.ask(.safeDrain(node.id, parallelism: options.parallelism), call: call)
     }
 

@@ -9,17 +9,17 @@ struct RotationDryRun: ForecastScript {
     private let rotation: DataRotation
     private var createdID: String?
     private var isWaiting = false
-    private(set) var isThrough = false
+    private(set) var isFinished = false
 
     init(_ rotation: DataRotation) { self.rotation = rotation }
 
     mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
-        guard !isWaiting, !isThrough else { return [] }
+        guard !isWaiting, !isFinished else { return [] }
         isWaiting = true
         // The file's content does not affect scheduling, so the forecast does not read it.
         guard let createdID else { return [rotation.creation(with: [0x78], in: store)] }
         let users = rotation.users(in: store)
-        isThrough = users.isEmpty
+        isFinished = users.isEmpty
         return users.prefix(1).map { rotation.update(of: $0, to: createdID) }
     }
 
@@ -27,7 +27,7 @@ struct RotationDryRun: ForecastScript {
         isWaiting = false
         switch result {
         case .success(let outcome): createdID = createdID ?? outcome.createdID
-        case .failure: isThrough = true
+        case .failure: isFinished = true
         }
     }
 }

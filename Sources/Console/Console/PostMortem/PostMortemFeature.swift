@@ -97,7 +97,7 @@ extension ConsoleModel {
         guard let task = failedRelease(of: service)?.task, let cluster else { return nil }
         let response = postMortem.inquiry?.task == task.id ? postMortem.inquiry?.response : nil
         return PostMortemText(
-            report: DeathReport(task: task, cluster: cluster, postMortem: response),
+            report: TaskExitReport(task: task, cluster: cluster, postMortem: response),
             width: size.columns
         )
     }

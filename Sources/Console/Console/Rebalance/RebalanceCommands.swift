@@ -14,7 +14,7 @@ enum RebalanceCommands {
             counts: 0...1
         ) { model, call throws(CommandRejection) in
             if model.rebalances.last?.phase.isOver == false { return model.openText(.rebalance) }
-            if let reason = model.situation.standstill { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
             let resolver = try model.resolver()
             var service: ServiceID?
             if let name = call.arguments.first { service = try resolver.service(name).id }

@@ -227,7 +227,7 @@ extension Painter {
         _ reading: RolloutProgress
     ) -> (LocalizedText, StyleRole) {
         if let old = slot.old, let task = model.cluster?.store.task(old.id),
-            let end = RestartEnd(task)
+            let end = NoRestartReason(task)
         {
             return (end.text, end == .complete ? .ok : .bad)
         }

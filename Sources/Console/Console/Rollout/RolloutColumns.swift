@@ -51,7 +51,7 @@ struct RolloutColumns {
         return list.filter { !$0.1.isEmpty }
     }
 
-    static func pattern(_ stretch: RolloutRow.Stretch) -> SafeText {
+    static func pattern(_ stretch: RolloutRow.PhaseInterval) -> SafeText {
         guard stretch.isSeen else { return "─" }
         return switch stretch.phases.lowerBound {
         case .assign: "-"
@@ -61,7 +61,7 @@ struct RolloutColumns {
         }
     }
 
-    static func slot(_ stretch: RolloutRow.Stretch) -> StyleRole {
+    static func slot(_ stretch: RolloutRow.PhaseInterval) -> StyleRole {
         guard stretch.isSeen else { return .dim }
         return switch stretch.phases.lowerBound {
         case .assign: .dim

@@ -18,7 +18,7 @@ struct RolloutRow: Sendable {
     }
 
     /// The time spent in one phase, or in several phases whose transitions were not observed.
-    struct Stretch: Hashable, Sendable {
+    struct PhaseInterval: Hashable, Sendable {
         let phases: ClosedRange<Phase>
         let spent: Duration
 
@@ -45,7 +45,7 @@ struct RolloutRow: Sendable {
     let slot: SlotProgress
     let state: State
     /// The time spent in the phases, in order and without gaps.
-    let stretches: [Stretch]
+    let stretches: [PhaseInterval]
 
     init(_ slot: SlotProgress, reading: RolloutProgress) {
         self.slot = slot
@@ -90,7 +90,7 @@ extension RolloutRow {
     private static func stretches(
         of task: TaskSummary,
         reading: RolloutProgress
-    ) -> [Stretch] {
+    ) -> [PhaseInterval] {
         let stones = task.milestones
         let starts: [(phase: Phase, moment: Moment?)] = [
             (.assign, stones.created), (.prepare, stones.preparing), (.start, stones.starting),
@@ -101,7 +101,7 @@ extension RolloutRow {
             let (phase, moment) = start
             if index + 1 < entered.count {
                 let (next, end) = entered[index + 1]
-                return Stretch(
+                return PhaseInterval(
                     phases: phase...max(phase, next.previous),
                     spent: max(.zero, end - moment)
                 )
@@ -109,7 +109,7 @@ extension RolloutRow {
             let last = lastPhase(of: task, known: phase, isSampled: reading.tracker.isSampled)
             let end = stones.ended ?? reading.now
             let watched = moment + reading.config.effectiveMonitor
-            return Stretch(
+            return PhaseInterval(
                 phases: phase...max(phase, last),
                 spent: max(.zero, (phase == .watch ? min(watched, end) : end) - moment)
             )

@@ -50,7 +50,7 @@ struct RolloutStatus {
         case .canary: return ("CANARY", .progress)
         case .pausedByOperator: return ("PAUSED", .warn)
         case .paused: return (isRollback ? "ROLLBACK PAUSED" : "PAUSED", .bad)
-        case .stalled(let standstill): return ("STALLED", standstill == .blocked ? .bad : .warn)
+        case .stalled(let stallReason): return ("STALLED", stallReason == .blocked ? .bad : .warn)
         case .rolledBack, nil:
             if isRollback { return ("ROLLED BACK", hasFailed ? .bad : .ok) }
             return service.latestUpdateTime == nil ? ("NO UPDATE", .off) : ("UPDATED", .ok)

@@ -79,7 +79,7 @@ struct RolloutSummary {
     /// The remaining time and the number of tolerated failures.
     private var watch: Line {
         var line = Line()
-        if reading.standstill != nil { return line }
+        if reading.stallReason != nil { return line }
         if !reading.isHeld, let end = tracker.completesAt {
             let left = Age.tenths(max(.zero, end - reading.now))
             line += Span("completes in \(left)s", .ok)

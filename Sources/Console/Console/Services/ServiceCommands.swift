@@ -98,7 +98,7 @@ enum ServiceCommands {
                 )
             }
             let subject = try model.resolver().serviceOrStack(call.word(0))
-            if let reason = model.situation.standstill { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
             return model.rollBack(subject, to: Int(target), origin: (":" + call.line).safe)
         },
         Command("cleanup", "remove leftover temporary changes from services and nodes") {
@@ -133,7 +133,7 @@ enum ServiceCommands {
             guard let count = Int(call.word(1)), count > 0 else {
                 throw CommandRejection("invalid number of requests: \(call.word(1))")
             }
-            if let reason = model.situation.standstill { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
             return model.admitted(.sendRequests(service.id, count: count)).map {
                 model.start(
                     $0,

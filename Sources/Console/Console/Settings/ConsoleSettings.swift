@@ -59,7 +59,7 @@ package struct ConsoleSettings: Hashable, Sendable {
     package var resumedSince: WallTime?
 
     /// The table layouts saved by the previous session.
-    package var memory = ViewMemory()
+    package var memory = SavedLayouts()
 
     package init(
         readOnly: Bool = false,

@@ -13,7 +13,7 @@ enum EditCommands {
             arguments: [.object, .service],
             counts: 1...2
         ) { model, call throws(CommandRejection) in
-            if let reason = model.situation.standstill { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
             let reference = try model.resolver().object(
                 of: call,
                 among: ["service", "node"]

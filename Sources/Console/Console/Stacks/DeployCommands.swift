@@ -19,7 +19,7 @@ enum DeployCommands {
                 guard call.hasOptions else { throw CommandRejection("usage: \(StackCall.usage)") }
                 return try model.runSubcommand(call)
             }
-            if let reason = model.situation.standstill { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
             return model.planStack(stack, line: (":" + call.line).safe)
         },
         Command(

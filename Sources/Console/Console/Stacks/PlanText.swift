@@ -36,7 +36,7 @@ enum PlanText {
                 Line("stack \(plan.name) is deployed; Swarm now updates its tasks", .accent),
             ]
         case .failed(let error): lines += [Line(), Line("✗ " + error.message, .bad)]
-        case .halfDone(let error, let made):
+        case .partlyApplied(let error, let made):
             lines += [Line(), Line("✗ " + error.message, .bad)]
             lines +=
                 [Line(), Line("Applied before the failure:", .heading)] + made.map { Line($0) }
@@ -57,9 +57,9 @@ enum PlanText {
     private static func next(_ plan: StackDeploymentState) -> LocalizedText? {
         if plan.whyNot == nil { return "press enter to confirm and deploy" }
         switch plan.end {
-        case .halfDone where plan.isTakenBack:
+        case .partlyApplied where plan.isReverted:
             return "the revert was started; run :ops to see its progress"
-        case .halfDone:
+        case .partlyApplied:
             return "press r to plan the remaining steps, or u to revert the applied steps"
         case .failed, .stopped: return "press r to plan again from the current files"
         case .done: return "press enter to show the stack's services"

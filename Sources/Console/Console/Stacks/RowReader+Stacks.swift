@@ -39,9 +39,9 @@ extension RowReader {
     private func status(of stack: StackSummary) -> CellText {
         let services = stack.members.services.compactMap { cluster.store.service($0) }
         if services.isEmpty { return CellText("- no services", .off) }
-        let standings = services.map { ($0, diagnosis(of: $0).status) }
+        let statuses = services.map { ($0, diagnosis(of: $0).status) }
         for slot in [StyleRole.bad, .warn, .progress] {
-            let alike = standings.filter { $1.slot == slot }
+            let alike = statuses.filter { $1.slot == slot }
             guard let (service, status) = alike.first else { continue }
             if slot == .progress, alike.contains(where: { $0.0.updateStatus?.state == .updating }) {
                 return Self.status("updating", slot)
@@ -50,8 +50,8 @@ extension RowReader {
             let more = alike.count > 1 ? " +\(alike.count - 1)" : ""
             return Self.status("\(name): \(status.word)\(more)", slot)
         }
-        for word in ["complete", "scaled to 0"] where standings.allSatisfy({ $1.word == word }) {
-            return Self.status(word, standings[0].1.slot)
+        for word in ["complete", "scaled to 0"] where statuses.allSatisfy({ $1.word == word }) {
+            return Self.status(word, statuses[0].1.slot)
         }
         return Self.status("running", .ok)
     }

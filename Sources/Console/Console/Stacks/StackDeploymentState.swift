@@ -9,11 +9,11 @@ struct StackDeploymentState: Sendable {
     var plan: StackPlanText?
     var progress: [SafeText] = []
     /// The result of the deployment, or `nil` until it ends.
-    var end: OperationEnd?
+    var end: OperationOutcome?
     var isStopped = false
     var hasBegun = false
     /// Whether a revert of the deployment has been started.
-    var isTakenBack = false
+    var isReverted = false
 
     var name: String { call.name }
 
@@ -32,8 +32,8 @@ struct StackDeploymentState: Sendable {
 
     /// The reason why the deployment cannot be reverted, or `nil` if it can.
     var whyNotTakenBack: LocalizedText? {
-        if isTakenBack { return "the deployment has already been reverted" }
-        if case .halfDone = end { return nil }
+        if isReverted { return "the deployment has already been reverted" }
+        if case .partlyApplied = end { return nil }
         return "there is no partial deployment to revert"
     }
 }

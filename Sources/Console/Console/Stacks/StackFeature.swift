@@ -23,7 +23,7 @@ struct StackFeature: ConsoleFeature {
     mutating func markStopped(_ id: OperationID) { plans[id]?.isStopped = true }
     mutating func markUndone(_ stack: String) {
         for (id, plan) in plans where plan.name == stack && plan.end != nil {
-            plans[id]?.isTakenBack = true
+            plans[id]?.isReverted = true
         }
     }
 }
@@ -107,7 +107,7 @@ extension ConsoleModel {
     }
 
     mutating func askToTakeBack() -> [ConsoleEffect] {
-        guard let (_, plan) = shownPlan, case .halfDone? = plan.end else { return [] }
+        guard let (_, plan) = shownPlan, case .partlyApplied? = plan.end else { return [] }
         return ask(.rollBackStack(StackRollbackRequest(plan.name, to: .beforeUnfinished)))
     }
 

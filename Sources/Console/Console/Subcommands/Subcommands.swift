@@ -53,7 +53,7 @@ extension ConsoleModel {
         var call = SubcommandCall(words, title: title ?? LocalizedText(named: name))
         let origin = (":" + line).safe
         if call.isChange,
-            let reason = words[0] == "recover" ? situation.whyReadOnly : situation.standstill
+            let reason = words[0] == "recover" ? situation.whyReadOnly : situation.stallReason
         {
             throw CommandRejection(reason)
         }

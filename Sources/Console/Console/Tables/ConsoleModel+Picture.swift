@@ -87,7 +87,7 @@ extension ConsoleModel {
             cluster: cluster,
             rollouts: shownRollouts,
             now: clusterNow,
-            usage: usage.book
+            usage: usage.history
         )
         .reading(table.kind)
         let text = TableExport(table: table, reader: reader).text(form)

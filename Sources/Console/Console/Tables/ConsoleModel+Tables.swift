@@ -98,7 +98,7 @@ extension ConsoleModel {
             cluster: cluster,
             rollouts: shownRollouts,
             now: clusterNow,
-            usage: usage.book
+            usage: usage.history
         )
         let now = now
         var builds: [RowList] = []

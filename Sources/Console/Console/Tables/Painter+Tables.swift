@@ -8,7 +8,7 @@ import SwarmStore
 
 /// The inputs from which a table's rows are drawn, excluding marks and the cursor.
 struct TableContent: Equatable, Sendable {
-    private let look: ClusterLook
+    private let look: RenderCacheKey
     private let kind: TableKind
     private let entries: [RowEntry]
     /// The index of the first visible row in the whole list.
@@ -24,18 +24,18 @@ struct TableContent: Equatable, Sendable {
     /// The revision of the usage data that is shown, or 0 if no usage column is shown.
     private let usage: Int
     /// The update progress of the listed services.
-    private let rollouts: [RolloutGlance?]
+    private let rollouts: [RolloutRowState?]
     var notes: NoteColumn?
 
     init(
-        look: ClusterLook,
+        look: RenderCacheKey,
         _ table: TablePage,
         _ entries: [RowEntry],
         _ columns: [Column],
         firstRow: Int,
         isFocused: Bool,
         usage: Int,
-        rollouts: [RolloutGlance?],
+        rollouts: [RolloutRowState?],
         at now: WallTime
     ) {
         self.look = look
@@ -73,7 +73,7 @@ extension Painter {
             columns,
             firstRow: table.firstRow(height: body.rows),
             isFocused: isFocused,
-            usage: model.usage.book.generation,
+            usage: model.usage.history.generation,
             rollouts: glances(at: entries),
             at: model.now
         )
@@ -103,12 +103,12 @@ extension Painter {
         }
     }
 
-    private func glances(at entries: [RowEntry]) -> [RolloutGlance?] {
+    private func glances(at entries: [RowEntry]) -> [RolloutRowState?] {
         entries.map { entry in
             guard case .service(let id) = entry.reference,
                 let cluster = model.cluster, let service = cluster.store.service(id)
             else { return nil }
-            return model.rollouts.glance(at: service, in: cluster, now: model.clusterNow)
+            return model.rollouts.currentProgress(at: service, in: cluster, now: model.clusterNow)
         }
     }
 
@@ -146,7 +146,7 @@ extension Painter {
             cluster: cluster,
             rollouts: model.rollouts,
             now: model.clusterNow,
-            usage: model.usage.book
+            usage: model.usage.history
         ).reading(table.kind)
         let body = pane.tableBody
         var rows = entries.map { cells(of: $0, columns: columns, reader: reader) }

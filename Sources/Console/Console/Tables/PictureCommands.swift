@@ -99,7 +99,7 @@ extension ConsoleModel {
             cluster: cluster,
             rollouts: shownRollouts,
             now: clusterNow,
-            usage: usage.book
+            usage: usage.history
         )
         .reading(table.kind)
         return table.columns.map { reader.cell($0.id, of: subject).text.string }

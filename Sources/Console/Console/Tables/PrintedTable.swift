@@ -37,7 +37,7 @@ package struct PrintedTable {
             cluster: cluster,
             rollouts: model.shownRollouts,
             now: snapshot.now,
-            usage: model.usage.book
+            usage: model.usage.history
         ).reading(table.kind)
         var jsonReader = reader
         jsonReader.countsLostTasks = true

@@ -15,7 +15,7 @@ struct RowReader {
     /// The network whose addresses are shown, or `nil` to show all addresses of a task.
     var network: NetworkID?
     /// The latest resource usage of the containers.
-    var usage = UsageBook()
+    var usage = UsageHistory()
     /// Whether counts include the tasks on nodes that are down, as in docker and in JSON output.
     var countsLostTasks = false
 
@@ -118,7 +118,7 @@ struct RowReader {
             stack.members.services.compactMap { cluster.store.service($0) }
                 .contains { isFaulty(.service($0)) }
         case .image(let image): image.services.contains { isFaulty(.service($0)) }
-        case .container(let container): SingleAppearance(container).isFaulty
+        case .container(let container): StandaloneAppearance(container).isFaulty
         case .network, .config, .secret, .volume: false
         }
     }

@@ -17,7 +17,7 @@ enum RowSubject: Sendable {
     case secret(Secret)
     case volume(Volume)
     case image(ImageSummary)
-    case container(SingleContainerInfo)
+    case container(StandaloneContainerInfo)
 }
 
 extension ClusterState {

@@ -53,7 +53,7 @@ extension ConsoleTabs {
 
     // MARK: - Requests
 
-    mutating func carryOut(_ request: TabRequest, client: TabID) -> [TabEffect] {
+    mutating func execute(_ request: TabRequest, client: TabID) -> [TabEffect] {
         switch request {
         case .attach(let target):
             leaving.remove(client)
@@ -83,7 +83,7 @@ extension ConsoleTabs {
             }
             let id = tabs[index].id
             let effects = show(index)
-            if let reason = tabs[index].model.situation.standstill {
+            if let reason = tabs[index].model.situation.stallReason {
                 tabs[index].model.toast(reason, .warning)
                 return effects
             }

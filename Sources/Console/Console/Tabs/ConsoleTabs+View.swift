@@ -4,7 +4,7 @@ import Localization
 import Reports
 
 /// Draws the tab bar with one or two consoles below it, reusing parts of the previous frame.
-package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout DrawingMemory) -> Grid {
+package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout RenderCache) -> Grid {
     memory.beginFrame()
     return Wording.$language.withValue(tabs.language) {
         picture(of: tabs, size: size, keeping: &memory)
@@ -14,7 +14,7 @@ package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout Drawing
 private func picture(
     of tabs: ConsoleTabs,
     size: Size,
-    keeping memory: inout DrawingMemory
+    keeping memory: inout RenderCache
 ) -> Grid {
     var shown = tabs
     shown.size = size

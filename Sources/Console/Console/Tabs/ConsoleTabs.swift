@@ -63,12 +63,12 @@ package struct ConsoleTabs: Sendable {
     /// The tabs that asked to open another cluster, and that the new tab will replace.
     var leaving: Set<TabID> = []
     var size: Size
-    private var worn: String
+    private var activeTheme: String
     private var nextNumber = 1
 
     package init(size: Size, theme: String) {
         self.size = size
-        worn = theme
+        activeTheme = theme
     }
 
     /// Opens and shows a tab.
@@ -152,7 +152,7 @@ package struct ConsoleTabs: Sendable {
                 }
                 return []
             }
-            if case .themeChanged(let name, nil) = message, id == focusedID { worn = name }
+            if case .themeChanged(let name, nil) = message, id == focusedID { activeTheme = name }
             return send(id, message) + dress()
         }
     }
@@ -165,7 +165,7 @@ package struct ConsoleTabs: Sendable {
         if !isSeen(id) { passOn(from: index, since: toasts) }
         return effects.flatMap { effect -> [TabEffect] in
             switch effect {
-            case .tab(let request): carryOut(request, client: id)
+            case .tab(let request): execute(request, client: id)
             case .quit: quit(after: message, client: id)
             default: [.console(effect, id)]
             }
@@ -217,8 +217,8 @@ package struct ConsoleTabs: Sendable {
 
     /// Applies the focused tab's theme if a different theme is active.
     mutating func dress() -> [TabEffect] {
-        guard let theme = focusedTheme, theme != worn else { return [] }
-        worn = theme
+        guard let theme = focusedTheme, theme != activeTheme else { return [] }
+        activeTheme = theme
         return [.wear(theme: theme)]
     }
 }

@@ -6,13 +6,13 @@ import Reports
 import SwarmModel
 
 /// The symbol and style of a standalone container.
-struct SingleAppearance {
+struct StandaloneAppearance {
     let symbol: SafeText
     let slot: StyleRole
     let isAlive: Bool
     let isFaulty: Bool
 
-    init(_ container: SingleContainerInfo) {
+    init(_ container: StandaloneContainerInfo) {
         isAlive = ["running", "paused", "restarting"].contains(container.state)
         let hasFailed = container.state == "exited" && container.exitCode != 0
         isFaulty = hasFailed || container.health == "unhealthy" || container.state == "restarting"
@@ -31,8 +31,8 @@ extension RowReader {
     /// Returns a cell for a standalone container in a node's task list.
     ///
     /// The error column identifies it as standalone.
-    func cell(_ column: ColumnID, of container: SingleContainerInfo) -> CellText {
-        let look = SingleAppearance(container)
+    func cell(_ column: ColumnID, of container: StandaloneContainerInfo) -> CellText {
+        let look = StandaloneAppearance(container)
         return switch column {
         case .name: CellText(container.name)
         case .state: CellText(look.symbol + " " + container.state.safe, look.slot)
@@ -48,13 +48,13 @@ extension RowReader {
         }
     }
 
-    private static func mark(of container: SingleContainerInfo) -> String {
+    private static func mark(of container: StandaloneContainerInfo) -> String {
         container.state == "exited" && container.exitCode != 0
             ? localized("standalone container, exit code \(container.exitCode)")
             : localized("standalone container")
     }
 
-    func sortKey(_ column: ColumnID, of container: SingleContainerInfo) -> SortKey {
+    func sortKey(_ column: ColumnID, of container: StandaloneContainerInfo) -> SortKey {
         switch column {
         case .since: .number((container.since ?? container.createdAt).nanoseconds)
         case .age: .number(container.createdAt.nanoseconds)
@@ -64,11 +64,11 @@ extension RowReader {
 }
 
 extension Describer {
-    func lines(_ container: SingleContainerInfo) -> [Line] {
+    func lines(_ container: StandaloneContainerInfo) -> [Line] {
         var text = Description()
         text.section("Container")
         text.field("Name", container.name)
-        let look = SingleAppearance(container)
+        let look = StandaloneAppearance(container)
         let hasEnded = container.state == "exited"
         let state = container.state + (hasEnded ? " (\(container.exitCode))" : "")
         let health = container.health.isEmpty ? "" : ", " + container.health

@@ -14,7 +14,7 @@ enum TaskCommands {
             counts: 1...30,
             takesOptions: true
         ) { model, call throws(CommandRejection) in
-            if let reason = model.situation.standstill(needsQuorum: false) {
+            if let reason = model.situation.stallReason(needsQuorum: false) {
                 throw CommandRejection(reason)
             }
             let task = try TaskChoice(call.word(0), model.resolver()).id

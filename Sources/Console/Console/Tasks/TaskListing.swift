@@ -165,7 +165,7 @@ struct TaskListing {
     /// Appends the node's standalone containers after its tasks.
     private func addSingleContainers(of node: NodeID, to list: inout RowList) {
         for container in cluster.singleContainers(on: node) {
-            let look = SingleAppearance(container)
+            let look = StandaloneAppearance(container)
             guard look.isAlive || showsFinished else {
                 list.hidden += 1
                 continue

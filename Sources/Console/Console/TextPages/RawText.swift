@@ -69,7 +69,7 @@ struct RawReader {
     // MARK: - Containers
 
     /// Returns the known fields of a standalone container.
-    func container(_ container: SingleContainerInfo) -> JSONValue {
+    func container(_ container: StandaloneContainerInfo) -> JSONValue {
         let wall = { cluster.snapshot.wallTime(of: $0).rfc3339 }
         return [
             "Id": .string(container.id.description), "Name": .string(container.name),

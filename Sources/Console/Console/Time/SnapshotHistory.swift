@@ -11,11 +11,11 @@ struct PastMoment: Sendable {
 
 /// A bounded history of snapshots, which are cheap to copy.
 ///
-/// A large cluster keeps fewer, and ``Thinning`` spaces older snapshots further apart.
+/// A large cluster keeps fewer, and ``SnapshotRetention`` spaces older snapshots further apart.
 struct SnapshotHistory: Sendable {
     /// The maximum number of snapshots.
     ///
-    /// Beyond this limit, ``Thinning`` chooses a snapshot to discard.
+    /// Beyond this limit, ``SnapshotRetention`` chooses a snapshot to discard.
     static let limit = 96
     /// The minimum interval between snapshots, in cluster time.
     private static let spacing = Duration.milliseconds(250)
@@ -43,12 +43,12 @@ struct SnapshotHistory: Sendable {
                     return
                 }
             }
-            let isHuge = snapshot.store.taskCount > Thinning.hugeCount
+            let isHuge = snapshot.store.taskCount > SnapshotRetention.hugeCount
             let spacing = isHuge ? Self.hugeSpacing : Self.spacing
             if last.era == snapshot.era, snapshot.now - last.now < spacing { return }
         }
         moments.append(moment)
-        Thinning.thin(&moments, to: Self.limit, moment: \.snapshot.now, store: \.snapshot.store)
+        SnapshotRetention.thin(&moments, to: Self.limit, moment: \.snapshot.now, store: \.snapshot.store)
     }
 
     /// Returns the index of the last snapshot at or before the given time.

@@ -8,7 +8,7 @@ import SwarmStore
 
 /// The resource usage of containers, and the nodes that are polled for it.
 struct UsageFeature: ConsoleFeature {
-    fileprivate(set) var book = UsageBook()
+    fileprivate(set) var history = UsageHistory()
     fileprivate(set) var watch = UsageWatch()
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
@@ -29,7 +29,7 @@ extension ConsoleModel {
     /// Requests usage data for the visible objects only.
     mutating func syncUsage() -> [ConsoleEffect] {
         let request = usageRequest
-        let showsGauges = usage.book.hasData && request?.isBackground == true
+        let showsGauges = usage.history.hasData && request?.isBackground == true
         if ofVisibleTables({ $0.showsGauges != showsGauges }).contains(true) {
             forEachVisibleTable { table, _ in table.showsGauges = showsGauges }
         }
@@ -111,7 +111,7 @@ extension ConsoleModel {
     /// included.
     private func search(
         for subjects: [ObjectReference],
-        in surroundings: UsageCall.Surroundings
+        in surroundings: UsageCall.ExtraSamples
     ) -> UsageCall {
         let isSmall = (cluster?.store.taskTally.running ?? 0) <= UsageCall.most
         if isSmall { return UsageCall([], surroundings: surroundings) }
@@ -126,13 +126,13 @@ extension ConsoleModel {
 
     fileprivate mutating func handle(_ id: NodeCallID, _ reply: UsageReply) -> [ConsoleEffect] {
         guard usage.watch.asked?.id == id, let store = cluster?.store else { return [] }
-        usage.book.add(reply, in: store, at: now)
+        usage.history.add(reply, in: store, at: now)
         if usage.watch.asked?.call.isBackground != true { report(reply.rejections) }
         usage.watch.reported.subtract(reply.measured.map(\.node))
         let tasks = reply.measured.compactMap { store.task($0.task) }
         forEachVisibleTable { table, _ in table.recordUse(of: tasks) }
         if case .text(let page) = pages.top.body, case .describe(let reference) = page.content {
-            usage.watch.follow(reference, usage.book.usage(of: reference, in: store))
+            usage.watch.follow(reference, usage.history.usage(of: reference, in: store))
             refreshText()
         }
         return []
@@ -163,7 +163,7 @@ extension ConsoleModel {
         let usage = UsageText(
             reference: reference,
             cluster: cluster,
-            book: usage.book,
+            history: usage.history,
             trail: trail
         )
         .lines()
@@ -237,7 +237,7 @@ extension ConsoleModel {
 
 extension TableKind {
     /// The tasks to sample when this table is sorted by usage.
-    fileprivate var usageSurroundings: UsageCall.Surroundings {
+    fileprivate var usageSurroundings: UsageCall.ExtraSamples {
         switch owner {
         case .service(let id): .tasks(of: .service(id))
         case .node(let id): .tasks(of: .node(id))

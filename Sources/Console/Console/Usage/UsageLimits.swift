@@ -10,7 +10,7 @@ struct UsageLimits: Hashable, Sendable {
     static let leastTime = Duration.seconds(60)
 
     /// Returns `nil` until the usage has been observed for ``leastTime``.
-    init?(_ most: UsageBook.Extremes) {
+    init?(_ most: UsageHistory.Extremes) {
         guard most.watched >= Self.leastTime else { return nil }
         // Suggest twice the CPU peak to allow for bursts. Add 50% to the memory peak, because
         // exceeding that limit kills the container.

@@ -11,14 +11,14 @@ import SwarmStore
 struct UsageText {
     let reference: ObjectReference
     let cluster: ClusterState
-    let book: UsageBook
+    let history: UsageHistory
     /// The recent usage values, oldest first.
     let trail: [Usage]
 
     /// Returns the section, or no lines if there is no data yet.
     func lines() -> [Line] {
         var text = Description()
-        guard let usage = book.usage(of: reference, in: cluster.store) else {
+        guard let usage = history.usage(of: reference, in: cluster.store) else {
             guard let rejection else { return [] }
             text.section("Resource usage")
             text.field("Unavailable", rejection.message, .warn)
@@ -46,7 +46,7 @@ struct UsageText {
         )
         describeReserved(into: &text)
         describeLimits(into: &text)
-        if book.isSimulated(reference) {
+        if history.isSimulated(reference) {
             text.field("", "simulated values; no real containers are running", .dim)
         }
         return text.lines
@@ -54,8 +54,8 @@ struct UsageText {
 
     private var rejection: EngineError? {
         switch reference {
-        case .node(let id): book.rejections[id]
-        case .task(let id): cluster.store.task(id)?.nodeID.flatMap { book.rejections[$0] }
+        case .node(let id): history.rejections[id]
+        case .task(let id): cluster.store.task(id)?.nodeID.flatMap { history.rejections[$0] }
         default: nil
         }
     }
@@ -119,7 +119,7 @@ struct UsageText {
     }
 
     private func describeLimits(into text: inout Description) {
-        guard let most = book.extremes(of: reference) else { return }
+        guard let most = history.extremes(of: reference) else { return }
         let (cores, memory) = (Self.cores(most.processors), Amount.bytes(most.memory))
         let time = Age.text(most.watched)
         text.field("Peak per task", "cpu \(cores), memory \(memory), observed over \(time)")

@@ -29,7 +29,7 @@ package struct ClusterState: Sendable {
     /// recording.
     private var uncounted: UInt64 = 0
     /// The images and disk usage that each node's engine reported.
-    package var held = HeldImages()
+    package var held = NodeStorageReports()
     /// The volumes and standalone containers of the nodes whose own engines have responded.
     package var inventories: [NodeID: NodeInventory] = [:]
     /// The user of the console, who owns the pauses and canaries that its dialogs start.
@@ -131,17 +131,17 @@ package struct ClusterState: Sendable {
     }
 
     /// Returns a standalone container, or `nil` if it no longer exists.
-    package func singleContainer(_ id: ContainerID) -> SingleContainerInfo? {
+    package func singleContainer(_ id: ContainerID) -> StandaloneContainerInfo? {
         singleContainers.first { $0.id == id }
     }
 
     /// The standalone containers of all reachable nodes.
-    package var singleContainers: [SingleContainerInfo] {
+    package var singleContainers: [StandaloneContainerInfo] {
         let listed = Set(snapshot.singleContainers.map(\.node))
         return snapshot.singleContainers + inventories(besides: listed).flatMap(\.containers)
     }
 
-    package func singleContainers(on node: NodeID) -> [SingleContainerInfo] {
+    package func singleContainers(on node: NodeID) -> [StandaloneContainerInfo] {
         let listed = snapshot.singleContainers.filter { $0.node == node }
         return listed.isEmpty ? inventories[node]?.containers ?? [] : listed
     }

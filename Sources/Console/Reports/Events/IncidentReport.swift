@@ -116,7 +116,7 @@ package struct IncidentReport: Sendable {
         }
         let releases = services.compactMap { FailedRelease(of: $0, in: cluster) }.map { failed in
             let cause = failed.task.map {
-                DeathReport(task: $0, cluster: cluster, postMortem: postMortems[$0.id]).headline
+                TaskExitReport(task: $0, cluster: cluster, postMortem: postMortems[$0.id]).headline
                     .english
             }
             return failed.headline.english + (cause.map { ". \($0)" } ?? "")
@@ -156,7 +156,7 @@ package struct IncidentReport: Sendable {
                 ?? PostMortem(container: .failure(silence), log: .failure(silence))
             // A wrapped line could split a value, which would then escape the mask.
             let text = PostMortemText(
-                report: DeathReport(task: task, cluster: cluster, postMortem: details),
+                report: TaskExitReport(task: task, cluster: cluster, postMortem: details),
                 width: 1 << 20
             )
             return text.lines().map(\.text.string) + [""]

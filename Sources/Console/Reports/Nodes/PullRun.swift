@@ -7,12 +7,12 @@ package import SwarmStore
 
 /// The progress of an image pull on several nodes.
 package struct PullRun: Sendable {
-    package let order: PullOrder
+    package let order: ImagePullRequest
     package private(set) var steps: [NodeID: PullStep] = [:]
     /// Whether the pull has ended and no more progress will be reported.
     package private(set) var isOver = false
 
-    package init(_ order: PullOrder) { self.order = order }
+    package init(_ order: ImagePullRequest) { self.order = order }
 
     package mutating func note(_ step: PullStep, of node: NodeID) { steps[node] = step }
 
@@ -40,7 +40,7 @@ package struct PullRun: Sendable {
     package var isComplete: Bool { isOver && done == total && total > 0 }
 }
 
-extension PullOrder {
+extension ImagePullRequest {
     /// Returns the nodes that accept tasks and satisfy the constraints and platforms, sorted by name.
     package static func nodes(for placement: Placement?, in store: Store) -> [NodeID] {
         let spec = ServiceSpec(name: "", task: TaskSpec(placement: placement ?? Placement()))

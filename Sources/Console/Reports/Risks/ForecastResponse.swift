@@ -12,7 +12,7 @@ package struct ForecastResponse {
 
     package init(_ forecast: Forecast, warnings: [ForecastWarning]) {
         let outage = Self.shortOutage(forecast)
-        let unfinished = Self.standstill(forecast) ?? Self.shortage(forecast)
+        let unfinished = Self.stallReason(forecast) ?? Self.shortage(forecast)
         let isShortAtEnd = warnings.contains {
             [.failingTasks, .missingReplicas].contains($0.harm)
         }
@@ -117,7 +117,7 @@ package struct ForecastResponse {
     }
 
     /// Reports an update that pauses, rolls back or stalls.
-    private static func standstill(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
+    private static func stallReason(_ forecast: Forecast) -> (LocalizedText, StyleRole)? {
         let stopped = forecast.services.filter { $0.failsToUpdate(in: forecast) }
         guard !stopped.isEmpty else { return nil }
         let reasons = forecast.replicas.lazy.compactMap(\.outcome.problem)
@@ -150,7 +150,7 @@ package struct ForecastResponse {
     }
 
     /// Names at most two services to keep the sentence short.
-    private static func names(_ services: [Forecast.Outlook]) -> String {
+    private static func names(_ services: [Forecast.ServiceOutcome]) -> String {
         services.count <= 2
             ? Amount.list(services.map(\.name))
             : localized(
@@ -172,7 +172,7 @@ extension Forecast.Replica.Outcome {
     package var isProblem: Bool { problem != nil }
 }
 
-extension Forecast.Outlook {
+extension Forecast.ServiceOutcome {
     /// Whether the number of running replicas temporarily drops below both its initial and final
     /// value.
     package var isShort: Bool { lowest < min(before, after) }
@@ -205,7 +205,7 @@ extension Forecast {
     /// Whether only update delays keep the cluster from converging before the forecast ends.
     package var endsDelayed: Bool { waits(\.isDelayed) }
 
-    private func waits(_ isWaiting: (Outlook) -> Bool) -> Bool {
+    private func waits(_ isWaiting: (ServiceOutcome) -> Bool) -> Bool {
         let active = services.filter { $0.update?.isActive == true }
         return isStuck && !active.isEmpty && active.allSatisfy(isWaiting)
     }

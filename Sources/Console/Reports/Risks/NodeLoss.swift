@@ -93,7 +93,7 @@ package struct NodeLoss: Hashable, Sendable {
 /// The effect of lost nodes on one service.
 private struct ServiceLoss {
     let service: Service
-    let outlook: Forecast.Outlook
+    let outlook: Forecast.ServiceOutcome
     let replicas: [Forecast.Replica]
     let lost: [NodeID]
     let store: Store

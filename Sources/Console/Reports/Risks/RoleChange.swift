@@ -33,7 +33,7 @@ package struct RoleChange: ForecastScript {
         if case .failure = result { (queue, current) = ([], nil) }
     }
 
-    package var isThrough: Bool { queue.isEmpty && current == nil }
+    package var isFinished: Bool { queue.isEmpty && current == nil }
 
     /// Returns the first of the nodes that must not be demoted, and the reason.
     package static func rejection(

@@ -7,9 +7,9 @@ import SwarmStore
 
 /// Derives the warnings about one service from a forecast.
 struct ServiceWarnings {
-    let outlook: Forecast.Outlook
+    let outlook: Forecast.ServiceOutcome
     let replicas: [Forecast.Replica]
-    let tasks: [Forecast.TaskEnd]
+    let tasks: [Forecast.FinalTaskState]
     let forecast: Forecast
     /// The cluster before the change.
     let store: Store

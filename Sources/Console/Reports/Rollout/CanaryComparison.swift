@@ -23,7 +23,7 @@ package struct CanaryComparison: Sendable {
 
         init(
             _ tasks: [SwarmTask],
-            usage: UsageBook,
+            usage: UsageHistory,
             errors: ErrorLines?,
             in store: Store,
             now: Moment
@@ -62,7 +62,7 @@ package struct CanaryComparison: Sendable {
     ///   - now: The cluster time.
     package init(
         _ canary: ServiceCanary,
-        usage: UsageBook,
+        usage: UsageHistory,
         errors: ErrorLines?,
         in store: Store,
         now: Moment

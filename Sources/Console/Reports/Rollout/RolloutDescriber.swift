@@ -41,7 +41,7 @@ package struct RolloutDescriber: RolloutDescribing {
 }
 
 extension ServiceWatch {
-    package init(_ service: Service, after occasion: Occasion, replicas: UInt64? = nil, now: Moment)
+    package init(_ service: Service, after occasion: WaitPurpose, replicas: UInt64? = nil, now: Moment)
     {
         self.init(
             service,

@@ -12,7 +12,7 @@ package struct RolloutProgress: Sendable {
     package let now: Moment
     /// The median time from task creation to running in this rollout.
     let medianSpan: Duration?
-    package let standstill: RolloutTracker.Standstill?
+    package let stallReason: RolloutTracker.StallReason?
 
     /// Derives the progress from the given ``RolloutTracker``, or else from the service and its
     /// tasks.
@@ -38,7 +38,7 @@ package struct RolloutProgress: Sendable {
     }
 
     package init(tracker: RolloutTracker, now: Moment, in cluster: ClusterState? = nil) {
-        standstill = tracker.standstill(at: cluster?.known(upTo: now) ?? now)
+        stallReason = tracker.stallReason(at: cluster?.known(upTo: now) ?? now)
         self.tracker = tracker
         self.now = now
         medianSpan = tracker.spans.isEmpty ? nil : tracker.spans.sorted()[tracker.spans.count / 2]
@@ -97,7 +97,7 @@ package struct RolloutProgress: Sendable {
 
     /// The reason and the fixes for a stall on one line, or `nil` if the rollout is not stalled.
     package var standstillText: String? {
-        switch standstill {
+        switch stallReason {
         case .blocked: obstacle.flatMap { why in fixes.map { "\(why); \(localized($0))" } }
         case .lostTask:
             localized(
@@ -150,7 +150,7 @@ package struct RolloutProgress: Sendable {
 
     /// The estimated remaining time, based on the completed slots.
     package var estimate: Duration? {
-        guard isActive, !isHeld, standstill == nil else { return nil }
+        guard isActive, !isHeld, stallReason == nil else { return nil }
         if let end = tracker.completesAt { return max(.zero, end - now) }
         guard let span = medianSpan else { return nil }
         let width = config.parallelism == 0 ? total : Int(clamping: config.parallelism)

@@ -23,17 +23,17 @@ package struct RolloutTrackers: Sendable {
     }
 
     /// Returns the progress of a service's rollout, or `nil` if none is in progress.
-    package func glance(at service: Service, in cluster: ClusterState, now: Moment)
-        -> RolloutGlance?
+    package func currentProgress(at service: Service, in cluster: ClusterState, now: Moment)
+        -> RolloutRowState?
     {
         guard service.updateStatus?.state.isActive == true, let tracker = trackers[service.id]
         else {
             return nil
         }
-        return RolloutGlance(
+        return RolloutRowState(
             up: tracker.count(.up),
             count: tracker.count,
-            standstill: tracker.standstill(at: cluster.known(upTo: now))
+            stallReason: tracker.stallReason(at: cluster.known(upTo: now))
         )
     }
 

@@ -8,9 +8,9 @@ import SwarmStore
 /// Formats and sorts the resource usage of objects, for tables and for `skep top`.
 package struct UsageCells {
     private let cluster: ClusterState
-    private let usage: UsageBook
+    private let usage: UsageHistory
 
-    package init(_ cluster: ClusterState, _ usage: UsageBook) {
+    package init(_ cluster: ClusterState, _ usage: UsageHistory) {
         self.cluster = cluster
         self.usage = usage
     }
@@ -78,7 +78,7 @@ package struct UsageCells {
         if case .service(let id) = reference, let trend = self.usage.trends[id] {
             // The minimum scale keeps an idle service's noise flat.
             cell.graph = Graphs.sparkline(trend, least: 0.1).safe
-                .padded(toWidth: UsageBook.trendLength, alignment: .trailing)
+                .padded(toWidth: UsageHistory.trendLength, alignment: .trailing)
         }
         return cell
     }

@@ -33,17 +33,17 @@ package struct UsageRanking: Sendable {
     ///   - kind: The kind of object to total by.
     ///   - figure: The metric to sort by.
     ///   - call: The request that selected the tasks.
-    ///   - book: The collected usage data.
+    ///   - history: The collected usage data.
     ///   - snapshot: The current cluster state.
     package init(
         _ kind: Kind,
         by figure: Figure,
         of call: UsageCall,
-        _ book: UsageBook,
+        _ history: UsageHistory,
         in snapshot: ClusterSnapshot
     ) {
         let cluster = ClusterState(snapshot, receivedAt: snapshot.wallTime(of: snapshot.now))
-        let reader = UsageCells(cluster, book)
+        let reader = UsageCells(cluster, history)
         let asked = call.tasks(in: snapshot.store)
         var known: Set<ObjectReference> = []
         var rows: [(row: Row, key: SortKey)] = []
@@ -56,7 +56,7 @@ package struct UsageRanking: Sendable {
                 reference: reference,
                 name: cluster.name(of: reference).string,
                 node: kind == .tasks ? task.nodeID.map { cluster.nodeName($0).string } ?? "" : "",
-                usage: book.usage(of: reference, in: snapshot.store),
+                usage: history.usage(of: reference, in: snapshot.store),
                 cells: cells
             )
             rows.append((row, reader.key(figure, of: reference)))
@@ -68,16 +68,16 @@ package struct UsageRanking: Sendable {
             return NaturalOrder.isLess(one.row.name, other.row.name)
         }.map(\.row)
         missing = asked.count { task in
-            book.entries[task.id]?.usage == nil
-                && task.nodeID.map { book.rejections[$0] == nil } ?? false
+            history.entries[task.id]?.usage == nil
+                && task.nodeID.map { history.rejections[$0] == nil } ?? false
         }
         let running = snapshot.store.taskTally.running
         let isPart = call.surroundings == .everything && running > UsageCall.most
         unasked = isPart ? max(0, running - asked.count) : 0
-        silent = book.rejections.keys.sorted().map {
-            (cluster.nodeName($0).string, book.rejections[$0]?.message ?? "")
+        silent = history.rejections.keys.sorted().map {
+            (cluster.nodeName($0).string, history.rejections[$0]?.message ?? "")
         }
-        isSimulated = book.entries.values.contains { $0.reading.isSimulated }
+        isSimulated = history.entries.values.contains { $0.reading.isSimulated }
     }
 
     private static func reference(

@@ -60,7 +60,7 @@ struct PlacementText {
     /// Why Swarm starts no further task, or no lines if it does.
     var aftermath: [Line] {
         guard case .success(let report) = result,
-            !cluster.snapshot.managers.hasQuorum || standstill(report) != nil
+            !cluster.snapshot.managers.hasQuorum || stallReason(report) != nil
                 || rollout(report)?.obstacle != nil
         else { return [] }
         var text = Description()
@@ -123,11 +123,11 @@ struct PlacementText {
             let obstacle = rollout.obstacle
         {
             text.respond(LocalizedText(named: obstacle), .bad, help: rollout.fixes ?? "")
-        } else if wasUnhealthy, standstill(report)?.1 == .ok {
-            text.respond(DeathReport.falseCompletion, .bad)
-        } else if let (message, slot) = standstill(report) {
+        } else if wasUnhealthy, stallReason(report)?.1 == .ok {
+            text.respond(TaskExitReport.falseCompletion, .bad)
+        } else if let (message, slot) = stallReason(report) {
             // A forced update does not help if no node accepts the task.
-            let needsUpdate = [WaitReason.passedOverText, JobEnds.neverStartedText]
+            let needsUpdate = [WaitReason.passedOverText, JobFailures.neverStartedText]
                 .contains { $0.english == message.english }
             if needsUpdate, ranked.open.isEmpty {
                 rejection(report, into: &text)
@@ -175,7 +175,7 @@ struct PlacementText {
 
     /// Returns the reason that scheduling is not attempted on any node, or `nil` if it is
     /// attempted.
-    private func standstill(_ report: PlacementReport) -> (LocalizedText, StyleRole)? {
+    private func stallReason(_ report: PlacementReport) -> (LocalizedText, StyleRole)? {
         guard let service = cluster.store.service(report.service) else { return nil }
         switch question {
         case .next:
@@ -183,19 +183,19 @@ struct PlacementText {
             if health.isCompleteJob {
                 return ("The job is complete; any update reruns it", .ok)
             }
-            if health.isNeverBegun { return (JobEnds.neverStartedText, .bad) }
-            if health.counts.ended.cutOff > 0 { return (JobEnds.cutOffText, .bad) }
+            if health.isNeverBegun { return (JobFailures.neverStartedText, .bad) }
+            if health.counts.ended.cutOff > 0 { return (JobFailures.cutOffText, .bad) }
             if let end = health.counts.ended.reason {
                 return (end.text, end == .complete ? .ok : .bad)
             }
-            return isGlobal ? standstill(ofGlobal: service) : nil
+            return isGlobal ? stallReason(ofGlobal: service) : nil
         case .task(let id):
             guard let task = cluster.store.task(id) else { return nil }
-            if JobEnds.isCutOff(task, in: cluster.store) { return (JobEnds.cutOffText, .bad) }
-            if let end = RestartEnd(task), isLast(task) {
+            if JobFailures.isCutOff(task, in: cluster.store) { return (JobFailures.cutOffText, .bad) }
+            if let end = NoRestartReason(task), isLast(task) {
                 if end == .complete { return (end.text, .ok) }
-                return JobEnds.refills(task, in: cluster.store)
-                    ? (JobEnds.refillsText, .warn) : (end.text, .bad)
+                return JobFailures.refills(task, in: cluster.store)
+                    ? (JobFailures.refillsText, .warn) : (end.text, .bad)
             }
             return report.isPassedOver ? (WaitReason.passedOverText, .bad) : nil
         }
@@ -203,7 +203,7 @@ struct PlacementText {
 
     /// Reports a pending global task, such as one whose node has no room for it next to the old
     /// task.
-    private func standstill(ofGlobal service: Service) -> (LocalizedText, StyleRole)? {
+    private func stallReason(ofGlobal service: Service) -> (LocalizedText, StyleRole)? {
         let waiting = cluster.store.tasks(of: service.id).first {
             $0.state == .pending && $0.desiredState <= .complete && !$0.status.error.isEmpty
         }
@@ -301,7 +301,7 @@ struct PlacementText {
 
     /// Returns the node that would get the task, or `nil` if scheduling is not attempted or fails.
     private func choice(_ report: PlacementReport, _ ranked: RankedNodes) -> NodeID? {
-        guard !isGlobal, report.node == nil, standstill(report) == nil else { return nil }
+        guard !isGlobal, report.node == nil, stallReason(report) == nil else { return nil }
         return ranked.open.first?.node
     }
 

@@ -7,10 +7,10 @@ package import SwarmModel
 
 /// Renders the part of the `why` page that explains why a task ended.
 package struct PostMortemText {
-    let report: DeathReport
+    let report: TaskExitReport
     let width: Int
 
-    package init(report: DeathReport, width: Int) { (self.report, self.width) = (report, width) }
+    package init(report: TaskExitReport, width: Int) { (self.report, self.width) = (report, width) }
 
     private static let shownProbes = 3
     private static let shownOutput = 5
@@ -35,7 +35,7 @@ package struct PostMortemText {
 
     /// How the task ended, followed by the best evidence of the cause.
     package var cause: SafeText {
-        let probe = report.remains?.probes.last(where: \.hasFailed)?.output.split(
+        let probe = report.exitState?.probes.last(where: \.hasFailed)?.output.split(
             whereSeparator: \.isNewline
         ).last
         let output = probe.map { StyledText(sanitizing: String($0)).text }
@@ -70,16 +70,16 @@ package struct PostMortemText {
         }
         if let cause = knownCause { text.field("Cause", cause, .bad) }
         text.field("Error", task.status.error, .bad)
-        if let remains = report.remains {
-            if !remains.error.isEmpty, !task.status.error.contains(remains.error) {
-                text.field("Engine", remains.error, .bad)
+        if let exitState = report.exitState {
+            if !exitState.error.isEmpty, !task.status.error.contains(exitState.error) {
+                text.field("Engine", exitState.error, .bad)
             }
-            if remains.wasKilledForMemory {
+            if exitState.wasKilledForMemory {
                 text.field("Memory", "out of memory, killed by the kernel (OOMKilled)", .bad)
             }
         }
         if let lifetime = report.lifetime {
-            text.field("Ran for", DeathReport.text(lifetime))
+            text.field("Ran for", TaskExitReport.text(lifetime))
         }
         if task.isDead {
             let ago = Age.text(cluster.snapshot.now - task.status.timestamp)
@@ -106,19 +106,19 @@ package struct PostMortemText {
     }
 
     private func reportHealth(into text: inout Description) {
-        guard let remains = report.remains, !remains.health.isEmpty,
-            remains.isRunning
-                ? remains.health != "healthy"
-                : report.cause == .unhealthy || remains.probes.contains(where: \.hasFailed)
+        guard let exitState = report.exitState, !exitState.health.isEmpty,
+            exitState.isRunning
+                ? exitState.health != "healthy"
+                : report.cause == .unhealthy || exitState.probes.contains(where: \.hasFailed)
         else { return }
         text.section("Health check")
-        if remains.isRunning || report.cause == .unhealthy {
+        if exitState.isRunning || report.cause == .unhealthy {
             text.field(
                 "Status",
-                "\(remains.health), failed \(remains.failingStreak) times in a row"
+                "\(exitState.health), failed \(exitState.failingStreak) times in a row"
             )
         }
-        for probe in remains.probes.suffix(Self.shownProbes) {
+        for probe in exitState.probes.suffix(Self.shownProbes) {
             let lines = probe.output.split(whereSeparator: \.isNewline).suffix(Self.shownOutput)
             let time = Age.timeOfDay(nanoseconds: probe.end.nanoseconds)
             text.line([
@@ -148,13 +148,13 @@ package struct PostMortemText {
 
 // MARK: - JSON
 
-extension DeathReport {
+extension TaskExitReport {
     package var json: JSONValue {
         let container = postMortem?.container
         var missing: [String] = []
         if case .failure(let error) = container { missing.append("container: \(error.message)") }
         if case .failure(let error) = postMortem?.log { missing.append("log: \(error.message)") }
-        let remains = remains
+        let exitState = exitState
         return [
             "TaskID": .string(task.id.description),
             "Name": .string(cluster.slotName(of: task).string),
@@ -165,27 +165,27 @@ extension DeathReport {
             "Help": .string(help.english),
             "ExitCode": exitCode.map { JSONValue($0) } ?? .null,
             "Signal": exitCode.flatMap { ExitMeaning.signal($0) }.map { .string($0) } ?? .null,
-            "OOMKilled": remains.map { .bool($0.wasKilledForMemory) } ?? .null,
+            "OOMKilled": exitState.map { .bool($0.wasKilledForMemory) } ?? .null,
             "Error": .string(task.status.error),
             "Seconds": lifetime.map { .number(Age.tenths($0)) } ?? .null,
-            "StartedAt": remains?.start.map { .string($0.rfc3339) } ?? .null,
-            "FinishedAt": remains?.end.map { .string($0.rfc3339) } ?? .null,
+            "StartedAt": exitState?.start.map { .string($0.rfc3339) } ?? .null,
+            "FinishedAt": exitState?.end.map { .string($0.rfc3339) } ?? .null,
             "RestartPolicy": .string(restart.english),
             "Before": .array(
                 earlier.map { ["Error": .string($0.reason), "Count": JSONValue($0.count)] }
             ),
-            "Health": health(remains),
+            "Health": health(exitState),
             "Log": JSONValue((try? postMortem?.log.get()) ?? []),
             "Missing": JSONValue(missing),
         ]
     }
 
-    private func health(_ remains: ContainerRemains?) -> JSONValue {
-        guard let remains, !remains.health.isEmpty else { return .null }
+    private func health(_ exitState: ContainerExitState?) -> JSONValue {
+        guard let exitState, !exitState.health.isEmpty else { return .null }
         return [
-            "Status": .string(remains.health), "FailingStreak": JSONValue(remains.failingStreak),
+            "Status": .string(exitState.health), "FailingStreak": JSONValue(exitState.failingStreak),
             "Log": .array(
-                remains.probes.map {
+                exitState.probes.map {
                     ["ExitCode": JSONValue($0.exitCode), "Output": .string($0.output)]
                 }
             ),

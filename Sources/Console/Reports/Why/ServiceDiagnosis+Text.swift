@@ -229,11 +229,11 @@ extension ServiceDiagnosis.Reason {
             "port \(port.publishedPort)/\(port.transport.rawValue) is in use by \(other)"
         case .noAddress(let networks): "waiting for an IP address on \(Amount.list(networks))"
         case .passedOver: WaitReason.passedOverText
-        case .jobTaskOnDownNode: JobEnds.cutOffText
+        case .jobTaskOnDownNode: JobFailures.cutOffText
         case .lostWithNode(let node):
             "\(node) is down, and the restart policy does not replace its task"
         case .jobFailing: "the job's tasks keep failing and being replaced"
-        case .jobNotRetried: JobEnds.neverStartedText
+        case .jobNotRetried: JobFailures.neverStartedText
         case .notRestarted(let end): end.text
         case .serverExited(let workload):
             workload.adding(
@@ -260,8 +260,8 @@ extension Workload {
 }
 
 /// The progress of a rollout, which a table compares to find out whether a row has changed.
-package struct RolloutGlance: Hashable, Sendable {
+package struct RolloutRowState: Hashable, Sendable {
     package let up: Int
     package let count: Int
-    package let standstill: RolloutTracker.Standstill?
+    package let stallReason: RolloutTracker.StallReason?
 }

@@ -85,7 +85,7 @@ package struct WhyQuestion: Sendable {
     /// Returns why ``deceased`` terminated as JSON, or null if there is no such task.
     package func end(_ postMortem: PostMortem?) -> JSONValue {
         guard let task = deceased.flatMap({ cluster.store.task($0) }) else { return .null }
-        return DeathReport(task: task, cluster: cluster, postMortem: postMortem).json
+        return TaskExitReport(task: task, cluster: cluster, postMortem: postMortem).json
     }
 
     package func name(of node: NodeID) -> String { cluster.nodeName(node).string }

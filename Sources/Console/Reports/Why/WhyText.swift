@@ -43,9 +43,9 @@ package struct WhyText {
         self.isStatusKnown = isStatusKnown
     }
 
-    package var report: DeathReport? {
+    package var report: TaskExitReport? {
         deceased.flatMap { cluster.store.task($0) }
-            .map { DeathReport(task: $0, cluster: cluster, postMortem: postMortem) }
+            .map { TaskExitReport(task: $0, cluster: cluster, postMortem: postMortem) }
     }
 
     package func lines() -> [Line] { status + explanation }

@@ -60,7 +60,7 @@ extension Agents {
             isFirst: !(spec.initProcess ?? false)
         )
         setting.patience = Self.timeout
-        let run = CommandLife(
+        let run = ContainerCommandState(
             task: task.id,
             process: ShellProcess(arguments: spec.command + spec.args, setting: setting),
             files: files,
@@ -191,7 +191,7 @@ extension Agents {
 
     /// Ends the shell command, and lets the ``ImageProfile`` determine the container's exit and
     /// health from now on.
-    private mutating func succeed(_ slot: Int32, _ run: CommandLife, at moment: Moment) {
+    private mutating func succeed(_ slot: Int32, _ run: ContainerCommandState, at moment: Moment) {
         endCommand(slot, at: moment)
         containers[slot]?.run = nil
         containers[slot]?.exit = run.successor?.exit

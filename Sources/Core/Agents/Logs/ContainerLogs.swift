@@ -69,7 +69,7 @@ package struct ContainerLogs: Sendable {
         return life.start + .nanoseconds(next)
     }
 
-    private func line(at slot: SlotKey, of life: ContainerLife, _ text: LogTemplateValues)
+    private func line(at slot: SlotKey, of life: ContainerLifetime, _ text: LogTemplateValues)
         -> LogLine
     {
         let stream = life.streams[slot.stream]
@@ -83,9 +83,9 @@ package struct ContainerLogs: Sendable {
         )
     }
 
-    private func text(of task: SwarmTask, _ node: Node?, _ life: ContainerLife) -> LogTemplateValues
+    private func text(of task: SwarmTask, _ node: Node?, _ life: ContainerLifetime) -> LogTemplateValues
     {
-        var random = Random.generator(seed, task.id.seed, .container)
+        var random = KeyedRandom.generator(seed, task.id.seed, .container)
         let id = task.status.container?.id ?? ContainerID(using: &random)
         return LogTemplateValues(
             task: task,
@@ -110,7 +110,7 @@ package struct ContainerLogs: Sendable {
 }
 
 /// The time span during which a container's process ran, and the log streams that it wrote.
-private struct ContainerLife {
+private struct ContainerLifetime {
     let profile: ImageProfile
     let health: HealthWatch?
     let probedPath: String
@@ -129,20 +129,20 @@ extension ContainerLogs {
     /// Returns the lifetime of a task's process.
     ///
     /// Returns `nil` if the process never ran or its log driver discards the output.
-    private func life(of task: SwarmTask, silentFrom: Moment?) -> ContainerLife? {
+    private func life(of task: SwarmTask, silentFrom: Moment?) -> ContainerLifetime? {
         guard let startingAt = task.milestones.starting,
             let profile = images.profile(of: task.image) ?? catalog.profile(of: task.image)
         else { return nil }
         if task.logDriver?.name == "none" || task.couldNotStart { return nil }
         let id = task.id.seed
-        let start = startingAt + .nanoseconds(Random.duration(profile.start, seed, id, .start))
+        let start = startingAt + .nanoseconds(KeyedRandom.duration(profile.start, seed, id, .start))
         var end = task.milestones.ended
         let isLost = task.status.container?.exitCode == 255
         let isCut = silentFrom.map { $0 >= start && (end.map { _ in isLost } ?? true) } ?? false
         if isCut, let silentFrom { end = min(end ?? silentFrom, silentFrom) }
         if let end, end < start { return nil }
         let health = HealthSettings(of: task.spec.value.container, profile)
-        var life = ContainerLife(
+        var life = ContainerLifetime(
             profile: profile,
             health: health?.watch(profile, seed, id),
             probedPath: health?.check.probedPath ?? "/health",
@@ -168,13 +168,13 @@ extension ContainerLogs {
     }
 
     private func streams(
-        _ life: ContainerLife,
+        _ life: ContainerLifetime,
         _ id: UInt64,
         logsShutdown: Bool
     ) -> [LogStream] {
         var streams: [LogStream] = []
         for (index, rule) in life.profile.logs.enumerated() {
-            let seed = Random.generator(seed &+ UInt64(index), id, .log).seedOfNext
+            let seed = KeyedRandom.generator(seed &+ UInt64(index), id, .log).seedOfNext
             func add(_ ticks: LogTicks, path: String = "") {
                 streams.append(LogStream(rule: rule, ticks: ticks, seed: seed, path: path))
             }
@@ -197,7 +197,7 @@ extension ContainerLogs {
     }
 }
 
-extension ContainerLife {
+extension ContainerLifetime {
     /// The times and paths of the requests that the container receives: health probes and
     /// background traffic.
     fileprivate var requests: [(LogTicks, String)] {

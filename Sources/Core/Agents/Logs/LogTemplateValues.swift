@@ -69,8 +69,8 @@ struct LogTemplateValues {
         case .requestNumber: return String(number + 1)
         case .requestStatus:
             let response = profile.answers.first { $0.path == stream.path }
-            let isWell = health.map { age < $0.schedule.start(of: $0.firstFailing) } ?? true
-            return String(isWell ? response?.status ?? 200 : response?.failingStatus ?? 500)
+            let isHealthy = health.map { age < $0.schedule.start(of: $0.firstFailing) } ?? true
+            return String(isHealthy ? response?.status ?? 200 : response?.failingStatus ?? 500)
         default: return nil
         }
     }

@@ -20,14 +20,14 @@ extension Agents {
     }
 
     /// The initial runtime state of a new container, or `nil` for a simulated container.
-    mutating func replicaLife(of task: SwarmTask) -> ReplicaLife? {
+    mutating func replicaLife(of task: SwarmTask) -> ObservedContainerState? {
         guard replicas == .runtime, task.spec.value.runtime == .container else { return nil }
         wakeCount &+= 1
         let check = task.spec.value.container.effectiveHealthCheck(of: ImageProfile())
-        return ReplicaLife(number: wakeCount, health: check == nil ? .none : .starting)
+        return ObservedContainerState(number: wakeCount, health: check == nil ? .none : .starting)
     }
 
-    /// Records that the runtime's desired containers (``ReplicaOrder``) may have changed.
+    /// Records that the runtime's desired containers (``DesiredContainerState``) may have changed.
     mutating func noteOrders() { orderEdition &+= 1 }
 
     // MARK: - Reports
@@ -60,8 +60,8 @@ extension Agents {
                 return false
             }
             noteOrders()
-        case .health(let isWell, let record):
-            let health = isWell.map { $0 ? ContainerHealth.healthy : .unhealthy } ?? replica.health
+        case .health(let isHealthy, let record):
+            let health = isHealthy.map { $0 ? ContainerHealth.healthy : .unhealthy } ?? replica.health
             let hasChanged = record != nil && record != healthRecords[report.task]
             if hasChanged { healthRecords[report.task] = record }
             guard replica.health != health else { return hasChanged }
@@ -127,14 +127,14 @@ extension Agents {
     /// Instructs the runtime to stop a container after it has left the load balancers.
     private mutating func order(
         _ slot: Int32,
-        _ reason: ReplicaLife.Stop.Reason,
+        _ reason: ObservedContainerState.Stop.Reason,
         _ signal: UInt8?,
         grace: Int64,
         after leaving: Duration = .zero,
         at now: Moment
     ) {
         containers[slot]?.phase = .stopping
-        containers[slot]?.replica?.stop = ReplicaLife.Stop(
+        containers[slot]?.replica?.stop = ObservedContainerState.Stop(
             reason: reason,
             signal: signal,
             grace: grace,

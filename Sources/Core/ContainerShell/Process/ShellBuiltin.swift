@@ -26,7 +26,7 @@ extension ShellProcess {
     ) throws(ShellFailure) {
         switch builtin {
         case .nothing: finish(index, 0)
-        case .break, .continue: try leaveLoop(arguments, goesOn: builtin == .continue, index)
+        case .break, .continue: try leaveLoop(arguments, continues: builtin == .continue, index)
         case .cd: try changeDirectory(arguments, index)
         case .command: command(arguments, index)
         case .dot, .source:
@@ -116,10 +116,10 @@ extension ShellProcess {
 
     private mutating func leaveLoop(
         _ arguments: [String],
-        goesOn: Bool,
+        continues: Bool,
         _ index: Int
     ) throws(ShellFailure) {
-        var left = try number(arguments.first, goesOn ? "continue" : "break", otherwise: 1)
+        var left = try number(arguments.first, continues ? "continue" : "break", otherwise: 1)
         jobs[index].status = 0
         // The command has no effect outside a loop.
         let hasLoop = jobs[index].frames.contains {
@@ -137,7 +137,7 @@ extension ShellProcess {
             default: return false
             }
         }
-        guard goesOn, let frame else { return }
+        guard continues, let frame else { return }
         if case .loop(var loop) = frame {
             loop.isTesting = true
             push(.loop(loop), index)

@@ -50,7 +50,7 @@ extension ShellProcess {
             }
             if let address = address(in: arguments[1]) {
                 write(
-                    .out("\(Toolbox.filled(address, 17)) \(arguments[1])  \(arguments[1])\n"),
+                    .out("\(ShellUtilities.filled(address, 17)) \(arguments[1])  \(arguments[1])\n"),
                     index
                 )
                 finish(index, 0)
@@ -66,7 +66,7 @@ extension ShellProcess {
 
     private mutating func showsTopOnce(_ isOnce: Bool, _ index: Int) {
         guard isOnce else { return push(.program(.top), index) }
-        goOn(.top, index)
+        proceed(.top, index)
         jobs[index].frames.removeLast()
         jobs[index].state = .ready
         finish(index, 0)
@@ -237,7 +237,7 @@ extension ShellProcess {
         if isOwn { jobs[index].answer = ShellOutput() } else { ask(.echo(from: address), index) }
     }
 
-    mutating func goOn(_ ping: PingRun, _ index: Int) {
+    mutating func proceed(_ ping: PingRun, _ index: Int) {
         var ping = ping
         guard let response = jobs[index].answer else {
             // The pause between pings has elapsed, so send the next ping.
@@ -275,7 +275,7 @@ extension ShellProcess {
     private mutating func show(_ response: ShellOutput, of host: String, _ index: Int) {
         let address = String(decoding: response.out.prefix { $0 != 0x0A }, as: UTF8.self)
         guard response.code == 0, !address.isEmpty else { return finish(index, 2) }
-        self.respond(.out("\(Toolbox.filled(address, 17)) \(host)  \(host)\n"), index)
+        self.respond(.out("\(ShellUtilities.filled(address, 17)) \(host)  \(host)\n"), index)
     }
 
     private mutating func fetch(

@@ -20,7 +20,7 @@ extension ShellProcess {
             return finish(index, error.code)
         }
         let processes = processes
-        var toolbox = Toolbox(
+        var toolbox = ShellUtilities(
             files: FileTree.none,
             now: now,
             setting: setting,
@@ -36,9 +36,9 @@ extension ShellProcess {
         finish(index, toolbox.output.code)
     }
 
-    private var processes: [Toolbox.Process] {
+    private var processes: [ShellUtilities.Process] {
         let own = jobs.map { job in
-            Toolbox.Process(
+            ShellUtilities.Process(
                 number: setting.isFirst || job.number > 1 ? job.number : 27,
                 user: job.person.name,
                 title: job.title
@@ -47,7 +47,7 @@ extension ShellProcess {
         if setting.isFirst { return own }
         let first =
             setting.firstCommand.isEmpty ? "(the image's own command)" : setting.firstCommand
-        return [Toolbox.Process(number: 1, user: "root", title: first)] + own
+        return [ShellUtilities.Process(number: 1, user: "root", title: first)] + own
     }
 
     // MARK: - Text filters
@@ -83,7 +83,7 @@ extension ShellProcess {
         return files.names(in: path).flatMap { inner(name + "/" + $0, index) }
     }
 
-    private mutating func goOn(_ run: TextRun, _ index: Int) {
+    private mutating func proceed(_ run: TextRun, _ index: Int) {
         var run = run
         if jobs[index].hasFailedWriting { return finish(index, 1) }
         guard let channel = run.channel else {
@@ -201,12 +201,12 @@ extension ShellProcess {
 
     // MARK: - Resuming
 
-    mutating func goOn(_ program: RunningProgram, _ index: Int) {
+    mutating func proceed(_ program: RunningProgram, _ index: Int) {
         switch program {
         case .sleep: finish(index, 0)
-        case .text(let run): goOn(run, index)
-        case .reader(let reading): goOn(reading, index)
-        case .ping(let ping): goOn(ping, index)
+        case .text(let run): proceed(run, index)
+        case .reader(let reading): proceed(reading, index)
+        case .ping(let ping): proceed(ping, index)
         case .filling(let channel):
             let response = takeResponse(index)
             fill(channel, with: response.out)
@@ -277,7 +277,7 @@ extension ShellProcess {
 
     private mutating func showProcesses(_ index: Int) {
         let lines = processes.map {
-            "\(Toolbox.padded($0.number, 5))     0 \(Toolbox.filled($0.user, 8)) S     1664   0%   0   0% \($0.title)\n"
+            "\(ShellUtilities.padded($0.number, 5))     0 \(ShellUtilities.filled($0.user, 8)) S     1664   0%   0   0% \($0.title)\n"
         }
         let head = "Mem: 65536K used, 983040K free\nCPU:   0% usr   0% sys 100% idle\n"
         write(

@@ -22,9 +22,9 @@ extension ShellProcess {
         switch frame {
         case .command(let command): begin(command, index)
         case .script(let script): readCommand(script, index)
-        case .program(let program): goOn(program, index)
-        case .expansion(let expansion): goOn(expansion, index)
-        case .sequence, .chain, .branches, .loop, .each: goOn(frame, index)
+        case .program(let program): proceed(program, index)
+        case .expansion(let expansion): proceed(expansion, index)
+        case .sequence, .chain, .branches, .loop, .each: proceed(frame, index)
         case .pipeline(let numbers): collect(numbers, index)
         case .wait(let numbers):
             let codes = numbers.map { ended.removeValue(forKey: $0) ?? 127 }
@@ -38,7 +38,7 @@ extension ShellProcess {
         }
     }
 
-    private mutating func goOn(_ frame: ShellFrame, _ index: Int) {
+    private mutating func proceed(_ frame: ShellFrame, _ index: Int) {
         let status = jobs[index].status
         switch frame {
         case .sequence(let commands, let next) where next < commands.count:
@@ -207,7 +207,7 @@ extension ShellProcess {
 
     // MARK: - Substitutions
 
-    private mutating func goOn(_ expansion: ShellFrame.Expansion, _ index: Int) {
+    private mutating func proceed(_ expansion: ShellFrame.Expansion, _ index: Int) {
         var expansion = expansion
         if let job = expansion.job {
             jobs[index].status = ended.removeValue(forKey: job) ?? 0

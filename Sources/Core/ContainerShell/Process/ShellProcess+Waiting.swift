@@ -15,11 +15,11 @@ extension ShellProcess {
             }
         }
         reading.names = rest.isEmpty ? ["REPLY"] : Array(rest)
-        goOn(reading, index)
+        proceed(reading, index)
     }
 
     /// Waits for a line and assigns it to the variables.
-    mutating func goOn(_ reading: LineReading, _ index: Int) {
+    mutating func proceed(_ reading: LineReading, _ index: Int) {
         var reading = reading
         let channel = jobs[index].channels[0] ?? .null
         switch read(channel, line: true) {
@@ -43,7 +43,7 @@ extension ShellProcess {
             reading.line += String(decoding: line, as: UTF8.self)
             if !reading.isRaw, hasEnd, reading.line.hasSuffix("\\") {
                 reading.line.removeLast()
-                return goOn(reading, index)
+                return proceed(reading, index)
             }
             let values = reading.values(separators: jobs[index].value("IFS") ?? " \t\n")
             for (name, value) in zip(reading.names, values) {

@@ -147,7 +147,7 @@ package struct ShellProcess: Codable, Sendable {
         swap(&self.files, &files)
         self.now = now
         take(event)
-        let step = goOn()
+        let step = proceed()
         self.files.actor = .root
         swap(&self.files, &files)
         return step
@@ -201,7 +201,7 @@ package struct ShellProcess: Codable, Sendable {
 
     // MARK: - Scheduling
 
-    private mutating func goOn() -> Step {
+    private mutating func proceed() -> Step {
         while true {
             if !written.isEmpty { return .wrote(written.removeFirst()) }
             if let question { return .asks(question) }

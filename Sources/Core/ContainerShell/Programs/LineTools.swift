@@ -87,7 +87,7 @@ struct Unique: Codable, Sendable {
         guard let line = last, !(onlyRepeated && count == 1), !(onlySingle && count > 1) else {
             return []
         }
-        return Array((showsCount ? "\(Toolbox.padded(count, 7)) " : "").utf8) + line + [0x0A]
+        return Array((showsCount ? "\(ShellUtilities.padded(count, 7)) " : "").utf8) + line + [0x0A]
     }
 }
 

@@ -6,7 +6,7 @@ package enum ShellResponses {
     /// Formats a lookup as BusyBox does, with Docker's embedded DNS server as the resolver.
     package static func lookUp(_ name: String, _ answer: NameAnswer) -> ShellOutput {
         let server = "Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n"
-        if answer.records.isEmpty, let address = OutsideWorld.address(of: name) {
+        if answer.records.isEmpty, let address = SimulatedInternet.address(of: name) {
             return .out(server + "Non-authoritative answer:\nName:\t\(name)\nAddress: \(address)\n")
         }
         guard !answer.records.isEmpty else {
@@ -26,7 +26,7 @@ package enum ShellResponses {
 
     /// Returns the address that a name resolves to, or the reason why it does not resolve.
     package static func address(_ name: String, _ answer: NameAnswer) -> ShellOutput {
-        if let address = answer.records.first?.address ?? OutsideWorld.address(of: name) {
+        if let address = answer.records.first?.address ?? SimulatedInternet.address(of: name) {
             return .out(address + "\n")
         }
         return .error(answer.note, code: 1)

@@ -149,7 +149,7 @@ struct TextTool: Codable, Sendable {
         switch work {
         case .copy(_, let number):
             work = .copy(numbers: true, line: number + 1)
-            result += Array("\(Toolbox.padded(number + 1, 6))\t".utf8) + whole
+            result += Array("\(ShellUtilities.padded(number + 1, 6))\t".utf8) + whole
         case .grep(var grep):
             result += try grep.take(line, hasNames ? source : nil)
             if grep.count > 0, grep.isQuiet || grep.count >= grep.most { isDone = true }
@@ -264,7 +264,7 @@ extension TextTool.Count {
     private func shown(_ values: [Int], _ name: String) -> [UInt8] {
         let desired = zip(["l", "w", "m", "c"], values).filter { letters.contains($0.0) }.map(\.1)
         let isPlain = desired.count == 1
-        let text = desired.map { isPlain ? "\($0)" : Toolbox.padded($0, 9) }.joined(
+        let text = desired.map { isPlain ? "\($0)" : ShellUtilities.padded($0, 9) }.joined(
             separator: isPlain ? "" : " "
         )
         return Array((text + (name.isEmpty ? "" : " " + name) + "\n").utf8)

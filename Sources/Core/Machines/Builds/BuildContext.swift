@@ -114,7 +114,7 @@ package struct BuildContext: Sendable {
         }
 
         /// Copies the sources from one tree into another.
-        package func carryOut(
+        package func execute(
             from files: FileTree,
             into tree: inout FileTree,
             at now: WallTime

@@ -59,7 +59,7 @@ extension MachineEngine {
         if config.text("Hostname").isEmpty, host.text("UTSMode") != "host" {
             config["Hostname"] = .string(host.text("NetworkMode") == "host" ? machine : id.short)
         }
-        var container = SingleContainer(
+        var container = StandaloneContainer(
             id: id,
             name: name,
             createdAt: now,
@@ -79,7 +79,7 @@ extension MachineEngine {
     }
 
     private static func check(_ host: StoredJSON) throws(EngineError) {
-        try SingleRestartPolicy.check(host["RestartPolicy"])
+        try StandaloneRestartPolicy.check(host["RestartPolicy"])
         let memory = host.number("Memory")
         if memory != 0, memory < leastMemory { throw .wrong("Minimum memory limit allowed is 6MB") }
         let policy = host["RestartPolicy"]?["Name"]?.text ?? ""
@@ -129,7 +129,7 @@ extension MachineEngine {
 
     /// Returns a new container's files, which are the image's files plus the working directory.
     private func prepared(
-        _ container: SingleContainer,
+        _ container: StandaloneContainer,
         at now: WallTime
     ) throws(EngineError) -> FileTree {
         var files = container.files

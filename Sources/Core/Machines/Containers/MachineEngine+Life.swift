@@ -84,7 +84,7 @@ extension MachineEngine {
         let isDesired = !run.isStopped && container.restartPolicy.restarts(run)
         if isDesired {
             let time = now - (run.startedAt ?? now)
-            run.delay = SingleRestartPolicy.delay(after: run.delay, ranFor: time)
+            run.delay = StandaloneRestartPolicy.delay(after: run.delay, ranFor: time)
             run.phase = .restarting
             run.restarts += 1
         }
@@ -239,7 +239,7 @@ extension MachineEngine {
             host[member.key] = member.value
         }
         if let policy = body["RestartPolicy"], !(policy["Name"]?.isVoid ?? true) {
-            try SingleRestartPolicy.check(policy)
+            try StandaloneRestartPolicy.check(policy)
             if container.removesItself {
                 throw .conflict(
                     "Restart policy cannot be updated because AutoRemove is enabled for the container"
@@ -291,7 +291,7 @@ extension MachineEngine {
     ///
     /// - Returns: the removed containers and the total bytes that they had written.
     package mutating func pruneContainers(
-        _ isDesired: (SingleContainer) -> Bool,
+        _ isDesired: (StandaloneContainer) -> Bool,
         at now: WallTime
     ) -> (removed: [ContainerID], size: Int) {
         var (removed, size): ([ContainerID], Int) = ([], 0)

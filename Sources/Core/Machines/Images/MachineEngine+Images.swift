@@ -285,7 +285,7 @@ extension MachineEngine {
     }
 }
 
-extension SingleContainer {
+extension StandaloneContainer {
     /// The container's files as an image stores them, without volume contents or generated files
     /// such as `/etc/hosts`.
     package var imageFiles: FileTree {

@@ -16,7 +16,7 @@ extension MachineEngine {
 
     /// Returns the containers that have an address on a network, with their endpoints.
     package func members(of networkID: String) -> [(
-        container: SingleContainer, endpoint: ContainerEndpoint
+        container: StandaloneContainer, endpoint: ContainerEndpoint
     )] {
         listed.flatMap { container in
             container.endpoints.filter { $0.networkID == networkID && !$0.id.isEmpty }
@@ -189,7 +189,7 @@ extension MachineEngine {
     ///
     /// - Source: moby daemon/container_operations.go, `updateContainerNetworkSettings`.
     func endpoints(
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         _ form: JSONValue?
     ) throws(EngineError) -> [ContainerEndpoint] {
         let mode = container.networkMode

@@ -5,7 +5,7 @@ package import SwarmModel
 // A container's runtime environment: ports, names, links and the files that the engine writes.
 extension MachineEngine {
     /// For `--network container:NAME`, checks that the other container is running.
-    func checkShared(_ container: SingleContainer) throws(EngineError) {
+    func checkShared(_ container: StandaloneContainer) throws(EngineError) {
         let mode = container.networkMode
         guard mode.hasPrefix("container:") else { return }
         let name = String(mode.dropFirst("container:".count))
@@ -19,7 +19,7 @@ extension MachineEngine {
 
     /// Returns the container whose network stack a container uses, which is usually the container
     /// itself.
-    package func networkOwner(of id: ContainerID) -> SingleContainer? {
+    package func networkOwner(of id: ContainerID) -> StandaloneContainer? {
         guard let container = containers[id] else { return nil }
         guard container.networkMode.hasPrefix("container:") else { return container }
         return try? find(String(container.networkMode.dropFirst("container:".count)))
@@ -31,7 +31,7 @@ extension MachineEngine {
 
     /// Allocates the published ports of a container that is about to start.
     func published(
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         _ taken: Set<Int>
     ) throws(EngineError) -> [PublishedPort] {
         guard container.endpoints.contains(where: { !["none", "host"].contains($0.network) }) else {
@@ -121,7 +121,7 @@ extension MachineEngine {
 
     /// Returns a container's DNS names on a network, starting with its own name.
     package static func names(
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         on endpoint: ContainerEndpoint
     ) -> [String] {
         var seen: Set<String> = []
@@ -133,8 +133,8 @@ extension MachineEngine {
     }
 
     /// Returns the containers linked to a container on the default bridge, with their aliases.
-    private func links(of container: SingleContainer) -> [(
-        alias: String, container: SingleContainer
+    private func links(of container: StandaloneContainer) -> [(
+        alias: String, container: StandaloneContainer
     )] {
         container.host.texts("Links").compactMap { link in
             let parts = link.split(separator: ":").map(String.init)
@@ -183,7 +183,7 @@ extension MachineEngine {
         let names: [String]
     }
 
-    private func hostLines(of container: SingleContainer) -> [HostLine] {
+    private func hostLines(of container: StandaloneContainer) -> [HostLine] {
         var lines = [HostLine(address: "127.0.0.1", names: ["localhost"])]
         for host in container.host.texts("ExtraHosts") {
             guard let colon = host.firstIndex(of: ":") else { continue }
@@ -234,7 +234,7 @@ extension MachineEngine {
             (search.isEmpty ? "" : "search " + search.joined(separator: " ") + "\n")
             + servers.map { "nameserver \($0)\n" }.joined() + (hasNames ? "options ndots:0\n" : "")
         let texts = [owner.config.text("Hostname") + "\n", hosts.joined(), resolver]
-        for (path, text) in zip(SingleContainer.engineFiles, texts) {
+        for (path, text) in zip(StandaloneContainer.engineFiles, texts) {
             let entry = FileTree.Entry(.file(Array(text.utf8)), modified: now)
             try? containers[id]?.files.graft(FileTree.Branch(entry), at: path)
         }

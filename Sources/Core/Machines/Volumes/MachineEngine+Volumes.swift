@@ -69,7 +69,7 @@ extension MachineEngine {
     ///
     /// - Source: moby daemon/volumes.go, `registerMountPoints`.
     mutating func mounts(
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         _ warnings: inout [String],
         at now: WallTime
     ) throws(EngineError) -> [MountPoint] {

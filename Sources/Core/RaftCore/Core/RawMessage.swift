@@ -36,7 +36,7 @@ struct RawMessage: Sendable {
     /// Identifies a linearizable read: the caller's token, or in a heartbeat, the sequence number
     /// of the latest pending read.
     var context: UInt64 = 0
-    private var cargo: Cargo?
+    private var cargo: MessagePayload?
     var kind: RaftMessageKind
     var isRejected = false
     /// In a vote request, whether the election is a leadership transfer, which overrides the
@@ -51,7 +51,7 @@ struct RawMessage: Sendable {
     }
 
     /// The entries and snapshot, boxed because most messages have neither.
-    private final class Cargo: Sendable {
+    private final class MessagePayload: Sendable {
         let entries: [RawEntry]
         let snapshot: RawSnapshot?
 
@@ -73,7 +73,7 @@ struct RawMessage: Sendable {
 
     private mutating func load(_ entries: [RawEntry], _ snapshot: RawSnapshot?) {
         let isEmpty = entries.isEmpty && snapshot == nil
-        cargo = isEmpty ? nil : Cargo(entries: entries, snapshot: snapshot)
+        cargo = isEmpty ? nil : MessagePayload(entries: entries, snapshot: snapshot)
     }
 }
 

@@ -21,11 +21,16 @@ package struct ReplicaReport: Hashable, Codable, Sendable {
         ///
         /// Reported after the first probe, and when the status or the failing streak changes.
         /// `record` is `nil` if the probes are no longer known.
-        case health(isWell: Bool?, record: HealthRecord?)
+        case health(isHealthy: Bool?, record: HealthRecord?)
         /// The process exited.
         ///
         /// `error` is empty if there is no detail beyond the exit code.
         case ended(code: Int32, error: String)
+
+private enum HealthCodingKeys: String, CodingKey {
+case isHealthy = "isWell"
+case record
+}
     }
 
     package struct Endpoint: Hashable, Codable, Sendable {

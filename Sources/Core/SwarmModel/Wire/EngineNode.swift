@@ -65,7 +65,7 @@ package struct EngineNode: Codable, Sendable {
         try meta.encode(to: encoder)
         try fields.encodeIfPresent(spec, forKey: .spec)
         try fields.encodeIfPresent(
-            description.map { TrustingDescription(description: $0, tls: tls) },
+            description.map { DescriptionWithTLS(description: $0, tls: tls) },
             forKey: .description
         )
         try fields.encodeIfPresent(status, forKey: .status)
@@ -74,7 +74,7 @@ package struct EngineNode: Codable, Sendable {
 }
 
 /// A node's description with the TLS info that Swarm adds.
-private struct TrustingDescription: Encodable {
+private struct DescriptionWithTLS: Encodable {
     let description: NodeDescription
     let tls: EngineTLSInfo?
 

@@ -136,7 +136,7 @@ extension ManagerGroup {
         let work = DiskWork(ready)
         let manager = managers[position]
         guard let peer = manager.peer, ready.mustWrite || !manager.hasSynced else {
-            return carryOut(work, of: position, topology, now: now)
+            return execute(work, of: position, topology, now: now)
         }
         managers[position].slowDisk?.begin(
             Peer.Disk(of: peer),
@@ -154,7 +154,7 @@ extension ManagerGroup {
         for position in managers.indices {
             while let write = managers[position].slowDisk?.finish(now: now) {
                 hasFinished = true
-                carryOut(write.work, of: position, topology, now: now)
+                execute(write.work, of: position, topology, now: now)
             }
             if let disk = managers[position].slowDisk, disk.delay == .zero, disk.writes.isEmpty {
                 managers[position].slowDisk = nil
@@ -164,7 +164,7 @@ extension ManagerGroup {
         return hasFinished
     }
 
-    private mutating func carryOut(
+    private mutating func execute(
         _ work: DiskWork,
         of position: Int,
         _ topology: Topology,

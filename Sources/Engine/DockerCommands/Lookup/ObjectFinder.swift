@@ -3,7 +3,7 @@ import SwarmStore
 
 /// Looks up objects as one node's engine does, where that node may be a worker.
 struct ObjectFinder {
-    let engine: AskedEngine
+    let engine: TargetEngineState
     var lookup: StoreLookup { StoreLookup(store: engine.store) }
 
     /// Looks up a node; `self` refers to the queried node.

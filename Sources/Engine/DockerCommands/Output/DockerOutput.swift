@@ -13,7 +13,7 @@ package enum DockerOutput {
     /// Returns the objects whose JSON the command needs from ``ClusterSession/json(of:)``.
     package static func objects(
         for line: Invocation,
-        by engine: AskedEngine
+        by engine: TargetEngineState
     ) -> [ObjectReference] {
         guard InspectedKind.isFor(line), let inspection = try? Inspection(line, engine: engine)
         else { return [] }
@@ -33,7 +33,7 @@ package enum DockerOutput {
     /// - Returns: The output that Docker would print, or `nil` if the command is not handled here.
     package static func output(
         _ line: Invocation,
-        by engine: AskedEngine,
+        by engine: TargetEngineState,
         texts: [ObjectReference: String] = [:]
     ) -> ShellRun.Outcome? {
         do throws(CommandFailure) {

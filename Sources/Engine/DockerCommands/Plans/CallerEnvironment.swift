@@ -45,7 +45,7 @@ package struct CallerEnvironment: Sendable {
 
     var lookup: StoreLookup { StoreLookup(store: store) }
 
-    /// The node that runs node-local commands, which is the leader, as in ``AskedEngine``.
+    /// The node that runs node-local commands, which is the leader, as in ``TargetEngineState``.
     var engine: NodeID? {
         let managers = store.nodes.filter { $0.manager != nil }
         return (managers.first { $0.manager?.isLeader == true } ?? managers.first)?.id

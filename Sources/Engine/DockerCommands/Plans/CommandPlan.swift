@@ -8,9 +8,9 @@ package struct CommandPlan: Hashable, Sendable {
         /// No further requests are sent.
         case stops
         /// The remaining steps still run, and errors are reported at the end.
-        case goesOn
+        case continues
         /// The remaining steps still run, and each error is reported immediately.
-        case goesOnAndTells
+        case continuesAndReports
     }
 
     /// The steps, in the order that Docker performs them.

@@ -18,7 +18,7 @@ package enum CommandReply: Hashable, Sendable {
     case unlockKey(isQuiet: Bool)
 
     /// Whether the output includes a token or key that the command generated.
-    var tellsNewKey: Bool {
+    var printsNewKey: Bool {
         switch self {
         case .swarmUpdated(let showsKey): showsKey
         case .joinToken, .unlockKey: true

@@ -101,15 +101,15 @@ package struct CommandRun: Sendable {
         case .stops:
             write("\(text)\n", isError: true)
             rest = []
-        case .goesOn where isFailure: rejections.append(text)
-        case .goesOn, .goesOnAndTells: write("\(text)\n", isError: true)
+        case .continues where isFailure: rejections.append(text)
+        case .continues, .continuesAndReports: write("\(text)\n", isError: true)
         }
     }
 
     private mutating func finish() {
         if !rejections.isEmpty { write(rejections.joined(separator: "\n") + "\n", isError: true) }
         rejections = []
-        if plan.persistence == .goesOnAndTells, status != 0 {
+        if plan.persistence == .continuesAndReports, status != 0 {
             write("exit status \(status)\n", isError: true)
         }
     }

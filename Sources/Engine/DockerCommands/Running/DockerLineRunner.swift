@@ -30,7 +30,7 @@ package struct DockerLineRunner: Sendable {
         } catch {
             return ([ShellRun.Piece(text: error.message + "\n", isError: true)], error.status)
         }
-        var catchingUp: CatchingUp?
+        var catchingUp: WriteVisibility?
         while true {
             switch shell.next() {
             case .finished(let pieces, let status): return (pieces, status)
@@ -43,7 +43,7 @@ package struct DockerLineRunner: Sendable {
                 }
             case .run(let call):
                 await catchingUp?.wait()
-                catchingUp = Self.changes(call) ? await CatchingUp(session) : nil
+                catchingUp = Self.changes(call) ? await WriteVisibility(session) : nil
                 var result = await outcome(of: call)
                 if result.errors.contains("is ambiguous") {
                     let store = await session.snapshot().store
@@ -141,7 +141,7 @@ package struct DockerLineRunner: Sendable {
 
     private func output(to line: Invocation) async -> ShellRun.Outcome {
         let snapshot = await session.snapshot()
-        var engine = AskedEngine(snapshot, version: version)
+        var engine = TargetEngineState(snapshot, version: version)
         if let machines = session as? any MachineSession, let node = engine.node {
             engine.machine = await machines.machine(of: node)
             engine.rejection = await machines.readingRejection(by: node)
@@ -193,7 +193,7 @@ package struct DockerLineRunner: Sendable {
         }
         var environment = CallerEnvironment(
             store: store,
-            volumeNode: AskedEngine(snapshot).volumeNode,
+            volumeNode: TargetEngineState(snapshot).volumeNode,
             directory: caller.directory,
             unlistedNetworks: networks,
             file: { [caller] path throws(CommandFailure) in
@@ -211,7 +211,7 @@ package struct DockerLineRunner: Sendable {
         }
         var run = CommandRun(plan, for: store)
         while let step = run.next(in: await session.snapshot().store) {
-            await carryOut(step, of: &run) { [environment] store in
+            await execute(step, of: &run) { [environment] store in
                 var now = environment
                 now.store = store
                 return try? CommandPlan(line, in: now)
@@ -226,7 +226,7 @@ package struct DockerLineRunner: Sendable {
     }
 
     /// Sends a step's request and records the result; `plan` rebuilds the plan for a retry.
-    private func carryOut(
+    private func execute(
         _ step: CommandStep,
         of run: inout CommandRun,
         plan: (Store) -> CommandPlan?
@@ -248,7 +248,7 @@ package struct DockerLineRunner: Sendable {
     /// Returns the cluster state once it contains the new keys that the reply prints.
     private func store(reporting reply: CommandReply, unlike before: Cluster) async -> Store {
         var store = await session.snapshot().store
-        guard reply.tellsNewKey else { return store }
+        guard reply.printsNewKey else { return store }
         // skep reloads the state of a real engine only after a short delay, so poll until the keys
         // change.
         for _ in 0..<100

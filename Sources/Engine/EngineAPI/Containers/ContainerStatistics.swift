@@ -167,7 +167,7 @@ extension ContainerView: MeasuredContainer {
     }
 }
 
-extension SingleContainerView: MeasuredContainer {
+extension StandaloneContainerView: MeasuredContainer {
     package var isRunning: Bool { container.isRunning }
 
     package var use: SimulatedUse {

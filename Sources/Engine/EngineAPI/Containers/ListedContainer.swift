@@ -8,7 +8,7 @@ package import SwarmModel
 /// The container list includes both kinds.
 package enum ListedContainer: Sendable {
     case task(ContainerView)
-    case single(SingleContainerView)
+    case single(StandaloneContainerView)
 
     package var id: ContainerID {
         switch self {
@@ -121,7 +121,7 @@ extension EngineView {
     /// Returns the machine's task containers and standalone containers, newest first.
     package func listed(_ tasks: [ContainerView]) -> [ListedContainer] {
         let own = (engine?.listed ?? []).map {
-            ListedContainer.single(SingleContainerView($0, self))
+            ListedContainer.single(StandaloneContainerView($0, self))
         }
         if own.isEmpty { return tasks.map { .task($0) } }
         return (tasks.map { .task($0) } + own).sorted { $0.createdAt > $1.createdAt }

@@ -8,10 +8,10 @@ package struct EventWriting: Hashable, Sendable {
     private static let lineTypes = ["application/jsonl", "application/x-ndjson"]
 
     package let contentType: String
-    private let form: APIForm
+    private let form: ResponseVersion
 
     /// Selects the content type from the client's `Accept` headers.
-    package init(_ form: APIForm, accepted: [String]) {
+    package init(_ form: ResponseVersion, accepted: [String]) {
         self.form = form
         let desired = accepted.flatMap { $0.split(separator: ",") }
             .map { $0.prefix { $0 != ";" }.filter { !$0.isWhitespace }.lowercased() }
@@ -33,7 +33,7 @@ extension EngineEvent {
     /// Returns the event as JSON.
     ///
     /// `status`, `id` and `from` were removed in API 1.52.
-    package func wireForm(_ form: APIForm) -> JSONValue {
+    package func wireForm(_ form: ResponseVersion) -> JSONValue {
         var event: JSONValue = [:]
         if form.keeps(until: 52), type == "container" || type == "image" {
             event = event.adding("status", .string(action)).adding("id", .string(id))

@@ -68,7 +68,7 @@ package struct APIRequest: Hashable, Sendable {
 package struct APITarget: Hashable, Sendable {
     /// The version in the path, or the newest version if the path has none.
     package var version: APIVersion { form.version }
-    package let form: APIForm
+    package let form: ResponseVersion
     /// The decoded path components after the version.
     package let parts: [String]
     package let query: QueryItems
@@ -91,7 +91,7 @@ package struct APITarget: Hashable, Sendable {
         }
         if let first = parts.first, let version = APIVersion(prefix: first) {
             try version.check()
-            form = APIForm(version)
+            form = ResponseVersion(version)
             parts.removeFirst()
         } else {
             form = .newest

@@ -5,8 +5,8 @@ import SwarmModel
 extension MachineNetwork {
     /// Returns the network as JSON, including its attached containers.
     func wireForm(
-        _ members: [(container: SingleContainer, endpoint: ContainerEndpoint)],
-        _ form: APIForm
+        _ members: [(container: StandaloneContainer, endpoint: ContainerEndpoint)],
+        _ form: ResponseVersion
     ) -> JSONValue {
         let all: JSONValue = [
             "Name": .string(name),
@@ -34,7 +34,7 @@ extension MachineNetwork {
 
     /// Returns the entry for an attached container, keyed by its ID.
     static func member(
-        _ container: SingleContainer,
+        _ container: StandaloneContainer,
         _ endpoint: ContainerEndpoint
     ) -> JSONValue.Member {
         let location = { (address: String, length: Int) in

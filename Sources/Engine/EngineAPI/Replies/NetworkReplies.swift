@@ -119,7 +119,7 @@ extension EngineView {
 
 extension JSONValue {
     /// Adds the `EnableIPv4` field, which exists since API 1.48, to a network's JSON.
-    func withFamilies(_ form: APIForm) -> JSONValue {
+    func withFamilies(_ form: ResponseVersion) -> JSONValue {
         guard form.has(48) else { return self }
         return .object(
             members.flatMap {

@@ -2,7 +2,7 @@ package import Basics
 package import Machines
 package import SwarmModel
 
-extension BuildOrder {
+extension BuildRequest {
     /// Parses a `POST /build` request.
     ///
     /// - Throws: 400 for an invalid build context or Dockerfile.

@@ -93,7 +93,7 @@ extension ServiceSpec {
     /// Removes the fields that the client's API version does not have, as Docker does.
     ///
     /// - Source: moby daemon/server/router/swarm/helpers.go, `adjustForAPIVersion`.
-    fileprivate mutating func drop(laterThan form: APIForm) {
+    fileprivate mutating func drop(laterThan form: ResponseVersion) {
         if !form.has(52) {
             task.resources.swapBytes = nil
             task.resources.memorySwappiness = nil

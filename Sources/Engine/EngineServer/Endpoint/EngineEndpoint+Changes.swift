@@ -14,7 +14,7 @@ extension EngineEndpoint {
     }
 
     /// Handles a call that changes a swarm object.
-    func carriedOut(
+    func executed(
         _ call: Route.Change,
         _ request: APIRequest,
         _ view: EngineView

@@ -31,7 +31,7 @@ extension EngineEndpoint {
     }
 
     func acted(
-        _ act: Route.ContainerAct,
+        _ act: Route.ContainerAction,
         _ name: String,
         _ query: QueryItems,
         _ view: EngineView

@@ -212,7 +212,7 @@ extension EngineEndpoint {
 
     /// `POST /build`.
     func built(_ request: APIRequest, _ view: EngineView) async throws(EngineError) -> APIResponse {
-        let order = try BuildOrder(request, at: view.snapshot.wallTime(of: view.snapshot.now))
+        let order = try BuildRequest(request, at: view.snapshot.wallTime(of: view.snapshot.now))
         let events = try await engine(view).build(order)
         return .stream(
             APIStream(

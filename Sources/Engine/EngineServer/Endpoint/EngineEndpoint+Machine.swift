@@ -12,7 +12,7 @@ extension EngineEndpoint {
     /// Returns the machine's running engine.
     ///
     /// - Throws: 501 if the session does not simulate machines.
-    func engine(_ view: EngineView) async throws(EngineError) -> any EngineAtWork {
+    func engine(_ view: EngineView) async throws(EngineError) -> any RunningEngine {
         guard let source = session as? any EngineSource else {
             throw .cannot(
                 "run containers here because only the machines of a simulated cluster support them"

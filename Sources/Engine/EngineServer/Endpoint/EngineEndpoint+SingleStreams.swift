@@ -34,7 +34,7 @@ extension EngineEndpoint {
     }
 
     private func logs(
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIStream {
@@ -45,7 +45,7 @@ extension EngineEndpoint {
                 message: "configured logging driver does not support reading"
             )
         }
-        let framing = SingleLogFraming(query, of: container, epoch: view.epoch)
+        let framing = StandaloneLogFraming(query, of: container, epoch: view.epoch)
         let engine = try await engine(view)
         let id = container.id
         let type =
@@ -87,7 +87,7 @@ extension EngineEndpoint {
     private static let settling = Duration.milliseconds(30)
 
     private func attached(
-        _ container: SingleContainer,
+        _ container: StandaloneContainer,
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIResponse {
@@ -128,7 +128,7 @@ extension EngineEndpoint {
             await withTaskGroup(of: Void.self) { group in
                 group.addTask {
                     await output {
-                        let frame = SingleLogFraming.framed($0, isError: $1, isTerminal: isTerminal)
+                        let frame = StandaloneLogFraming.framed($0, isError: $1, isTerminal: isTerminal)
                         return await connection.write(frame)
                     }
                 }
@@ -152,7 +152,7 @@ extension EngineEndpoint {
         _ connection: RawConnection,
         _ keys: DetachKeys?,
         to process: String?,
-        _ engine: any EngineAtWork,
+        _ engine: any RunningEngine,
         closes: Bool
     ) async -> Bool {
         var keys = keys
@@ -169,22 +169,22 @@ extension EngineEndpoint {
     }
 
     private func statistics(
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         _ query: QueryItems,
         _ view: EngineView
     ) async throws(EngineError) -> APIResponse {
         let engine = try await engine(view)
         let id = container.id
-        return try statistics(query, of: SingleContainerView(container, view)) {
+        return try statistics(query, of: StandaloneContainerView(container, view)) {
             guard let view = try? await roster.view(of: machine),
                 let container = await engine.reading().containers[id]
             else { return nil }
-            return SingleContainerView(container, view)
+            return StandaloneContainerView(container, view)
         }
     }
 
     private func waited(
-        for container: SingleContainer,
+        for container: StandaloneContainer,
         _ query: QueryItems,
         _ view: EngineView
     ) async throws(EngineError) -> APIResponse {
@@ -238,7 +238,7 @@ extension EngineEndpoint {
         }
     }
 
-    private func note(_ action: String, _ exec: EngineExec, _ engine: any EngineAtWork) async {
+    private func note(_ action: String, _ exec: EngineExec, _ engine: any RunningEngine) async {
         let message = exec.arguments.joined(separator: " ")
         await engine.note("\(action): \(message)", of: exec.container, ["execID": exec.id])
     }
@@ -246,7 +246,7 @@ extension EngineEndpoint {
     private func started(
         _ exec: EngineExec,
         _ request: APIRequest,
-        _ engine: any EngineAtWork
+        _ engine: any RunningEngine
     ) async throws(EngineError) -> APIResponse {
         let body = try request.jsonIfAny()
         // The `Tty` value of the start request decides whether stdout and stderr are multiplexed.

@@ -21,14 +21,14 @@ extension EngineEndpoint {
         case .inspect(let name):
             guard let container = try view.own.find(name) else { return nil }
             return try .json(
-                SingleContainerView(container, view).inspection(withSize: query.flag("size"))
+                StandaloneContainerView(container, view).inspection(withSize: query.flag("size"))
             )
         case .top(let name):
             guard let container = try view.own.find(name) else { return nil }
-            return try .json(try SingleContainerView(container, view).processes())
+            return try .json(try StandaloneContainerView(container, view).processes())
         case .changes(let name):
             guard let container = try view.own.find(name) else { return nil }
-            return try .json(SingleContainerView(container, view).changes)
+            return try .json(StandaloneContainerView(container, view).changes)
         case .export(let name):
             guard let container = try view.own.find(name) else { return nil }
             return APIReply(
@@ -129,8 +129,8 @@ extension EngineEndpoint {
     }
 
     private func acted(
-        _ act: Route.ContainerAct,
-        _ container: SingleContainer,
+        _ act: Route.ContainerAction,
+        _ container: StandaloneContainer,
         _ request: APIRequest,
         _ view: EngineView
     ) async throws(EngineError) -> APIReply {
@@ -194,7 +194,7 @@ extension EngineEndpoint {
     // MARK: - Files
 
     private func sentFiles(
-        _ container: SingleContainer,
+        _ container: StandaloneContainer,
         _ path: String,
         _ name: String,
         _ view: EngineView
@@ -220,7 +220,7 @@ extension EngineEndpoint {
     }
 
     private func tookFiles(
-        _ container: SingleContainer,
+        _ container: StandaloneContainer,
         _ request: APIRequest,
         _ name: String,
         _ view: EngineView

@@ -17,18 +17,18 @@ extension EngineEndpoint {
         _ later: @escaping @Sendable () async -> (any MeasuredContainer)?
     ) throws(EngineError) -> APIResponse {
         // Streaming is the default.
-        let goesOn = query["stream"] == nil || query.flag("stream")
+        let continues = query["stream"] == nil || query.flag("stream")
         let use = container.use
-        let isAlone = !goesOn && query.flag("one-shot")
+        let isAlone = !continues && query.flag("one-shot")
         let first = try APIReply.jsonBytes(
             use.statistics(after: isAlone ? .nothing : .aSecondAgo)
         )
-        guard goesOn else {
+        guard continues else {
             return .stream(
                 APIStream(contentType: APIReply.jsonType, pieces: AsyncStream(once: first))
             )
         }
-        let last = LastInstant(use.now)
+        let last = PreviousSample(use.now)
         return .stream(
             APIStream(
                 contentType: APIReply.jsonType,
@@ -44,7 +44,7 @@ extension EngineEndpoint {
 }
 
 /// The last sample of a statistics stream, which the next sample is compared with.
-private final class LastInstant: Sendable {
+private final class PreviousSample: Sendable {
     private let instant: Mutex<SimulatedUse.Instant>
 
     init(_ instant: SimulatedUse.Instant) { self.instant = Mutex(instant) }

@@ -93,7 +93,7 @@ struct EngineEndpoint: Sendable {
     ) async throws(EngineError) -> APIResponse {
         switch route {
         case .reading(let call): .reply(try view.reading(call, request, identity))
-        case .change(let call): .reply(try await carriedOut(call, request, view))
+        case .change(let call): .reply(try await executed(call, request, view))
         case .swarm(let call): .reply(try await swarmReply(call, request, view))
         case .container(let call): .reply(try await containerReply(call, request, view))
         case .exec(let call): try await execResponse(call, request, view)

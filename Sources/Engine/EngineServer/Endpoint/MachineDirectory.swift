@@ -56,7 +56,7 @@ package final class MachineDirectory: Sendable {
     /// - Throws: 503 if the machine is powered off.
     func view(of machine: String?) async throws(EngineError) -> EngineView {
         guard let machines else {
-            return try view(of: machine, in: await session.snapshot(), MachineStandings()).get()
+            return try view(of: machine, in: await session.snapshot(), MachineStates()).get()
         }
         return try await machines.readWithMachines { view(of: machine, in: $0, $1) }.get()
     }
@@ -64,7 +64,7 @@ package final class MachineDirectory: Sendable {
     private func view(
         of machine: String?,
         in snapshot: ClusterSnapshot,
-        _ machines: MachineStandings
+        _ machines: MachineStates
     ) -> Result<EngineView, EngineError> {
         let count = max(snapshot.store.nodeCount, snapshot.store.serviceCount)
         objectCount.withLock { $0 = count }
@@ -124,7 +124,7 @@ package final class MachineDirectory: Sendable {
     private func node(
         of machine: String,
         _ snapshot: ClusterSnapshot,
-        _ machines: MachineStandings
+        _ machines: MachineStates
     ) -> (id: NodeID?, MachineStatus) {
         switch known.withLock({ $0[machine] }) {
         case .member(let id) where snapshot.store.node(id) != nil:

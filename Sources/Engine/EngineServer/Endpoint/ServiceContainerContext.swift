@@ -64,7 +64,7 @@ struct ServiceContainerContext: ContainerContext {
                     try await session.resolve(NameQuery(host, from: task))
                 )
             case .echo(let address):
-                if OutsideWorld.has(address) { return ShellOutput() }
+                if SimulatedInternet.has(address) { return ShellOutput() }
                 let snapshot = await session.snapshot()
                 let isThere =
                     snapshot.store.hasOwner(ofAddress: address)
@@ -105,7 +105,7 @@ struct ServiceContainerContext: ContainerContext {
         let target = snapshot.store.requestTarget(host: host, port: fetch.port, from: task)
         let outcome = try await session.perform(.request(target, count: 1))
         guard let report = outcome.requests else { return ShellOutput(code: 1) }
-        if case .unknownName = report.failure, let page = OutsideWorld.page(fetch) { return page }
+        if case .unknownName = report.failure, let page = SimulatedInternet.page(fetch) { return page }
         return ShellResponses.fetch(
             fetch,
             report,

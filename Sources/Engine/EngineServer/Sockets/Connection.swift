@@ -19,13 +19,13 @@ enum Connection {
         _ channel: any Channel,
         _ count: ConnectionCount,
         _ limits: ServerLimits,
-        brief: BriefResponses? = nil,
+        brief: InlineResponses? = nil,
         _ answerer: @escaping @Sendable (APIRequest) async -> APIResponse
     ) throws {
         let pipeline = channel.pipeline.syncOperations
         try pipeline.addHandler(HTTPResponseEncoder(), name: HandlerName.encoder)
         guard count.enter() else {
-            return try pipeline.addHandler(CrowdedHandler())
+            return try pipeline.addHandler(TooManyConnectionsHandler())
         }
         channel.closeFuture.whenComplete { _ in count.leave() }
         var decoding = NIOHTTPDecoderLimitConfiguration()
@@ -50,7 +50,7 @@ enum Connection {
 /// Inline handling is used only while it is fast. With a slow disk or a busy CPU, one thread stalls
 /// more than several would, so later requests are offloaded. A single slow response is ignored
 /// because SQLite occasionally checkpoints its log.
-final class BriefResponses: Sendable {
+final class InlineResponses: Sendable {
     private static let longest = TimeAmount.milliseconds(2)
     private static let slowInARow = 3
     private static let pause = 250
@@ -93,7 +93,7 @@ enum HandlerName {
 }
 
 /// Responds to any client with a "too many connections" error.
-private final class CrowdedHandler: ChannelInboundHandler {
+private final class TooManyConnectionsHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
     func channelActive(context: ChannelHandlerContext) {

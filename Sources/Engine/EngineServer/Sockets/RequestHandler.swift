@@ -45,7 +45,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     private let answerer: @Sendable (APIRequest) async -> APIResponse
     private let limits: ServerLimits
-    private let brief: BriefResponses?
+    private let brief: InlineResponses?
     private var timeout: Timeout?
     private var alarm: Alarm?
     private var state = State.idle
@@ -57,7 +57,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     init(
         _ limits: ServerLimits,
-        _ brief: BriefResponses?,
+        _ brief: InlineResponses?,
         _ answerer: @escaping @Sendable (APIRequest) async -> APIResponse
     ) {
         self.limits = limits

@@ -10,7 +10,7 @@ import SwarmStore
 extension NodeEngines {
     /// Pulls an image on several nodes with limited parallelism.
     nonisolated func pull(
-        _ order: PullOrder,
+        _ order: ImagePullRequest,
         report: @escaping @Sendable (NodeID, PullStep) -> Void
     ) async {
         guard let image = ImageReference(order.image) else {
@@ -35,7 +35,7 @@ extension NodeEngines {
     /// Returns the nodes that the scheduler rules out for the service, with the reasons.
     ///
     /// Nodes that are merely full are not ruled out, because they may have room during the update.
-    private nonisolated func rejections(of order: PullOrder) async -> [NodeID: String] {
+    private nonisolated func rejections(of order: ImagePullRequest) async -> [NodeID: String] {
         guard let service = order.service,
             let response = try? await session.placement(of: .next(service))
         else { return [:] }

@@ -82,8 +82,8 @@ package struct EndedSlots: Sendable {
     package var complete: Int { completions.count }
     package var failed: Int { failures.count }
     /// The reason that the first failed slot, or else a completed slot, gets no new task.
-    package var reason: RestartEnd? {
-        failures.first.flatMap { RestartEnd($0) } ?? (complete > 0 ? .complete : nil)
+    package var reason: NoRestartReason? {
+        failures.first.flatMap { NoRestartReason($0) } ?? (complete > 0 ? .complete : nil)
     }
 
     init() {}
@@ -92,7 +92,7 @@ package struct EndedSlots: Sendable {
     /// tasks.
     init(of service: Service, in store: Store) {
         if service.spec.mode.isJob {
-            let job = JobEnds(of: service, in: store)
+            let job = JobFailures(of: service, in: store)
             (failures, isFailingJob, cutOff) = (job.failed, job.isFailing, job.cutOff)
             return
         }
@@ -105,7 +105,7 @@ package struct EndedSlots: Sendable {
                 // A global service's task is also shut down when its node is no longer eligible.
                 service.spec.mode != .global || last.state != .shutdown,
                 !store.isGivenUp(slot, by: service),
-                let end = RestartEnd(last)
+                let end = NoRestartReason(last)
             else { continue }
             if end == .complete { completions.append(last) } else { failures.append(last) }
         }

@@ -29,7 +29,7 @@ extension ServiceDiagnosis {
         /// The restart policy did not replace a task whose node went down.
         case lostWithNode(String)
         case jobTaskOnDownNode, jobFailing, jobNotRetried
-        case notRestarted(RestartEnd)
+        case notRestarted(NoRestartReason)
         case serverExited(Workload)
         /// A wait continues until the tasks have exited.
         case awaitsExit(Workload)
@@ -57,7 +57,7 @@ extension ServiceDiagnosis {
         var first = (tasks == .complete ? nil : taskReasons.first) ?? exited
         // With start-first, the slot of a stuck task still has its running task.
         if first?.isProgress ?? true, let stuckTask { first = .stuck(stuckTask) }
-        return [first, standstill == first ? nil : standstill].compactMap(\.self)
+        return [first, stallReason == first ? nil : stallReason].compactMap(\.self)
     }
 
     /// Whether a replica with a health check exited with 0 and was not replaced.
@@ -89,7 +89,7 @@ extension ServiceDiagnosis {
     }
 
     /// Why the service stays in its state, or `nil` if it is healthy or may recover automatically.
-    package var standstill: Reason? {
+    package var stallReason: Reason? {
         switch tasks {
         case .noEligibleNode: return .noEligibleNode
         case .notScheduled: return isNeverBegun ? .jobNotRetried : .noTasks
@@ -186,7 +186,7 @@ extension ServiceDiagnosis.Reason {
         guard task.desiredState <= .complete, let service = store.service(task.serviceID) else {
             return nil
         }
-        if JobEnds.isCutOff(task, in: store) {
+        if JobFailures.isCutOff(task, in: store) {
             self = .jobTaskOnDownNode
         } else if service.passesOver(task) {
             self = .passedOver

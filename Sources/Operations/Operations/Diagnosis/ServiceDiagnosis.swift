@@ -21,14 +21,14 @@ package struct ServiceDiagnosis: Sendable {
         case updating
         case rollingBack
         case rolledBack
-        case stalled(RolloutTracker.Standstill)
+        case stalled(RolloutTracker.StallReason)
         case pausedByOperator
         /// A ``Canary`` is holding the update.
         case canary
         /// A failure has paused the update or the rollback.
         case paused
 
-        package init?(of service: Service, standstill: RolloutTracker.Standstill?) {
+        package init?(of service: Service, stallReason: RolloutTracker.StallReason?) {
             // A job has no updater, so the status of its rollback never ends.
             if service.spec.mode.isJob { return nil }
             let state = service.updateStatus?.state
@@ -38,8 +38,8 @@ package struct ServiceDiagnosis: Sendable {
                 self = .canary
             } else if UpdatePause.isPausedByOperatorOnly(service) {
                 self = .pausedByOperator
-            } else if let standstill {
-                self = .stalled(standstill)
+            } else if let stallReason {
+                self = .stalled(stallReason)
             } else {
                 switch state {
                 case .updating:
@@ -86,7 +86,7 @@ package struct ServiceDiagnosis: Sendable {
     /// Why a service cannot converge without intervention.
     package enum Failure: Hashable, Sendable {
         case updatePaused, noEligibleNode
-        case notRestarted(TaskFailure, RestartEnd)
+        case notRestarted(TaskFailure, NoRestartReason)
         case exited(TaskFailure)
         case stalled(TaskFailure)
     }
@@ -125,7 +125,7 @@ package struct ServiceDiagnosis: Sendable {
         stalledTask = store.stalledTask(of: service, now: now)
         workload = Workload(of: service, in: store, now: now)
         runs = OneShotRuns(of: service, workload, in: store)
-        let reported = UpdateState(of: service, standstill: self.rollout?.standstill(at: now))
+        let reported = UpdateState(of: service, stallReason: self.rollout?.stallReason(at: now))
         update = reported == .paused && runs?.ignoresPause == true ? nil : reported
         restarting =
             counts.ended.isFailingJob
@@ -330,7 +330,7 @@ package struct ServiceDiagnosis: Sendable {
             // An update refills the slots of a replicated service, however late they are listed.
             guard service.spec.mode.replicas == nil || RolloutTracker.isClean(task, for: service),
                 now - max(task.meta.updatedAt, service.meta.updatedAt) >= Self.reactionTime,
-                let end = RestartEnd(task)
+                let end = NoRestartReason(task)
             else { continue }
             let failure = TaskFailure(task, in: store)
             return tasks == .exited ? .exited(failure) : .notRestarted(failure, end)

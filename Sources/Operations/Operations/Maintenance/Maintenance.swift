@@ -62,7 +62,7 @@ package struct Maintenance: ClusterOperation {
     package var claim: Claim.Kind? { .maintenance }
     package var isOver: Bool { hasReleasedRecord && effect == nil }
     package var effects: [OperationEffect] { [effect].compactMap(\.self) }
-    package var stallTimeout: Duration? { effect == nil ? plan.manner.nodeTimeout : nil }
+    package var stallTimeout: Duration? { effect == nil ? plan.drainOptions.nodeTimeout : nil }
 
     package var status: String {
         guard let stop = plan.current else { return "finishing" }
@@ -119,7 +119,7 @@ package struct Maintenance: ClusterOperation {
         self.effect = nil
         switch (effect, result) {
         case (.runCommand, .exited(Self.connectionClosedStatus)):
-            restartDeadline = now + max(plan.manner.steadiness * 2, NodeReturn.usualSteadiness)
+            restartDeadline = now + max(plan.drainOptions.steadiness * 2, NodeReturn.usualSteadiness)
         case (.runCommand, _): finishCommand(failure: result == .exited(0) ? nil : .commandFailed)
         case (_, .succeeded): isApproved = true
         case (.verifyNode, .failed(let problem)): stop(because: .verificationFailed(problem))
@@ -258,11 +258,11 @@ package struct Maintenance: ClusterOperation {
                 plan.recordData(of: plan.servicesToStop(on: node.id, in: store), in: store)
             }
             guard pins.isEmpty else { return pins }
-            if plan.manner.parallelism == 0, node.spec.availability != .drain {
+            if plan.drainOptions.parallelism == 0, node.spec.availability != .drain {
                 return [node.unmarking(as: .drain)]
             }
         }
-        var options = SafeDrain.Options(parallelism: plan.manner.parallelism)
+        var options = SafeDrain.Options(parallelism: plan.drainOptions.parallelism)
         options.accepted = plan.acceptances
         var drain = drain ?? SafeDrain(node, options, in: store)
         let commands = drain.step(snapshot)
@@ -315,7 +315,7 @@ package struct Maintenance: ClusterOperation {
         guard let stop = plan.current, let id = NodeID(stop.id),
             isCommandRunning || stop.step == .returning
         else { return }
-        var watch = nodeReturn ?? NodeReturn(id, steadiness: plan.manner.steadiness)
+        var watch = nodeReturn ?? NodeReturn(id, steadiness: plan.drainOptions.steadiness)
         isBack = watch.read(snapshot, at: snapshot.wallTime(of: snapshot.now))
         nodeReturn = watch
         if let restartDeadline, watch.hasRestarted || snapshot.now >= restartDeadline {
@@ -349,7 +349,7 @@ package struct Maintenance: ClusterOperation {
             return []
         }
         unhealthy = Self.unhealthyServices(in: snapshot)
-            .filter { !plan.lame.contains($0.id.description) }.map(\.name)
+            .filter { !plan.alreadyDegraded.contains($0.id.description) }.map(\.name)
         if node.status.state != .ready { unhealthy.append(node.displayName) }
         settledSince = unhealthy.isEmpty && !hasPinned ? settledSince ?? snapshot.now : nil
         if let settledSince, snapshot.now - settledSince >= Self.settleTime {

@@ -40,7 +40,7 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     }
 
     /// The options for draining each node.
-    package struct Manner: Hashable, Codable, Sendable {
+    package struct DrainSettings: Hashable, Codable, Sendable {
         /// The number of a service's tasks to move at a time.
         ///
         /// 0 uses Docker's plain drain.
@@ -89,29 +89,36 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     ///
     /// `{}` is a placeholder for the node name.
     package var command: [String]
-    package var manner: Manner
+    package var drainOptions: DrainSettings
     /// Services that already lacked replicas at the start.
     ///
     /// The run does not wait for them.
-    package let lame: [String]
+    package let alreadyDegraded: [String]
     package private(set) var stops: [Stop]
     /// Whether a ``MaintenanceRecord`` for this plan has been written to the cluster.
     ///
     /// If that record no longer exists, another skep has finished the run.
     package internal(set) var isInCluster: Bool?
 
+private enum CodingKeys: String, CodingKey {
+case version, cluster, startedAt, author, command
+case drainOptions = "manner"
+case alreadyDegraded = "lame"
+case stops, isInCluster
+}
+
     package init(
         nodes: [Node],
         command: [String],
-        manner: Manner,
-        lame: [String],
+        drainOptions: DrainSettings,
+        alreadyDegraded: [String],
         cluster: String,
         at now: WallTime
     ) {
         self.cluster = cluster
         self.command = command
-        self.manner = manner
-        self.lame = lame
+        self.drainOptions = drainOptions
+        self.alreadyDegraded = alreadyDegraded
         startedAt = now
         stops = nodes.map { node in
             Stop(
@@ -170,12 +177,12 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         return plan
     }
 
-    package var acceptances: [RiskAcceptance] { manner.accepted.compactMap { RiskAcceptance($0) } }
+    package var acceptances: [RiskAcceptance] { drainOptions.accepted.compactMap { RiskAcceptance($0) } }
 
     /// The services on a node that stop there instead of moving.
     package func servicesToStop(on node: NodeID, in store: Store) -> [Service] {
         store.services.filter { service in
-            service.isReplicated && manner.stoppedInPlace?.contains(service.name) == true
+            service.isReplicated && drainOptions.stoppedInPlace?.contains(service.name) == true
                 && store.tasks(of: service.id).contains { $0.nodeID == node && $0.isDesired }
         }
     }

@@ -129,7 +129,7 @@ package struct RolloutSupervisor: ClusterOperation {
         let readiness = Readiness(of: service, in: store, observed: now)
         guard service.updateStatus?.state.isActive == true else { return readiness == .ready }
         return readiness >= .running
-            && RolloutTracker(service: service, in: store, isSampled: true).standstill(at: now)
+            && RolloutTracker(service: service, in: store, isSampled: true).stallReason(at: now)
                 != nil
     }
 }

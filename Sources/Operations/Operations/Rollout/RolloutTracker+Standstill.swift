@@ -4,7 +4,7 @@ import SwarmModel
 // Detects whether a rollout will complete or is stalled.
 extension RolloutTracker {
     /// The reason that an update is stalled indefinitely (UPD-25).
-    package enum Standstill: Hashable, Sendable {
+    package enum StallReason: Hashable, Sendable {
         /// The next tasks cannot start.
         case blocked
         /// Every slot is updated, but the updater is waiting for a task that was lost before it
@@ -40,7 +40,7 @@ extension RolloutTracker {
     /// Returns why the rollout is stalled, or `nil` if it is progressing or finished.
     ///
     /// `known` is the time up to which the cluster state is known.
-    package func standstill(at known: Moment) -> Standstill? {
+    package func stallReason(at known: Moment) -> StallReason? {
         guard state?.isActive == true else { return nil }
         if isBlocked { return (retriesUntil ?? known) > known ? nil : .blocked }
         if let completesAt, known - completesAt > Self.lateness { return .lostTask }

@@ -66,7 +66,7 @@ struct ServiceSlots: Sendable {
     private mutating func note(end task: SwarmTask) -> Bool {
         // Tasks are also shut down when their slot is removed.
         guard task.state != .shutdown else { return false }
-        if RestartEnd(task) == .complete { complete += 1 }
+        if NoRestartReason(task) == .complete { complete += 1 }
         return true
     }
 }

@@ -46,7 +46,7 @@ package struct ServiceWatch: Sendable {
     }
 
     /// The reason for the wait.
-    package enum Occasion: Hashable, Sendable {
+    package enum WaitPurpose: Hashable, Sendable {
         /// The service was just changed, so its rollout may not have started yet.
         case change
         /// The service was not changed, so the results of earlier updates are ignored.
@@ -88,7 +88,7 @@ package struct ServiceWatch: Sendable {
     ///
     /// A different count ends the wait, and `nil` accepts any count.
     private let replicas: UInt64?
-    package let occasion: Occasion
+    package let occasion: WaitPurpose
     /// The start of the watched period.
     ///
     /// Tasks that are older are not reported.
@@ -114,7 +114,7 @@ package struct ServiceWatch: Sendable {
     ///   - text: Supplies the text for the states, or `nil` if they are not displayed.
     package init(
         _ service: Service,
-        after occasion: Occasion,
+        after occasion: WaitPurpose,
         replicas: UInt64? = nil,
         now: Moment,
         describedBy text: (any RolloutDescribing)?

@@ -38,7 +38,7 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
         runner?.receive(result, now: now)
     }
 
-    package var isThrough: Bool { runner.map { $0.isOver || $0.needsDecision } ?? hasBegun }
+    package var isFinished: Bool { runner.map { $0.isOver || $0.needsDecision } ?? hasBegun }
     /// The polling interval, which matches the console's.
     package var pause: Duration? { .seconds(1) }
     package var obstacles: [String] { runner?.obstacles ?? rejections }

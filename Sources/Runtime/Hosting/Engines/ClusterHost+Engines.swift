@@ -49,19 +49,19 @@ extension ClusterHost {
     }
 
     /// The standalone containers on all machines that are currently nodes of the swarm.
-    var singleContainers: [SingleContainerInfo] {
+    var singleContainers: [StandaloneContainerInfo] {
         let containers = board.containers
         guard !containers.isEmpty else { return [] }
         return world.store.nodes.filter { !world.agents.hasLeft($0.id) }.flatMap { node in
             (containers[node.description.hostname] ?? []).map { container in
-                SingleContainerInfo(container, on: node.id, epoch: identity.epoch)
+                StandaloneContainerInfo(container, on: node.id, epoch: identity.epoch)
             }
         }
     }
 }
 
-extension SingleContainerInfo {
-    fileprivate init(_ container: SingleContainer, on node: NodeID, epoch: WallTime) {
+extension StandaloneContainerInfo {
+    fileprivate init(_ container: StandaloneContainer, on node: NodeID, epoch: WallTime) {
         let moment = { (time: WallTime) in Moment.zero + (time - epoch) }
         let run = container.run
         let since = container.isRunning ? run.startedAt : run.endedAt
@@ -85,7 +85,7 @@ extension SingleContainerInfo {
 }
 
 extension HostSession: EngineSource {
-    package func engine(of machine: String) async -> any EngineAtWork {
+    package func engine(of machine: String) async -> any RunningEngine {
         await host.engines.engine(of: machine, EngineContext(host))
     }
 

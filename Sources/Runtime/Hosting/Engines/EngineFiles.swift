@@ -27,7 +27,7 @@ struct EngineFiles: Sendable {
             engine.reseed(UInt64.random(in: .min ... .max))
             let files = (try? FileManager.default.contentsOfDirectory(atPath: location)) ?? []
             for file in files where ContainerID(file) != nil {
-                if let container: SingleContainer = read(location + "/" + file) {
+                if let container: StandaloneContainer = read(location + "/" + file) {
                     engine.restore(container)
                 }
             }
@@ -76,7 +76,7 @@ struct EngineFiles: Sendable {
 
     func save(_ engine: MachineEngine) { write(engine, Self.engineName, of: engine.machine) }
 
-    func save(_ container: SingleContainer, of machine: String) {
+    func save(_ container: StandaloneContainer, of machine: String) {
         write(container, container.id.description, of: machine)
     }
 

@@ -5,7 +5,7 @@ package import Machines
 import SwarmModel
 
 extension EngineHost {
-    package func build(_ order: BuildOrder) -> AsyncStream<BuildEvent> {
+    package func build(_ order: BuildRequest) -> AsyncStream<BuildEvent> {
         let (stream, continuation) = AsyncStream.makeStream(of: BuildEvent.self)
         let work = Task {
             var build = ImageBuild(engine: self, order, context, continuation)
@@ -44,7 +44,7 @@ struct ImageBuild {
     ]
 
     let engine: EngineHost
-    let order: BuildOrder
+    let order: BuildRequest
     let context: EngineContext
     let output: AsyncStream<BuildEvent>.Continuation
 
@@ -64,7 +64,7 @@ struct ImageBuild {
 
     init(
         engine: EngineHost,
-        _ order: BuildOrder,
+        _ order: BuildRequest,
         _ context: EngineContext,
         _ output: AsyncStream<BuildEvent>.Continuation
     ) {
@@ -98,7 +98,7 @@ struct ImageBuild {
             }
             write("Step \(index + 1)/\(lines.count) : \(line.original)")
             write("\n")
-            try await carryOut(line)
+            try await execute(line)
         }
         if !order.target.isEmpty, !isTarget(stageCount) {
             throw BuildFailure("failed to reach build target \(order.target) in Dockerfile")
@@ -162,7 +162,7 @@ struct ImageBuild {
 
     // MARK: - Instructions
 
-    private mutating func carryOut(_ line: DockerfileLine) async throws(BuildFailure) {
+    private mutating func execute(_ line: DockerfileLine) async throws(BuildFailure) {
         switch line.name {
         case "FROM": try await from(line)
         case "ARG":
@@ -219,7 +219,7 @@ struct ImageBuild {
                 } catch {
                     throw BuildFailure(error)
                 }
-                for trigger in reader.lines { try await carryOut(trigger) }
+                for trigger in reader.lines { try await execute(trigger) }
             }
         }
         noteStage()
@@ -356,7 +356,7 @@ struct ImageBuild {
             let step = "#(nop) \(line.name) file:\(sum) in \(absolute) "
             if try await cached(step) { return }
             var files = old
-            try copy.carryOut(from: source, into: &files, at: await context.now)
+            try copy.execute(from: source, into: &files, at: await context.now)
             try await made(step, files)
         } catch {
             throw BuildFailure(error)

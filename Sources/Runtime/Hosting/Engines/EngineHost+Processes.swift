@@ -8,7 +8,7 @@ extension EngineHost {
     static let killed: Int32 = 137
 
     /// Creates a container's main process.
-    func process(of container: SingleContainer) -> ShellProcess {
+    func process(of container: StandaloneContainer) -> ShellProcess {
         ShellProcess(
             arguments: container.command,
             setting: setting(
@@ -23,7 +23,7 @@ extension EngineHost {
     }
 
     /// Creates the process for an exec.
-    func process(_ exec: EngineExec, in container: SingleContainer) -> ShellProcess {
+    func process(_ exec: EngineExec, in container: StandaloneContainer) -> ShellProcess {
         let (user, directory) = (container.config.text("User"), container.config.text("WorkingDir"))
         return ShellProcess(
             arguments: exec.arguments,
@@ -39,7 +39,7 @@ extension EngineHost {
     }
 
     private func setting(
-        of container: SingleContainer,
+        of container: StandaloneContainer,
         _ more: [String],
         user: String,
         directory: String,
@@ -176,7 +176,7 @@ extension EngineHost {
     }
 
     private func probe(
-        _ container: SingleContainer,
+        _ container: StandaloneContainer,
         _ check: HealthCheckRule
     ) async -> HealthRecord.Probe {
         let start = await context.now
@@ -184,11 +184,11 @@ extension EngineHost {
         if !ShellProcess.knows(word, container.files) {
             // The health check calls the image's own program, so take the result from skep's
             // catalog of simulated images.
-            let isWell = await isWell(container)
+            let isHealthy = await isHealthy(container)
             return HealthRecord.Probe(
                 start: start,
                 end: start,
-                exitCode: isWell ? 0 : 1,
+                exitCode: isHealthy ? 0 : 1,
                 output: "(simulated)"
             )
         }

@@ -70,7 +70,7 @@ extension EngineHost {
     /// Builds a swarm task that mirrors the container, because simulated logs are generated only
     /// for tasks.
     private static func task(
-        for container: SingleContainer,
+        for container: StandaloneContainer,
         image: String,
         at start: Moment
     ) -> SwarmTask {
@@ -99,7 +99,7 @@ extension EngineHost {
     }
 
     /// Returns the rule by which the program exits on its own, or `nil` if it keeps running.
-    private static func exit(of container: SingleContainer, _ profile: ImageProfile) -> ExitRule? {
+    private static func exit(of container: StandaloneContainer, _ profile: ImageProfile) -> ExitRule? {
         let environment = container.config.texts("Env").map { $0.lowercased() }
         return profile.exits.first { rule in
             rule.conditions.allSatisfy {
@@ -109,7 +109,7 @@ extension EngineHost {
     }
 
     /// Returns whether an image's program passes the image's own health check.
-    func isWell(_ container: SingleContainer) async -> Bool {
+    func isHealthy(_ container: StandaloneContainer) async -> Bool {
         guard let host = context.host, let origin = engine.images[container.imageID]?.origin else {
             return false
         }

@@ -10,10 +10,10 @@ extension EngineHost {
     }
 }
 
-extension SingleContainer {
+extension StandaloneContainer {
     /// Returns whether the stored fields that a user can change without running a process are
     /// equal.
-    func isSameRecord(as other: SingleContainer?) -> Bool {
+    func isSameRecord(as other: StandaloneContainer?) -> Bool {
         guard let other else { return false }
         return name == other.name && config == other.config && host == other.host
             && run == other.run

@@ -129,8 +129,8 @@ extension EngineHost {
     private func server(
         at address: String,
         _ port: UInt32,
-        for client: SingleContainer
-    ) async -> SingleContainer? {
+        for client: StandaloneContainer
+    ) async -> StandaloneContainer? {
         if address.hasPrefix("127.") { return client }
         guard !address.isEmpty, let host = context.host else { return nil }
         let networks = Set(client.endpoints.map(\.networkID))
@@ -153,7 +153,7 @@ extension EngineHost {
         _ fetch: ShellFetch,
         _ address: String,
         _ port: UInt32,
-        _ owner: SingleContainer,
+        _ owner: StandaloneContainer,
         _ host: ClusterHost
     ) async -> ShellOutput {
         let node = await host.snapshot().store.nodes.first { $0.status.address == address }

@@ -9,11 +9,11 @@ import SwarmStore
 /// Runs one simulated machine's Docker engine, as the sole owner of its state.
 ///
 /// It runs container processes on the cluster's clock and saves persistent state to disk.
-package actor EngineHost: EngineAtWork {
+package actor EngineHost: RunningEngine {
     let context: EngineContext
     private(set) var engine: MachineEngine
     let files: EngineFiles?
-    private let board: EngineBoard
+    private let board: EngineStateCache
 
     var processes = ProcessTable()
     var execs: [String: EngineExec] = [:]
@@ -37,7 +37,7 @@ package actor EngineHost: EngineAtWork {
         _ engine: MachineEngine,
         _ context: EngineContext,
         _ files: EngineFiles?,
-        _ board: EngineBoard
+        _ board: EngineStateCache
     ) {
         self.engine = engine
         self.context = context
@@ -185,13 +185,13 @@ package actor EngineHost: EngineAtWork {
     }
 
     /// Resolves a program name that contains a slash against the container's working directory.
-    static func path(of word: String, in container: SingleContainer) -> String {
+    static func path(of word: String, in container: StandaloneContainer) -> String {
         let directory = container.config.text("WorkingDir")
         return word.contains("/")
             ? ContainerPath.absolute(word, from: directory.isEmpty ? "/" : directory) : word
     }
 
-    func isOwnProgram(_ word: String, of container: SingleContainer) -> Bool {
+    func isOwnProgram(_ word: String, of container: StandaloneContainer) -> Bool {
         engine.images[container.imageID]?.isOwnProgram(word) ?? false
     }
 

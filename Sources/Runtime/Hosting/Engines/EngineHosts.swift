@@ -7,11 +7,11 @@ import SwarmModel
 /// Each engine is created on demand or restored from disk.
 actor EngineHosts {
     private let files: EngineFiles?
-    private let board: EngineBoard
+    private let board: EngineStateCache
     private var engines: [String: EngineHost] = [:]
     private var isClosed = false
 
-    init(_ files: EngineFiles?, _ board: EngineBoard) {
+    init(_ files: EngineFiles?, _ board: EngineStateCache) {
         self.files = files
         self.board = board
     }

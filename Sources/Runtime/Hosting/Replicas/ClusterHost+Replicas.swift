@@ -7,8 +7,8 @@ import SwarmStore
 import SwarmWorld
 
 /// The desired state of all real replicas at one point in time.
-struct ReplicaWork: Sendable {
-    let orders: [ReplicaOrder]
+struct DesiredReplicas: Sendable {
+    let orders: [DesiredContainerState]
     let snapshot: ClusterSnapshot
     /// The endpoints on which each task currently accepts connections.
     let endpoints: [TaskID: [ReplicaReport.Endpoint]]
@@ -20,7 +20,7 @@ extension ClusterHost {
     ///
     /// The state is journaled first. Otherwise a crash could leave an orphaned replica that the
     /// cluster does not know.
-    func replicaWork() -> ReplicaWork {
+    func replicaWork() -> DesiredReplicas {
         look()
         markOrders()
         var endpoints: [TaskID: [ReplicaReport.Endpoint]] = [:]
@@ -28,14 +28,14 @@ extension ClusterHost {
         for order in orders where order.hasProcess {
             endpoints[order.task] = world.agents.endpoints(of: order.task)
         }
-        return ReplicaWork(orders: orders, snapshot: makeSnapshot(), endpoints: endpoints)
+        return DesiredReplicas(orders: orders, snapshot: makeSnapshot(), endpoints: endpoints)
     }
 
     /// Decrypts the secrets that a task needs and returns a builder for its replica.
-    func replicaMaker(for task: SwarmTask) -> ReplicaMaker {
+    func replicaMaker(for task: SwarmTask) -> ReplicaBuilder {
         var secrets: [SecretID: [UInt8]] = [:]
-        for id in ReplicaMaker.secrets(of: task) { secrets[id] = plainData(of: id) }
-        return ReplicaMaker(store: world.store, secrets: secrets)
+        for id in ReplicaBuilder.secrets(of: task) { secrets[id] = plainData(of: id) }
+        return ReplicaBuilder(store: world.store, secrets: secrets)
     }
 
     /// Advances the cluster to real time, because the replicas kept running while skep was stopped.

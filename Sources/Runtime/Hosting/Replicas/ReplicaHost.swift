@@ -124,7 +124,7 @@ package actor ReplicaHost {
     /// Delivers a report to the cluster, which rejects it only if it is redundant.
     private func take(_ report: ClusterCommand) async { _ = try? await host.perform(report) }
 
-    private func announce(_ work: ReplicaWork) async {
+    private func announce(_ work: DesiredReplicas) async {
         // Update the ports first, so that no connection is routed to a replica that is about to
         // stop.
         await openPorts(work.snapshot, work.endpoints)
@@ -136,12 +136,12 @@ package actor ReplicaHost {
             await remove(task)
         }
         for order in work.orders where !Task.isCancelled && (canSave || isAllowedUnsaved(order)) {
-            await carryOut(order, work.snapshot.store)
+            await execute(order, work.snapshot.store)
         }
     }
 
     /// Whether an order stops a replica, or resumes the supervision of one that is running.
-    private func isAllowedUnsaved(_ order: ReplicaOrder) -> Bool {
+    private func isAllowedUnsaved(_ order: DesiredContainerState) -> Bool {
         if case .stopped = order.goal { true } else { order.hasProcess }
     }
 
@@ -151,7 +151,7 @@ package actor ReplicaHost {
         await runtime.remove(task)
     }
 
-    private func carryOut(_ order: ReplicaOrder, _ store: Store) async {
+    private func execute(_ order: DesiredContainerState, _ store: Store) async {
         let before = reported[order.task]
         let isOver = if case .stopped = order.goal { true } else { false }
         if let before {
@@ -164,7 +164,7 @@ package actor ReplicaHost {
         }
         guard let task = store.task(order.task) else { return }
         do {
-            var replica = isOver ? ReplicaMaker.bare(task, store) : reported[order.task]?.replica
+            var replica = isOver ? ReplicaBuilder.bare(task, store) : reported[order.task]?.replica
             if replica == nil {
                 replica = try await host.replicaMaker(for: task).replica(of: task)
             }

@@ -43,7 +43,7 @@ struct ReplicaLogs: Sendable {
         .paced { await read(into: $0) }
     }
 
-    private func read(into channel: Handover<[LogLine]>) async {
+    private func read(into channel: SingleValueChannel<[LogLine]>) async {
         var tasks: [TaskID: SwarmTask] = [:]
         var ends: [TaskID: End] = [:]
         var old: [LogLine] = []
@@ -70,7 +70,7 @@ struct ReplicaLogs: Sendable {
     private func follow(
         _ known: [TaskID: SwarmTask],
         after ends: [TaskID: End],
-        into channel: Handover<[LogLine]>
+        into channel: SingleValueChannel<[LogLine]>
     ) async {
         await withDiscardingTaskGroup { group in
             var followed: Set<TaskID> = []
@@ -99,7 +99,7 @@ struct ReplicaLogs: Sendable {
         _ task: SwarmTask,
         _ isNew: Bool,
         after end: End?,
-        into channel: Handover<[LogLine]>
+        into channel: SingleValueChannel<[LogLine]>
     ) async {
         var end = end
         // With a tail of 0, skip the lines that already exist.

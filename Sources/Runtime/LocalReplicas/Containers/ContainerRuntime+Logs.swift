@@ -8,11 +8,11 @@ extension ContainerRuntime {
     package func lines(of task: TaskID, follow: Bool, tail: Int?) async -> AsyncStream<
         [ReplicaLine]
     > {
-        guard let name = residents[task]?.name else { return AsyncStream { $0.finish() } }
+        guard let name = localReplicas[task]?.name else { return AsyncStream { $0.finish() } }
         let (start, reader) = AsyncStream.makeStream(of: Never.self)
         // The log stream of a container that has not started ends immediately.
-        let waits = follow && residents[task]?.life.stage ?? .created == .created
-        if waits { residents[task]?.life.readers.append(reader) } else { reader.finish() }
+        let waits = follow && localReplicas[task]?.life.stage ?? .created == .created
+        if waits { localReplicas[task]?.life.readers.append(reader) } else { reader.finish() }
         let query = [
             ("stdout", "1"), ("stderr", "1"), ("timestamps", "1"), ("follow", "\(follow)"),
             ("tail", waits ? "all" : tail.map { "\($0)" } ?? "all"),
@@ -24,7 +24,7 @@ extension ContainerRuntime {
         }
     }
 
-    private static func read(_ log: EngineStream, into handover: Handover<[ReplicaLine]>)
+    private static func read(_ log: EngineStream, into handover: SingleValueChannel<[ReplicaLine]>)
         async throws
     {
         var bytes = LogBytes()

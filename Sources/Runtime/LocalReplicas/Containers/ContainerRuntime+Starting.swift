@@ -40,7 +40,7 @@ extension ContainerRuntime {
         look(at: replica.task)
     }
 
-    private func isToRun(_ task: TaskID) -> Bool { residents[task]?.request?.goal == .running }
+    private func isToRun(_ task: TaskID) -> Bool { localReplicas[task]?.request?.goal == .running }
 
     // MARK: - Images
 
@@ -98,6 +98,6 @@ extension ContainerRuntime {
     }
 
     private func isUsed(_ bridge: String) -> Bool {
-        residents.values.contains { $0.bridges.contains(bridge) }
+        localReplicas.values.contains { $0.bridges.contains(bridge) }
     }
 }

@@ -16,26 +16,26 @@ extension ContainerRuntime {
     ///
     /// If a pass is already running, another pass follows.
     func look(at task: TaskID) {
-        guard !hasLeft, let resident = residents[task] else { return }
-        residents[task]?.needsLook = true
-        if resident.work == nil { residents[task]?.work = Task { await attend(task) } }
+        guard !hasLeft, let localReplica = localReplicas[task] else { return }
+        localReplicas[task]?.needsLook = true
+        if localReplica.work == nil { localReplicas[task]?.work = Task { await attend(task) } }
     }
 
     private func attend(_ task: TaskID) async {
         var rejections = 0
-        while let resident = residents[task], resident.needsLook, !Task.isCancelled {
-            residents[task]?.needsLook = false
+        while let localReplica = localReplicas[task], localReplica.needsLook, !Task.isCancelled {
+            localReplicas[task]?.needsLook = false
             do {
                 try await step(task)
                 rejections = 0
             } catch {
-                residents[task]?.needsLook = true
+                localReplicas[task]?.needsLook = true
                 // An unreachable engine is reported once, not per container.
                 if !error.isSilence { rejections += 1 }
                 if !error.isSilence, rejections == Self.rejectionsUntold {
                     emit(
                         """
-                        the engine keeps rejecting requests for \(resident.name) (still \
+                        the engine keeps rejecting requests for \(localReplica.name) (still \
                         retrying): \(error.message)
                         """
                     )
@@ -43,34 +43,34 @@ extension ContainerRuntime {
                 try? await Task.sleep(for: Self.pause)
             }
         }
-        residents[task]?.work = nil
+        localReplicas[task]?.work = nil
     }
 
     /// - Throws: an error if the step should be retried.
     private func step(_ task: TaskID) async throws(EngineError) {
-        guard let before = residents[task] else { return }
+        guard let before = localReplicas[task] else { return }
         if before.isDiscarded { return try await discard(task, before.name) }
         guard before.request != nil else { return }
         let found = try await engine.find("/containers/\(before.name)/json").map(
             InspectedContainer.init
         )
-        guard let resident = residents[task], !resident.isDiscarded,
-            let (replica, goal) = resident.request
+        guard let localReplica = localReplicas[task], !localReplica.isDiscarded,
+            let (replica, goal) = localReplica.request
         else { return }
         if let found { report(found, of: replica) }
         switch (found?.stage, goal) {
-        case (nil, _) where resident.life.stage != nil:
+        case (nil, _) where localReplica.life.stage != nil:
             end(task, .ended(code: Self.killed, error: ""))
         case (nil, .stopped), (.created, .stopped): end(task, .ended(code: 0, error: ""))
         case (.running, .stopped(let signal, let grace)):
-            if resident.life.isGraceOver || grace <= .zero {
-                return try await engine.send("KILL", to: resident.name)
+            if localReplica.life.isGraceOver || grace <= .zero {
+                return try await engine.send("KILL", to: localReplica.name)
             }
-            guard resident.life.stop != goal, let found else { return }
-            try await engine.send(signal.map { "\($0)" } ?? found.stopSignal, to: resident.name)
-            residents[task]?.life.stop = goal
+            guard localReplica.life.stop != goal, let found else { return }
+            try await engine.send(signal.map { "\($0)" } ?? found.stopSignal, to: localReplica.name)
+            localReplicas[task]?.life.stop = goal
             grant(grace, to: task)
-        case _ where resident.life.isRefused: return
+        case _ where localReplica.life.isRefused: return
         case (nil, _):
             do { try await create(replica) } catch {
                 // The name is in use if a previous run was killed after requesting the container.
@@ -87,10 +87,10 @@ extension ContainerRuntime {
     }
 
     private func grant(_ grace: Duration, to task: TaskID) {
-        residents[task]?.life.grace?.cancel()
-        residents[task]?.life.grace = Task {
+        localReplicas[task]?.life.grace?.cancel()
+        localReplicas[task]?.life.grace = Task {
             guard (try? await Task.sleep(for: grace)) != nil else { return }
-            residents[task]?.life.isGraceOver = true
+            localReplicas[task]?.life.isGraceOver = true
             look(at: task)
         }
     }
@@ -98,17 +98,17 @@ extension ContainerRuntime {
     private func discard(_ task: TaskID, _ name: String) async throws(EngineError) {
         try await starts.take { [engine] () throws(EngineError) in try await engine.remove(name) }
         removeFiles(of: task)
-        guard let resident = residents[task] else { return }
-        resident.life.end()
-        guard resident.request == nil else {
-            residents[task]?.life = Life()
-            residents[task]?.isDiscarded = false
+        guard let localReplica = localReplicas[task] else { return }
+        localReplica.life.end()
+        guard localReplica.request == nil else {
+            localReplicas[task]?.life = Life()
+            localReplicas[task]?.isDiscarded = false
             return look(at: task)
         }
-        residents[task] = nil
+        localReplicas[task] = nil
         // Remove the bridges in the background, because the replica may be requested again in the
         // meantime.
-        Task { await removeIfUnused(resident.bridges) }
+        Task { await removeIfUnused(localReplica.bridges) }
     }
 
     // MARK: - Reports
@@ -120,10 +120,10 @@ extension ContainerRuntime {
                 BridgeAddress.pin(ofGateway: network.value["Gateway"]?.text ?? "")
             }
         }
-        residents[task]?.life.stage = container.stage
+        localReplicas[task]?.life.stage = container.stage
         let check = HealthCount(
             container.healthCheck(under: replica.container.healthCheck),
-            isWell: nil
+            isHealthy: nil
         )
         if let id = ContainerID(container.id) {
             announce(task, .created(id, isChecked: check != nil))
@@ -131,7 +131,7 @@ extension ContainerRuntime {
         if container.stage == .created { return announce(task, .ready) }
         if container.startedAt != nil { announce(task, container.started(plan(of: replica))) }
         if container.stage == .ended { return end(task, container.ended) }
-        for reader in residents[task]?.life.readers ?? [] { reader.finish() }
+        for reader in localReplicas[task]?.life.readers ?? [] { reader.finish() }
         if !engine.traits.checksHealth {
             if let check { watchHealth(of: container, task, check) }
         } else if let health = container.health {
@@ -140,29 +140,29 @@ extension ContainerRuntime {
     }
 
     func note(_ record: HealthRecord, of task: TaskID) {
-        guard !record.log.isEmpty, residents[task]?.life.healthRecord != record else { return }
-        residents[task]?.life.healthRecord = record
+        guard !record.log.isEmpty, localReplicas[task]?.life.healthRecord != record else { return }
+        localReplicas[task]?.life.healthRecord = record
         // Health reports bypass `reported`, which would keep every one of them.
-        guard residents[task]?.isDiscarded == false else { return }
-        let event = ReplicaReport.Event.health(isWell: record.isHealthy, record: record)
+        guard localReplicas[task]?.isDiscarded == false else { return }
+        let event = ReplicaReport.Event.health(isHealthy: record.isHealthy, record: record)
         events.continuation.yield(ReplicaReport(task: task, event: event, time: .now))
     }
 
     func refuse(_ task: TaskID, _ message: String) {
-        residents[task]?.life.isRefused = true
+        localReplicas[task]?.life.isRefused = true
         end(task, .refused(message))
     }
 
     private func end(_ task: TaskID, _ event: ReplicaReport.Event) {
-        residents[task]?.life.end()
-        residents[task]?.request?.replica.files = []
+        localReplicas[task]?.life.end()
+        localReplicas[task]?.request?.replica.files = []
         removeFiles(of: task)
         announce(task, event)
     }
 
     private func announce(_ task: TaskID, _ event: ReplicaReport.Event) {
-        guard residents[task]?.isDiscarded == false,
-            residents[task]?.life.reported.insert(event).inserted == true
+        guard localReplicas[task]?.isDiscarded == false,
+            localReplicas[task]?.life.reported.insert(event).inserted == true
         else { return }
         events.continuation.yield(ReplicaReport(task: task, event: event, time: .now))
     }

@@ -21,7 +21,7 @@ extension ContainerRuntime {
             let since = EngineRequest.seconds((WallTime.now + .seconds(-1)).nanoseconds)
             let request = EngineRequest(.get, "/events", query: [filter, ("since", since)])
             if let events = try? await engine.connection.stream(request) {
-                for task in residents.keys { look(at: task) }
+                for task in localReplicas.keys { look(at: task) }
                 try? await read(events)
             }
             try? await Task.sleep(for: Self.pause)
@@ -64,10 +64,10 @@ extension ContainerRuntime {
 
     /// Starts running a container's health check, for engines that do not run it themselves.
     func watchHealth(of container: InspectedContainer, _ task: TaskID, _ check: HealthCount) {
-        guard residents[task]?.life.health == nil else { return }
+        guard localReplicas[task]?.life.health == nil else { return }
         let session = HealthCheckSession(check, in: container.id, on: engine.connection)
         let start = container.startedAt ?? .now
-        residents[task]?.life.health = Task.detached { [self] in
+        localReplicas[task]?.life.health = Task.detached { [self] in
             await check.watch {
                 WallTime.now - start
             } probe: {

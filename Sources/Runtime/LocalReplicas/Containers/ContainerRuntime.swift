@@ -10,7 +10,7 @@ package import SwarmModel
 /// the goal. Either side can therefore be killed between any two calls.
 package actor ContainerRuntime: ReplicaEngine {
     /// The known state of one task's container.
-    struct Resident {
+    struct LocalReplica {
         let name: String
         /// The replica and its desired state, or `nil` for an existing container that the cluster
         /// has not requested yet.
@@ -55,14 +55,14 @@ package actor ContainerRuntime: ReplicaEngine {
     let memory: String?
     let emit: @Sendable (String) -> Void
     /// Limits concurrent starts, because more would slow the engine and delay its responses.
-    let starts = Turns(atOnce: 6)
+    let starts = ConcurrencyLimiter(atOnce: 6)
     /// Serializes the creation of networks and volumes, because older engines create two networks
     /// with the same name if the requests are concurrent.
-    let shared = Turns(atOnce: 1)
+    let shared = ConcurrencyLimiter(atOnce: 1)
     let events = AsyncStream.makeStream(of: ReplicaReport.self)
     let silence = AsyncStream.makeStream(of: Bool.self)
 
-    var residents: [TaskID: Resident] = [:]
+    var localReplicas: [TaskID: LocalReplica] = [:]
     /// The pulls in progress and the tasks waiting for them, keyed by image.
     var pulls: [String: (work: Task<Void, Never>, tasks: Set<TaskID>)] = [:]
     var watches: [Task<Void, Never>] = []
@@ -95,7 +95,7 @@ package actor ContainerRuntime: ReplicaEngine {
                 continue
             }
             let bridges = Set(InspectedContainer(json: container).networks.map(\.key))
-            residents[task] = Resident(
+            localReplicas[task] = LocalReplica(
                 name: String(name),
                 bridges: bridges,
                 life: Life(stage: .created)
@@ -115,26 +115,26 @@ package actor ContainerRuntime: ReplicaEngine {
 
     package func bring(_ replica: Replica, to goal: ReplicaGoal) async {
         let plan = plan(of: replica)
-        var resident = residents[replica.task] ?? Resident(name: plan.name)
+        var localReplica = localReplicas[replica.task] ?? LocalReplica(name: plan.name)
         if case .stopped = goal {
             // A stop request does not include ports and networks.
-            resident.request = (resident.request?.replica ?? replica, goal)
+            localReplica.request = (localReplica.request?.replica ?? replica, goal)
         } else {
-            resident.request = (replica, goal)
-            resident.bridges = Set(plan.bridges.map(\.name))
+            localReplica.request = (replica, goal)
+            localReplica.bridges = Set(plan.bridges.map(\.name))
         }
-        residents[replica.task] = resident
+        localReplicas[replica.task] = localReplica
         look(at: replica.task)
     }
 
     package func remove(_ task: TaskID) async {
-        residents[task]?.request = nil
-        residents[task]?.isDiscarded = true
+        localReplicas[task]?.request = nil
+        localReplicas[task]?.isDiscarded = true
         look(at: task)
     }
 
     package func send(_ signal: UInt8, to task: TaskID) async {
-        guard let name = residents[task]?.name else { return }
+        guard let name = localReplicas[task]?.name else { return }
         try? await engine.send("\(signal)", to: name)
     }
 
@@ -159,7 +159,7 @@ package actor ContainerRuntime: ReplicaEngine {
         }
     }
 
-    package func known() async -> [TaskID] { residents.keys.sorted() }
+    package func known() async -> [TaskID] { localReplicas.keys.sorted() }
 
     package func leave() async {
         stopWork()
@@ -188,9 +188,9 @@ package actor ContainerRuntime: ReplicaEngine {
 
     private func stopWork() {
         hasLeft = true
-        let all = watches + pulls.values.map(\.work) + residents.values.compactMap(\.work)
+        let all = watches + pulls.values.map(\.work) + localReplicas.values.compactMap(\.work)
         for work in all { work.cancel() }
-        for resident in residents.values { resident.life.end() }
+        for localReplica in localReplicas.values { localReplica.life.end() }
         events.continuation.finish()
         silence.continuation.finish()
     }

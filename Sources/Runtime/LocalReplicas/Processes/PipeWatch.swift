@@ -37,14 +37,14 @@ private final class PipeLoop: Sendable {
 
     private let state = Mutex(State())
     /// Written to when the set of pipes changes, to wake the thread.
-    private let bell: (reading: Int32, writing: Int32)
+    private let wakeup: (reading: Int32, writing: Int32)
 
     private init() {
         var ends: [Int32] = [-1, -1]
         let result = creplica_pipe(&ends)
         precondition(result == 0, "cannot create a pipe: \(String(cString: strerror(errno)))")
         for end in ends { _ = fcntl(end, F_SETFL, O_NONBLOCK) }
-        bell = (ends[0], ends[1])
+        wakeup = (ends[0], ends[1])
         var thread = pthread_t()
         // The thread blocks until `shared` is initialized.
         pthread_create(&thread, nil, { _ in PipeLoop.shared.run() }, nil)
@@ -73,17 +73,17 @@ private final class PipeLoop: Sendable {
     /// Wakes the thread.
     ///
     /// If the pipe is full, a wake-up is already pending.
-    private func ring() { _ = write(bell.writing, [1], 1) }
+    private func ring() { _ = write(wakeup.writing, [1], 1) }
 
     private func run() -> Never {
         while true {
             let pipes = state.withLock { $0.pipes.map { (number: $0.key, file: $0.value.file) } }
-            var descriptors = [pollfd(fd: bell.reading, events: Int16(POLLIN), revents: 0)]
+            var descriptors = [pollfd(fd: wakeup.reading, events: Int16(POLLIN), revents: 0)]
             descriptors += pipes.map { pollfd(fd: $0.file, events: Int16(POLLIN), revents: 0) }
             guard poll(&descriptors, nfds_t(descriptors.count), -1) > 0 else { continue }
             if descriptors[0].revents != 0 {
                 var strokes = [UInt8](repeating: 0, count: 256)
-                _ = read(bell.reading, &strokes, strokes.count)
+                _ = read(wakeup.reading, &strokes, strokes.count)
             }
             for (pipe, descriptor) in zip(pipes, descriptors.dropFirst())
             where descriptor.revents != 0 {

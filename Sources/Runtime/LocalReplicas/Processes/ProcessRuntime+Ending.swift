@@ -13,71 +13,71 @@ extension ProcessRuntime {
     private static let lostCode: Int32 = 255
 
     /// Asks a replica to exit, or prevents it from starting.
-    func stop(_ task: TaskID, _ order: Resident.StopOrder) {
-        guard var resident = residents[task] else {
+    func stop(_ task: TaskID, _ order: LocalReplica.PendingStop) {
+        guard var localReplica = localReplicas[task] else {
             // The replica no longer exists, so it counts as stopped.
             return announce(task, .ended(code: 0, error: ""))
         }
-        switch resident.stage {
+        switch localReplica.stage {
         case .ended: return
-        case .running: resident.directory.order(stopWith: order.signal, grace: order.grace)
-        case .starting: resident.stop = order
+        case .running: localReplica.directory.order(stopWith: order.signal, grace: order.grace)
+        case .starting: localReplica.stop = order
         case .ready:
-            if resident.directory.claim() {
+            if localReplica.directory.claim() {
                 let end = ReplicaDirectory.End(code: 0, time: .now, text: "")
-                try? resident.directory.record(end)
-                resident.stage = .ended(end)
+                try? localReplica.directory.record(end)
+                localReplica.stage = .ended(end)
                 clear(task)
                 announce(task, .ended(code: 0, error: ""))
             } else {
                 // A shim (the replica's supervisor process) from a previous run claimed the replica
                 // first.
-                resident.adopt(task, events)
-                resident.stop = order
+                localReplica.adopt(task, events)
+                localReplica.stop = order
             }
         }
-        residents[task] = resident
+        localReplicas[task] = localReplica
     }
 
     /// Updates a replica's state from the files that its supervisor process (shim) wrote.
     func take(_ event: ProcessEvent) async {
         let task = event.task
-        guard var resident = residents[task], !resident.isAtRest else { return }
-        if resident.stage == .starting, let start = resident.directory.start {
-            resident.stage = .running(start)
-            announce(task, resident.started(start, task), at: start.time)
+        guard var localReplica = localReplicas[task], !localReplica.isAtRest else { return }
+        if localReplica.stage == .starting, let start = localReplica.directory.start {
+            localReplica.stage = .running(start)
+            announce(task, localReplica.started(start, task), at: start.time)
         }
-        if case .running = resident.stage, let order = resident.stop {
-            resident.directory.order(stopWith: order.signal, grace: order.grace)
-            resident.stop = nil
+        if case .running = localReplica.stage, let order = localReplica.stop {
+            localReplica.directory.order(stopWith: order.signal, grace: order.grace)
+            localReplica.stop = nil
         }
-        residents[task] = resident
+        localReplicas[task] = localReplica
         if event.isLast {
             await end(task)
-        } else if let replica = resident.desired {
+        } else if let replica = localReplica.desired {
             watchHealth(of: replica)
         }
     }
 
     private func end(_ task: TaskID) async {
-        guard let resident = residents[task] else { return }
-        resident.health?.cancel()
-        if let shim = resident.shim { _ = ShimOrder.reap(shim) }
-        residents[task]?.shim = nil
+        guard let localReplica = localReplicas[task] else { return }
+        localReplica.health?.cancel()
+        if let shim = localReplica.shim { _ = ShimRequest.reap(shim) }
+        localReplicas[task]?.shim = nil
         let end: ReplicaDirectory.End
-        if let known = resident.directory.end {
+        if let known = localReplica.directory.end {
             end = known
         } else {
-            await sweep(task, resident.directory.start)
+            await sweep(task, localReplica.directory.start)
             let message = "exit status unknown: the host went down or the replica's shim was killed"
             end = ReplicaDirectory.End(code: Self.lostCode, time: .now, text: message)
-            try? resident.directory.record(end)
+            try? localReplica.directory.record(end)
         }
         clear(task)
-        residents[task]?.stage = .ended(end)
-        residents[task]?.watch = nil
+        localReplicas[task]?.stage = .ended(end)
+        localReplicas[task]?.watch = nil
         announce(task, .ended(code: end.code, error: end.text), at: end.time)
-        let leaving = residents[task]?.leaving ?? []
+        let leaving = localReplicas[task]?.leaving ?? []
         guard !leaving.isEmpty else { return }
         forget(task)
         for caller in leaving { caller.resume() }
@@ -102,11 +102,11 @@ extension ProcessRuntime {
 
     /// Removes a replica that is not running.
     func forget(_ task: TaskID) {
-        guard let resident = residents.removeValue(forKey: task) else { return }
-        resident.watch?.end()
-        book.forget(resident.home)
+        guard let localReplica = localReplicas.removeValue(forKey: task) else { return }
+        localReplica.watch?.end()
+        addressAllocator.forget(localReplica.home)
         clear(task)
-        bell.end(resident.directory.path)
-        Files.remove(resident.directory.path)
+        wakeup.end(localReplica.directory.path)
+        Files.remove(localReplica.directory.path)
     }
 }

@@ -6,17 +6,17 @@ import SwarmModel
 extension ProcessRuntime {
     /// Starts a running replica's health check, if it has one that is not running yet.
     func watchHealth(of replica: Replica) {
-        guard let resident = residents[replica.task], resident.health == nil,
-            case .running(let start) = resident.stage,
+        guard let localReplica = localReplicas[replica.task], localReplica.health == nil,
+            case .running(let start) = localReplica.stage,
             let before = HealthCount(
                 replica.container.healthCheck,
-                isWell: resident.directory.isWell
+                isHealthy: localReplica.directory.isHealthy
             ),
-            var order = try? check(before.arguments, of: replica, in: resident, pid: start.pid)
+            var order = try? check(before.arguments, of: replica, in: localReplica, pid: start.pid)
         else { return }
         order.add("timeout", max(1, before.timeout.nanoseconds / 1_000_000))
         let probe = ReplicaProbe(program: settings.shim, order: order, timeout: before.timeout)
-        residents[replica.task]?.health = Task { [weak self] in
+        localReplicas[replica.task]?.health = Task { [weak self] in
             await before.watch {
                 WallTime.now - start.time
             } probe: {
@@ -28,8 +28,8 @@ extension ProcessRuntime {
     }
 
     private func note(_ record: HealthRecord, of task: TaskID) {
-        guard let resident = residents[task], case .running = resident.stage else { return }
-        resident.directory.isWell = record.isHealthy
-        announce(task, .health(isWell: record.isHealthy, record: record))
+        guard let localReplica = localReplicas[task], case .running = localReplica.stage else { return }
+        localReplica.directory.isHealthy = record.isHealthy
+        announce(task, .health(isHealthy: record.isHealthy, record: record))
     }
 }

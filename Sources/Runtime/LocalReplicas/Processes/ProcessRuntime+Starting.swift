@@ -16,16 +16,16 @@ extension ProcessRuntime {
             }
             let directory = directory(of: replica.task)
             let seed = replica.task.seed
-            let home = try book.home(on: replica.node, ports: replica.ports, seed: seed)
+            let home = try addressAllocator.home(on: replica.node, ports: replica.ports, seed: seed)
             do throws(ReplicaRejection) {
                 try Mounts.make(directory.workPath, for: try furnish(replica).account)
                 try directory.make(home)
             } catch {
-                book.forget(home)
+                addressAllocator.forget(home)
                 clear(replica.task)
                 throw error
             }
-            residents[replica.task] = Resident(directory: directory, home: home)
+            localReplicas[replica.task] = LocalReplica(directory: directory, home: home)
             return true
         } catch {
             announce(replica.task, .refused(error.message))
@@ -38,20 +38,20 @@ extension ProcessRuntime {
     /// For a replica that is already running, resumes its health check.
     func start(_ replica: Replica) {
         let task = replica.task
-        if residents[task]?.desired == nil { residents[task]?.desired = replica }
-        if case .running = residents[task]?.stage { return watchHealth(of: replica) }
-        guard var resident = residents[task], resident.stage == .ready else { return }
+        if localReplicas[task]?.desired == nil { localReplicas[task]?.desired = replica }
+        if case .running = localReplicas[task]?.stage { return watchHealth(of: replica) }
+        guard var localReplica = localReplicas[task], localReplica.stage == .ready else { return }
         do throws(ReplicaRejection) {
-            let order = try order(for: replica, in: resident)
-            let pipe = try resident.listen(events, as: task)
+            let order = try order(for: replica, in: localReplica)
+            let pipe = try localReplica.listen(events, as: task)
             defer { close(pipe) }
-            resident.shim = try order.start(settings.shim, output: pipe)
-            resident.stage = .starting
-            residents[task] = resident
+            localReplica.shim = try order.start(settings.shim, output: pipe)
+            localReplica.stage = .starting
+            localReplicas[task] = localReplica
         } catch {
-            resident.watch?.end()
-            resident.watch = nil
-            residents[task] = resident
+            localReplica.watch?.end()
+            localReplica.watch = nil
+            localReplicas[task] = localReplica
             announce(task, .refused(error.message))
         }
     }
@@ -71,14 +71,14 @@ extension ProcessRuntime {
     }
 
     /// The account, files and directories that a replica gets on this host.
-    private struct Furniture {
+    private struct ReplicaHostSetup {
         var account: Account?
         var files: MemoryDirectory?
         var directories: [MountedDirectory]
     }
 
     /// Creates a replica's files and directories, unless they already exist.
-    private func furnish(_ replica: Replica) throws(ReplicaRejection) -> Furniture {
+    private func furnish(_ replica: Replica) throws(ReplicaRejection) -> ReplicaHostSetup {
         let account = try Account.of(replica.container)
         let mounts = replica.container.mounts
         var files: MemoryDirectory?
@@ -98,17 +98,17 @@ extension ProcessRuntime {
             memory: files
         )
         let directories = try locations.prepare(mounts, for: account)
-        return Furniture(account: account, files: files, directories: directories)
+        return ReplicaHostSetup(account: account, files: files, directories: directories)
     }
 
-    private func order(for replica: Replica, in resident: Resident) throws(ReplicaRejection)
-        -> ShimOrder
+    private func order(for replica: Replica, in localReplica: LocalReplica) throws(ReplicaRejection)
+        -> ShimRequest
     {
         let container = replica.container
         let furniture = try furnish(replica)
         let arguments = container.command + container.args
-        var order = command(arguments, of: replica, in: resident, with: furniture)
-        order.add("folder", resident.directory.path)
+        var order = command(arguments, of: replica, in: localReplica, with: furniture)
+        order.add("folder", localReplica.directory.path)
         order.add("log", settings.logLimit)
         order.add("oom", container.oomScoreAdjustment)
         if let memory { order.add("files", "\(memory)/\(replica.task)") }
@@ -120,27 +120,27 @@ extension ProcessRuntime {
             guard let location = try furniture.files?.location(of: file.path) else { continue }
             order.show(location, at: file.path, readOnly: true)
         }
-        try limit(replica, in: resident)
+        try limit(replica, in: localReplica)
         return order
     }
 
     /// Creates the cgroup that enforces a replica's limits, and logs the limits that cannot be
     /// enforced.
-    private func limit(_ replica: Replica, in resident: Resident) throws(ReplicaRejection) {
+    private func limit(_ replica: Replica, in localReplica: LocalReplica) throws(ReplicaRejection) {
         let limits = replica.resources
         let unheld =
             try groups?.make(replica.task, limits) ?? ControlGroups.settings(limits).map(\.text)
         guard !unheld.isEmpty else { return }
         let names = unheld.joined(separator: ", ")
-        resident.directory.note("skep: cannot enforce this replica's limits on \(names)")
+        localReplica.directory.note("skep: cannot enforce this replica's limits on \(names)")
     }
 
     /// Builds the request that makes a supervisor process (shim) run a health check in the
     /// replica's environment.
-    func check(_ arguments: [String], of replica: Replica, in resident: Resident, pid: Int32)
-        throws(ReplicaRejection) -> ShimOrder
+    func check(_ arguments: [String], of replica: Replica, in localReplica: LocalReplica, pid: Int32)
+        throws(ReplicaRejection) -> ShimRequest
     {
-        var order = command(arguments, of: replica, in: resident, with: try furnish(replica))
+        var order = command(arguments, of: replica, in: localReplica, with: try furnish(replica))
         order.add("beside", pid)
         return order
     }
@@ -148,23 +148,23 @@ extension ProcessRuntime {
     private func command(
         _ arguments: [String],
         of replica: Replica,
-        in resident: Resident,
-        with furniture: Furniture
-    ) -> ShimOrder {
+        in localReplica: LocalReplica,
+        with furniture: ReplicaHostSetup
+    ) -> ShimRequest {
         let environment = ReplicaEnvironment(
             common: settings.environment,
-            home: resident.home,
+            home: localReplica.home,
             account: furniture.account,
             files: furniture.files?.path,
             directories: furniture.directories
         )
-        var order = ShimOrder()
+        var order = ShimRequest()
         order.add("word", each: arguments)
         order.add("environment", each: environment.variables(for: replica))
         let directory = replica.container.directory
         let location = directory.isEmpty ? "" : "/" + directory
         // A replica that an earlier release created runs in a shared directory.
-        let own = resident.directory.workPath
+        let own = localReplica.directory.workPath
         let work = Files.isDirectory(own) ? own : settings.directory + "/work"
         order.add("directory", directory.hasPrefix("/") ? directory : work + location)
         if let account = furniture.account { order.add(account) }

@@ -22,10 +22,10 @@ package actor ProcessRuntime: ReplicaRuntime {
     /// The directory for in-memory files, or `nil` if there is none.
     let memory: String?
     let events: AsyncStream<ProcessEvent>.Continuation
-    let bell = LogBell()
+    let wakeup = LogNotifier()
 
-    var residents: [TaskID: Resident] = [:]
-    var book = AddressBook()
+    var localReplicas: [TaskID: LocalReplica] = [:]
+    var addressAllocator = ReplicaAddressAllocator()
     private var listener: AsyncStream<ReplicaReport>.Continuation?
     /// Start failures that have not been delivered to a listener.
     ///
@@ -55,10 +55,10 @@ package actor ProcessRuntime: ReplicaRuntime {
                 Files.remove(directory.path)
                 continue
             }
-            var resident = Resident(directory: directory, home: home)
-            resident.adopt(task, events)
-            residents[task] = resident
-            book.note(home)
+            var localReplica = LocalReplica(directory: directory, home: home)
+            localReplica.adopt(task, events)
+            localReplicas[task] = localReplica
+            addressAllocator.note(home)
         }
         Task { [weak self] in
             for await event in stream { await self?.take(event) }
@@ -77,9 +77,9 @@ package actor ProcessRuntime: ReplicaRuntime {
     package func bring(_ replica: Replica, to goal: ReplicaGoal) async {
         switch goal {
         case .ready:
-            if residents[replica.task] == nil, make(replica) { announce(replica.task, .ready) }
+            if localReplicas[replica.task] == nil, make(replica) { announce(replica.task, .ready) }
         case .running:
-            if residents[replica.task] == nil, !make(replica) { return }
+            if localReplicas[replica.task] == nil, !make(replica) { return }
             start(replica)
         case .stopped(let signal, let grace):
             stop(replica.task, .init(signal: signal ?? UInt8(SIGTERM), grace: grace))
@@ -87,17 +87,17 @@ package actor ProcessRuntime: ReplicaRuntime {
     }
 
     package func remove(_ task: TaskID) async {
-        guard residents[task] != nil else { return }
+        guard localReplicas[task] != nil else { return }
         stop(task, .init(signal: UInt8(SIGKILL), grace: .zero))
-        guard residents[task]?.isAtRest == true else {
-            await withCheckedContinuation { residents[task]?.leaving.append($0) }
+        guard localReplicas[task]?.isAtRest == true else {
+            await withCheckedContinuation { localReplicas[task]?.leaving.append($0) }
             return
         }
         forget(task)
     }
 
     package func send(_ signal: UInt8, to task: TaskID) async {
-        guard case .running(let start) = residents[task]?.stage else { return }
+        guard case .running(let start) = localReplicas[task]?.stage else { return }
         kill(start.pid, Int32(signal))
     }
 
@@ -105,19 +105,19 @@ package actor ProcessRuntime: ReplicaRuntime {
         if Mounts.isName(name) { Files.remove("\(volumes(of: node))/\(name)") }
     }
 
-    package func known() async -> [TaskID] { residents.keys.sorted() }
+    package func known() async -> [TaskID] { localReplicas.keys.sorted() }
 
     package func leave() async {
-        for resident in residents.values {
-            resident.watch?.end()
-            resident.health?.cancel()
+        for localReplica in localReplicas.values {
+            localReplica.watch?.end()
+            localReplica.health?.cancel()
         }
         events.finish()
         listener?.finish()
     }
 
     package func removeEverything() async {
-        let tasks = residents.keys.sorted()
+        let tasks = localReplicas.keys.sorted()
         for task in tasks { stop(task, .init(signal: UInt8(SIGKILL), grace: .zero)) }
         for task in tasks { await remove(task) }
         await leave()
@@ -133,8 +133,8 @@ package actor ProcessRuntime: ReplicaRuntime {
         follow: Bool,
         tail: Int?
     ) async -> AsyncStream<[ReplicaLine]> {
-        guard let directory = residents[task]?.directory else { return AsyncStream { $0.finish() } }
-        let changes = follow ? bell.changes(in: directory.path) : nil
+        guard let directory = localReplicas[task]?.directory else { return AsyncStream { $0.finish() } }
+        let changes = follow ? wakeup.changes(in: directory.path) : nil
         let reader = ReplicaLogReader(directory.logPath, tail: tail, changes: changes)
         return AsyncStream { await reader.next() }
     }
@@ -145,7 +145,7 @@ package actor ProcessRuntime: ReplicaRuntime {
         listener?.finish()
         let (stream, sink) = AsyncStream.makeStream(of: ReplicaReport.self)
         listener = sink
-        for task in residents.keys.sorted() {
+        for task in localReplicas.keys.sorted() {
             for report in status(of: task) { sink.yield(report) }
         }
         for report in unheard { sink.yield(report) }
@@ -163,16 +163,16 @@ package actor ProcessRuntime: ReplicaRuntime {
     }
 
     private func status(of task: TaskID) -> [ReplicaReport] {
-        guard let resident = residents[task] else { return [] }
-        let start = resident.directory.start.map { start in
-            ReplicaReport(task: task, event: resident.started(start, task), time: start.time)
+        guard let localReplica = localReplicas[task] else { return [] }
+        let start = localReplica.directory.start.map { start in
+            ReplicaReport(task: task, event: localReplica.started(start, task), time: start.time)
         }
-        switch resident.stage {
+        switch localReplica.stage {
         case .ready: return [ReplicaReport(task: task, event: .ready, time: .now)]
         case .starting: return []
         case .running:
-            let health = resident.directory.isWell.map {
-                ReplicaReport(task: task, event: .health(isWell: $0, record: nil), time: .now)
+            let health = localReplica.directory.isHealthy.map {
+                ReplicaReport(task: task, event: .health(isHealthy: $0, record: nil), time: .now)
             }
             return [start, health].compactMap { $0 }
         case .ended(let end):

@@ -34,7 +34,7 @@ struct ReplicaDirectory: Sendable {
     private var claimPath: String { path + "/claim" }
 
     /// Creates the directory and the pipes that connect the runtime and the shim.
-    func make(_ home: ReplicaHome) throws(ReplicaRejection) {
+    func make(_ home: ReplicaAssignment) throws(ReplicaRejection) {
         try Files.makeDirectory(path)
         for pipe in ["life", "orders"] where mkfifo("\(path)/\(pipe)", 0o600) != 0 {
             guard errno == EEXIST else { throw .last("\(path)/\(pipe)") }
@@ -43,7 +43,7 @@ struct ReplicaDirectory: Sendable {
         try Files.replace(path + "/home", with: home.text)
     }
 
-    var home: ReplicaHome? { Files.read(path + "/home").flatMap(ReplicaHome.init(text:)) }
+    var home: ReplicaAssignment? { Files.read(path + "/home").flatMap(ReplicaAssignment.init(text:)) }
 
     /// Whether a supervisor process (shim) has taken responsibility for the replica, even if it has
     /// since exited.
@@ -88,7 +88,7 @@ struct ReplicaDirectory: Sendable {
     }
 
     /// The last change in health status, or `nil` if there has been none.
-    var isWell: Bool? {
+    var isHealthy: Bool? {
         get { Files.read(path + "/health").map { $0 == "well\n" } }
         nonmutating set {
             guard let newValue else { return }
@@ -108,7 +108,7 @@ struct ReplicaDirectory: Sendable {
 }
 
 /// A replica's node, address and ports, which are fixed for its lifetime.
-struct ReplicaHome: Equatable, Sendable {
+struct ReplicaAssignment: Equatable, Sendable {
     var node: String
     /// The replica's own loopback address.
     var address: String

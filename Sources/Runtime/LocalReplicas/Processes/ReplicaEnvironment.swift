@@ -6,7 +6,7 @@ import SwarmModel
 struct ReplicaEnvironment {
     /// The host's variables, which every replica gets.
     var common: [String: String]
-    var home: ReplicaHome
+    var home: ReplicaAssignment
     var account: Account?
     /// The directory of the replica's secrets and configs, or `nil` if it has none.
     var files: String?

@@ -10,7 +10,7 @@ import SwarmModel
 /// timeout.
 struct ReplicaProbe: Sendable {
     let program: String
-    let order: ShimOrder
+    let order: ShimRequest
     let timeout: Duration
 
     func run() async -> HealthRecord.Probe {
@@ -39,7 +39,7 @@ struct ReplicaProbe: Sendable {
             output += chunk
         }
         watch.end()
-        let code = ShimOrder.reap(pid)
+        let code = ShimRequest.reap(pid)
         return HealthRecord.Probe(
             start: start,
             end: .now,

@@ -22,7 +22,7 @@ package struct AsciicastEncoder: RecordEncoder {
     private static let limit = 64
 
     private var cast: Asciicast
-    private var ink: ANSIWriter?
+    private var ansi: ANSIWriter?
     private var theme: Theme?
     private var size: Size?
 
@@ -53,11 +53,11 @@ package struct AsciicastEncoder: RecordEncoder {
             text += Asciicast.line(resize, at: time)
         }
         size = frame.grid.size
-        var ink = ink ?? ANSIWriter(theme: frame.theme)
-        if let theme, theme != frame.theme { ink.use(frame.theme) }
+        var ansi = ansi ?? ANSIWriter(theme: frame.theme)
+        if let theme, theme != frame.theme { ansi.use(frame.theme) }
         theme = frame.theme
-        let output = ink.text(for: frame.grid)
-        self.ink = ink
+        let output = ansi.text(for: frame.grid)
+        self.ansi = ansi
         if !output.isEmpty { text += Asciicast.line(.output(output), at: time) }
         return Array(text.utf8)
     }

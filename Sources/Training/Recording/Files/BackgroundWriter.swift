@@ -87,7 +87,7 @@ package final class BackgroundWriter<Writer: RecordEncoder>: Sendable {
         _ path: String
     ) async -> String? {
         var scribe = start
-        for await _ in mail.bell {
+        for await _ in mail.wakeup {
             let (waiting, isClosed) = mail.take()
             do {
                 var bytes: [UInt8] = []
@@ -116,10 +116,10 @@ private final class PendingWrites<Writer: RecordEncoder>: Sendable {
     private let box = Mutex(Box())
     private let start = MonotonicTime.now
     private let ring: AsyncStream<Void>.Continuation
-    let bell: AsyncStream<Void>
+    let wakeup: AsyncStream<Void>
 
     init() {
-        (bell, ring) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        (wakeup, ring) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
     }
 
     var now: Duration { MonotonicTime.now - start }

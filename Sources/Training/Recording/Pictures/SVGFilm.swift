@@ -8,7 +8,7 @@ package import Theming
 /// where scripts do not run.
 package struct SVGFilm: Sendable {
     /// One version of a row, and the time during which it is visible.
-    private struct Take: Sendable {
+    private struct RowVersion: Sendable {
         let row: SVGRow
         let start: Duration
         var end: Duration?
@@ -18,7 +18,7 @@ package struct SVGFilm: Sendable {
     private static let rest = Duration.seconds(2)
 
     private let title: String
-    private var takes: [Take] = []
+    private var takes: [RowVersion] = []
     /// The index in `takes` of each visible row.
     private var visible: [Int] = []
     private var size = Size(columns: 1, rows: 1)
@@ -50,7 +50,7 @@ package struct SVGFilm: Sendable {
         var next: [Int] = []
         for (number, row) in rows.enumerated() {
             let isSame = number < visible.count && takes[visible[number]].row == row
-            if !isSame { takes.append(Take(row: row, start: time)) }
+            if !isSame { takes.append(RowVersion(row: row, start: time)) }
             next.append(isSame ? visible[number] : takes.count - 1)
         }
         for index in visible where !next.contains(index) { takes[index].end = time }
@@ -73,7 +73,7 @@ package struct SVGFilm: Sendable {
         return ([head] + shown.map(element) + ["</svg>\n"]).joined(separator: "\n")
     }
 
-    private func element(_ take: Take) -> String {
+    private func element(_ take: RowVersion) -> String {
         guard take.start > .zero || take.end != nil else { return take.row.markup }
         var steps = [(Duration.zero, take.start > .zero ? "none" : "inline")]
         if take.start > .zero { steps.append((take.start, "inline")) }

@@ -28,9 +28,9 @@ package struct SVGRow: Hashable, Sendable {
         var (backgrounds, texts) = ("", "")
         for run in runs {
             let attributes = run.style.attributes
-            var ink = SVGColors.hex(run.style.foreground) ?? plain.text
+            var ansi = SVGColors.hex(run.style.foreground) ?? plain.text
             var paper = SVGColors.hex(run.style.background) ?? plain.background
-            if attributes.contains(.reverse) { swap(&ink, &paper) }
+            if attributes.contains(.reverse) { swap(&ansi, &paper) }
             let (x, length) = (run.columns.lowerBound * width, run.columns.count * width)
             if paper != plain.background {
                 backgrounds +=
@@ -43,7 +43,7 @@ package struct SVGRow: Hashable, Sendable {
             ]
             // The fixed length lines the columns up in any font.
             texts +=
-                #"<text x="\#(x)" y="\#((row + 1) * height - 4)" textLength="\#(length)" fill="\#(ink)""#
+                #"<text x="\#(x)" y="\#((row + 1) * height - 4)" textLength="\#(length)" fill="\#(ansi)""#
             texts += looks.filter { attributes.contains($0.0) }.map(\.1).joined()
             texts += ">" + Self.escaped(run.text).replacing(" ", with: "\u{A0}") + "</text>"
         }

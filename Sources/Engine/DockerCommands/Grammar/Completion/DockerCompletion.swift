@@ -30,7 +30,7 @@ package struct DockerCompletion: Hashable, Sendable {
     ///   - names: Returns the names of one kind. For files, the typed prefix selects the directory.
     package init(of line: String, names: @escaping (NameKind, _ typed: String) -> [Name]) {
         word = String(line[(line.lastIndex(of: " ").map(line.index(after:)) ?? line.startIndex)...])
-        let half = HalfLine(line)
+        let half = PartialCommandLine(line)
         guard !half.isQuoted, word.hasSuffix(half.typed) else { return }
         var finder = CandidateFinder(half, names: names)
         finder.find()
@@ -44,7 +44,7 @@ package struct DockerCompletion: Hashable, Sendable {
 private struct CandidateFinder {
     typealias Candidate = DockerCompletion.Candidate
 
-    private let half: HalfLine
+    private let half: PartialCommandLine
     private let names: (NameKind, String) -> [DockerCompletion.Name]
     private let table = CommandTable.docker
     /// The completions found so far.
@@ -52,7 +52,7 @@ private struct CandidateFinder {
     /// The caller removes those that do not start with the typed word.
     private(set) var found: [Candidate] = []
 
-    init(_ half: HalfLine, names: @escaping (NameKind, String) -> [DockerCompletion.Name]) {
+    init(_ half: PartialCommandLine, names: @escaping (NameKind, String) -> [DockerCompletion.Name]) {
         self.half = half
         self.names = names
     }

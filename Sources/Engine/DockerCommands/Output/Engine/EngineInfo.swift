@@ -12,7 +12,7 @@ import SwarmStore
 /// `EngineAPI` cannot build this response, because it describes only simulated engines. The prompt
 /// also runs on real swarms and recordings, where it must omit the values that it does not know.
 struct EngineInfo {
-    let engine: AskedEngine
+    let engine: TargetEngineState
     private var isSimulated: Bool { engine.snapshot.source.isSimulated }
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
@@ -205,7 +205,7 @@ struct EngineInfo {
     }
 }
 
-extension AskedEngine {
+extension TargetEngineState {
     /// The engine version, marked so that a simulated engine cannot be mistaken for a real engine.
     var serverVersion: String {
         snapshot.source.isSimulated

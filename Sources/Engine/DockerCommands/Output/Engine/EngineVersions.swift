@@ -6,7 +6,7 @@ struct EngineVersions {
     /// The newest and oldest Engine API versions that skep supports as a server and as a client.
     private static let apiVersions = (newest: "1.55", oldest: "1.24")
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
     private var isSimulated: Bool { engine.snapshot.source.isSimulated }
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {

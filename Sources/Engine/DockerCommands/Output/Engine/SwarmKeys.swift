@@ -3,7 +3,7 @@ import SwarmStore
 
 /// Implements the read-only forms of `swarm join-token` and `swarm unlock-key`.
 struct SwarmKeys {
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func joinToken(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let role = line.arguments.first ?? ""

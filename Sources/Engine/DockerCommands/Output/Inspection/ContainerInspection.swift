@@ -10,7 +10,7 @@ import SwarmStore
 /// container. Both take the container's state from ``TaskContainerView``.
 struct ContainerInspection {
     let container: TaskContainer
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     private var task: SwarmTask { container.task }
     private var spec: ContainerSpec { container.spec }

@@ -174,7 +174,7 @@ extension ObjectFinder {
         guard engine.snapshot.source.isSimulated, let machine = engine.member?.displayName else {
             return nil
         }
-        let all = OwnNetwork.all(on: machine)
+        let all = PredefinedNetwork.all(on: machine)
         let found = all.first { $0.name == name } ?? all.first { $0.id.hasPrefix(name) }
         return found?.json(created: engine.snapshot.epoch.rfc3339)
     }

@@ -6,7 +6,7 @@ import SwarmStore
 
 /// An `inspect` command for one object type or any type, with the lookup result for each name.
 struct Inspection {
-    let engine: AskedEngine
+    let engine: TargetEngineState
     /// The object type; `nil` means any type.
     let kind: InspectedKind?
     let objects: [InspectedObject]
@@ -14,7 +14,7 @@ struct Inspection {
     private let format: String
 
     /// - Throws: Docker's error for conflicting formats or an unknown type.
-    init(_ line: Invocation, engine: AskedEngine) throws(CommandFailure) {
+    init(_ line: Invocation, engine: TargetEngineState) throws(CommandFailure) {
         self.engine = engine
         let kind = line.command.count > 1 ? InspectedKind(rawValue: line.command[0]) : nil
         self.kind = kind

@@ -3,9 +3,9 @@ import SwarmModel
 
 /// Implements `config inspect --pretty` and `secret inspect --pretty`.
 struct PrettyData {
-    private let engine: AskedEngine
+    private let engine: TargetEngineState
 
-    init(_ engine: AskedEngine) { self.engine = engine }
+    init(_ engine: TargetEngineState) { self.engine = engine }
 
     /// Returns the title and the labels, or no lines if there are no labels.
     static func labels(_ labels: [String: String], title: String) -> [String] {

@@ -4,11 +4,11 @@ import SwarmModel
 /// Implements `node inspect --pretty`.
 struct PrettyNode {
     private let node: Node
-    private let engine: AskedEngine
+    private let engine: TargetEngineState
     /// The node's TLS trust information, which is only available from its JSON.
     private let trust: JSONValue?
 
-    init(_ node: Node, engine: AskedEngine, json: JSONValue?) {
+    init(_ node: Node, engine: TargetEngineState, json: JSONValue?) {
         self.node = node
         self.engine = engine
         trust = json?["Description"]?["TLSInfo"]

@@ -8,9 +8,9 @@ import SwarmStore
 struct PrettyService {
     private let service: Service
     private let spec: ServiceSpec
-    private let engine: AskedEngine
+    private let engine: TargetEngineState
 
-    init(_ service: Service, engine: AskedEngine) {
+    init(_ service: Service, engine: TargetEngineState) {
         self.service = service
         self.engine = engine
         spec = service.spec.withDefaults

@@ -23,7 +23,7 @@ struct ContainerList {
         ]
     )
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let filters = try line.filters()

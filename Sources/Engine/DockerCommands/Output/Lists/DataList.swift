@@ -17,7 +17,7 @@ struct DataList {
         return ListForm(titles: shown, columns: columns)
     }
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func respondToConfigs(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let filters = try filters(line)

@@ -23,7 +23,7 @@ struct ImageList {
         "reference", "label", "dangling", "before", "since", "until",
     ]
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         var filters = try line.filters()

@@ -30,7 +30,7 @@ struct NetworkList {
         var isUsed = false
     }
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let filters = try line.filters()
@@ -71,7 +71,7 @@ struct NetworkList {
             return swarms
         }
         return swarms
-            + OwnNetwork.all(on: machine).map {
+            + PredefinedNetwork.all(on: machine).map {
                 Entry(id: $0.id, name: $0.name, driver: $0.driver)
             }
     }

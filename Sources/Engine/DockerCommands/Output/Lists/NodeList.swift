@@ -21,7 +21,7 @@ struct NodeList {
         ]
     )
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let filters = try line.filters()

@@ -17,7 +17,7 @@ struct ServiceList {
         ]
     )
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let services = try services(line.filters())

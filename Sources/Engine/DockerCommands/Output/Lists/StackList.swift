@@ -10,7 +10,7 @@ struct StackList {
         quiet: "Name"
     )
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         do throws(EngineError) { try engine.requireManager() } catch {

@@ -12,7 +12,7 @@ struct TaskContainer: TaskContainerView {
     let isListKnown: Bool
     let now: Moment
 
-    private init?(_ task: SwarmTask, _ engine: AskedEngine) {
+    private init?(_ task: SwarmTask, _ engine: TargetEngineState) {
         guard let status = task.status.container else { return nil }
         self.task = task
         id = status.id
@@ -22,14 +22,14 @@ struct TaskContainer: TaskContainerView {
     }
 
     /// Returns the containers on the queried node, newest first.
-    static func all(of engine: AskedEngine) -> [TaskContainer] {
+    static func all(of engine: TargetEngineState) -> [TaskContainer] {
         guard let node = engine.node, engine.machine?.isPoweredOn ?? true else { return [] }
         return engine.store.tasks(on: node).compactMap { TaskContainer($0, engine) }
             .sorted { ($0.createdAt, $0.task.id) > ($1.createdAt, $1.task.id) }
     }
 
     /// Returns the container with that ID or name on any node.
-    static func named(_ name: String, by engine: AskedEngine) throws(EngineError) -> TaskContainer {
+    static func named(_ name: String, by engine: TargetEngineState) throws(EngineError) -> TaskContainer {
         let task = try StoreLookup(store: engine.store).container(name).task
         guard let container = TaskContainer(task, engine) else { throw .noContainer(name) }
         return container

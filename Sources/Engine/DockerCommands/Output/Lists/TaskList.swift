@@ -21,7 +21,7 @@ struct TaskList {
         ]
     )
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
     private var finder: ObjectFinder { ObjectFinder(engine: engine) }
 
     // MARK: - Task selection

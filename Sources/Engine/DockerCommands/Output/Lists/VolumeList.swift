@@ -15,7 +15,7 @@ struct VolumeList {
         raw: [("name:", "Name"), ("driver:", "Driver")]
     )
 
-    let engine: AskedEngine
+    let engine: TargetEngineState
 
     func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
         let filters = try line.filters()

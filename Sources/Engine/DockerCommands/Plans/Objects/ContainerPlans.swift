@@ -16,7 +16,7 @@ enum ContainerPlans {
             throw CommandFailure("skep does not support --\(flag) when removing containers")
         }
         let isForced = line.isOn("force")
-        var plan = CommandPlan(persistence: .goesOn)
+        var plan = CommandPlan(persistence: .continues)
         for typed in line.arguments {
             let name = typed.withoutEnds { $0 == "/" }
             if name.isEmpty {
@@ -72,7 +72,7 @@ enum ContainerPlans {
         let grace = (timeout ?? time).map { seconds in
             Duration.seconds((0...1_000_000_000).contains(seconds) ? seconds : 1_000_000_000)
         }
-        var plan = CommandPlan(persistence: .goesOn)
+        var plan = CommandPlan(persistence: .continues)
         for name in line.arguments {
             do throws(EngineError) {
                 let found = try caller.lookup.container(name)
@@ -93,7 +93,7 @@ enum ContainerPlans {
     static func kill(_ line: Invocation, _ caller: CallerEnvironment) -> CommandPlan {
         let typed = line.value("signal") ?? ""
         let signal = typed.isEmpty ? "KILL" : typed
-        var plan = CommandPlan(persistence: .goesOn)
+        var plan = CommandPlan(persistence: .continues)
         for name in line.arguments {
             do throws(EngineError) {
                 let found = try caller.lookup.container(name)

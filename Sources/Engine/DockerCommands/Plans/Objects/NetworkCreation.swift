@@ -76,7 +76,7 @@ struct NetworkCreation {
                 throw refused(404, "plugin \(goQuoted(driver)) not found")
             }
         }
-        if OwnNetwork.names.contains(name) {
+        if PredefinedNetwork.names.contains(name) {
             throw refused(409, "network with name \(name) already exists")
         }
         for subnet in subnets.map(\.subnet) where InternetSubnet(subnet) == nil {

@@ -69,7 +69,7 @@ enum PrunePlans {
         let steps = objects.map { CommandStep($0.command, reply: .line($0.name)) }
         return CommandPlan(
             [CommandStep(reply: .line(title))] + steps + [CommandStep(reply: .line(""))],
-            persistence: .goesOn,
+            persistence: .continues,
             changes: objects.map { PlannedChange(.remove, kind, $0.name) },
             isDestructive: true
         )

@@ -44,7 +44,7 @@ enum RemovalPlans {
     /// - Source: docker/cli `cli/command/network/remove.go`.
     static func networks(_ line: Invocation, _ caller: CallerEnvironment) -> CommandPlan {
         var plan = plan(line, "network") { name throws(EngineError) in
-            if OwnNetwork.names.contains(name) {
+            if PredefinedNetwork.names.contains(name) {
                 throw EngineError(
                     status: 403,
                     message: "\(name) is a pre-defined network and cannot be removed"
@@ -53,7 +53,7 @@ enum RemovalPlans {
             let network = try caller.lookup.network(name)
             return (.removeNetwork(network.id), network.name)
         }
-        plan.persistence = .goesOnAndTells
+        plan.persistence = .continuesAndReports
         if line.isOn("force") {
             // With `--force`, a missing network is silently ignored.
             plan.steps.removeAll { $0.rejection?.hasSuffix(" not found") ?? false }
@@ -66,7 +66,7 @@ enum RemovalPlans {
         _ kind: String,
         _ find: (String) throws(EngineError) -> (ClusterCommand, name: String)
     ) -> CommandPlan {
-        var plan = CommandPlan(persistence: .goesOn, isDestructive: true)
+        var plan = CommandPlan(persistence: .continues, isDestructive: true)
         for typed in line.arguments {
             do throws(CommandFailure) {
                 let (command, name) = try looked(up: kind, typed, find)

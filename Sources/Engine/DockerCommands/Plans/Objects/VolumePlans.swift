@@ -69,7 +69,7 @@ enum VolumePlans {
 
     static func remove(_ line: Invocation, _ caller: CallerEnvironment) -> CommandPlan {
         let isForced = line.isOn("force")
-        var plan = CommandPlan(persistence: .goesOn)
+        var plan = CommandPlan(persistence: .continues)
         for name in line.arguments {
             if name.withoutOuterSpaces.isEmpty {
                 plan.steps.append(.refused("invalid volume name or ID: value is empty"))

@@ -71,7 +71,7 @@ enum ServicePlans {
                 """
             )
         }
-        var plan = CommandPlan(persistence: .goesOn, awaitsServices: !line.isOn("detach"))
+        var plan = CommandPlan(persistence: .continues, awaitsServices: !line.isOn("detach"))
         for (name, count) in requests {
             do throws(CommandFailure) {
                 let (step, change) = try scale(name, to: count ?? "", caller)

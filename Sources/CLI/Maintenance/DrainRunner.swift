@@ -1,0 +1,124 @@
+import Basics
+import ClusterSession
+import Operations
+import Reports
+import SwarmModel
+import SwarmStore
+
+/// Drains nodes, either with Docker's drain or with a safe drain.
+struct DrainRunner: Sendable {
+    let nodes: NodeRunner
+    let options: SafeDrain.Options
+
+    // MARK: - Risk checks
+
+    /// Forecasts a safe drain, assuming that the user accepts all of its risks.
+    func risks(of node: Node, for requester: Claim.Kind = .drain) async throws -> (
+        risks: [DrainRisk], expected: ExpectedResult
+    ) {
+        let snapshot = await nodes.session.snapshot()
+        nodes.progress.show("computing the forecast for \(node.displayName)")
+        var forecast = try await nodes.session.rehearse(
+            DrainRisk.dryRun(of: node, parallelism: options.parallelism)
+        )
+        let risks =
+            DrainRisk.operations(on: node, in: snapshot, for: requester)
+            + DrainRisk.all(of: node, in: snapshot, forecast: forecast)
+        forecast.obstacles = []
+        return (risks, ExpectedResult(forecast, before: snapshot.store, nodes.progress))
+    }
+
+    /// Forecasts Docker's drain.
+    func plainRisks(of node: Node) async throws -> (risks: [DrainRisk], expected: ExpectedResult) {
+        let snapshot = await nodes.session.snapshot()
+        let forecast = try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
+        let expected = ExpectedResult(forecast, before: snapshot.store, nodes.progress)
+        let risks =
+            DrainRisk.operations(on: node, in: snapshot) + expected.warnings.map(DrainRisk.init)
+        return (risks, expected)
+    }
+
+    private static func request(draining node: Node, in snapshot: ClusterSnapshot)
+        -> ForecastRequest
+    {
+        ForecastRequest(NodeRequest(.availability(.drain), of: node.id).plan(in: snapshot).commands)
+    }
+
+    func refused(_ risks: [DrainRisk], on node: Node) -> [DrainRisk] {
+        risks.filter {
+            !options.accepted.accepts($0.kind, service: $0.service, node: node.displayName)
+        }
+    }
+
+    // MARK: - Safe drain
+
+    /// Runs a safe drain to completion.
+    ///
+    /// It is canceled if a service cannot move.
+    func drainSafely(_ node: Node) async throws -> SafeDrain {
+        let store = await nodes.session.snapshot().store
+        return try await OperationLoop(session: nodes.session, progress: nodes.progress).run(
+            SafeDrain(node, options, owner: .current(), in: store),
+            accepting: options.accepted
+        )
+    }
+
+    // MARK: - Docker's drain
+
+    /// Sets the node's availability to drain.
+    ///
+    /// Its tasks stop before their replacements run.
+    func drainPlainly(_ node: Node, waits: Bool) async throws {
+        let snapshot = await nodes.session.snapshot()
+        try NodeRequest(.availability(.drain), of: node.id).plan(
+            in: snapshot,
+            accepting: options.accepted
+        ).checked()
+        await warnOfHarm(to: node, in: snapshot)
+        try await nodes.update(node.id, .availability(.drain), accepting: options.accepted)
+        if waits { try await waitUntilEmpty(node) }
+    }
+
+    private func warnOfHarm(to node: Node, in snapshot: ClusterSnapshot) async {
+        guard snapshot.runningTasks(on: node.id) > 0 else { return }
+        let expected = await ExpectedResult(before: snapshot.store, nodes.progress) {
+            () throws(EngineError) in
+            try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
+        }
+        // The cluster's own response reports a rejection.
+        let warnings = expected?.warnings.filter { $0.kind != .rejected } ?? []
+        let named = warnings.filter { $0.kind == .data }.map(\.service)
+        let others = DrainRisk.abandonedData(on: node, in: snapshot.store)
+            .filter { !named.contains($0.service) }
+        for line in warnings.map(\.message) + others.map(\.text) { nodes.progress.warn(line) }
+    }
+
+    /// Waits until a draining node has no running tasks.
+    func waitUntilEmpty(_ node: Node) async throws {
+        var isDraining = false
+        try await nodes.wait { snapshot in
+            guard snapshot.lostContact == nil else { return false }
+            guard let now = snapshot.store.node(node.id) else {
+                throw Failure("\(node.displayName) no longer exists")
+            }
+            guard now.spec.availability == .drain else {
+                // Until the drain has been observed, the engine's node list may be stale.
+                if isDraining {
+                    throw Failure("another client canceled the drain of \(node.displayName)")
+                }
+                return false
+            }
+            isDraining = true
+            let left = snapshot.runningTasks(on: node.id)
+            let jobs = snapshot.store.tasks(on: node.id).count {
+                $0.jobIteration != nil && $0.isDesired
+            }
+            nodes.progress.show(
+                "\(node.displayName): \(left) \(left == 1 ? "task" : "tasks") left to stop"
+                    + (jobs > 0 ? " (job tasks that run to completion: \(jobs))" : "")
+            )
+            // Tasks on a down node cannot be stopped.
+            return left == 0 || now.status.state == .down
+        }
+    }
+}

@@ -1,0 +1,174 @@
+import Basics
+import ClusterSession
+import Localization
+import NodeAccess
+import Operations
+import Reports
+import Stacks
+import SwarmModel
+import SwarmStore
+
+/// Shows the plans of requests, sends them and waits for the result.
+struct ChangeRunner: Sendable {
+    var wait: RolloutWait
+    let output: OutputOptions
+    var accepted: [RiskAcceptance] = []
+    var isDryRun = false
+    var waits = false
+
+    var options: RequestOptions { RequestOptions(sendsRegistryAuth: wait.sendsRegistryAuth) }
+    var session: any ClusterSession { wait.session }
+    var progress: ProgressLine { wait.progress }
+
+    /// Sends nothing unless all requests pass.
+    ///
+    /// - Parameters:
+    ///   - verb: The first word of a console's question.
+    ///   - requests: The requests.
+    ///   - finish: Replaces the usual wait.
+    /// - Returns: The exit code.
+    /// - Throws: A rejection, a refusal or the engine's error.
+    func run(
+        _ verb: String,
+        _ requests: [any ChangeRequest],
+        finish: ((RolloutWatch) async throws -> SkepExitCode)? = nil
+    ) async throws -> SkepExitCode {
+        let before = await session.snapshot()
+        let lists = await volumeLists(for: requests, in: before)
+        let plans = try requests.map {
+            try $0.plan(in: before, accepting: accepted, lists: lists).checked()
+        }
+        let rollbacks = plans.flatMap(\.draft.rollbacks)
+        if !rollbacks.isEmpty {
+            try await wait.checkImages(of: rollbacks.map(\.spec), accepting: accepted)
+        }
+        let end = await preview(plans, in: before.store)
+        if isDryRun { return end }
+        let changed = plans.filter { !$0.commands.isEmpty }.map(\.draft.subject)
+        if !changed.isEmpty {
+            try await progress.confirm("\(verb) \(changed.joined(separator: ", "))?")
+        }
+
+        var sent: [ServiceID: ServiceSpec] = [:]
+        for (request, plan) in zip(requests, plans) {
+            for command in try await session.send(
+                plan,
+                of: request,
+                accepting: accepted,
+                lists: lists,
+                options: options,
+                progress
+            ) {
+                if let id = command.service { sent[id] = command.resultingSpec(in: before.store) }
+            }
+            if let result = plan.draft.result { progress.note(result) }
+        }
+        let watch = try await watch(plans.flatMap(\.draft.services), expecting: sent, requests)
+        if let finish { return try await finish(watch) }
+        let isTemporary = !rollbacks.isEmpty || sent.values.contains(where: \.isPinnedForUpdate)
+        guard !waits, isTemporary, await wait.needsSupervision(watch) else {
+            return try await output.finish(watch, waits: waits, wait)
+        }
+        return try await output.finish(wait.supervise(watch), after: progress)
+    }
+
+    /// Asks the nodes for their volumes only if a service's tasks no longer show where its data is.
+    private func volumeLists(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async
+        -> VolumeLists
+    {
+        let services = requests.compactMap { $0 as? ServiceRequest }.compactMap {
+            snapshot.store.service($0.id)
+        }
+        let locations = services.map { DataLocation(of: $0, in: snapshot.store, now: snapshot.now) }
+        guard locations.contains(where: { !$0.isObserved && $0.nodes != [] }) else { return [:] }
+        return await NodeEngines.using(session) { await $0.volumeLists() }
+    }
+
+    private func preview(_ plans: [ChangePlan], in store: Store) async -> SkepExitCode {
+        let isComplete = isDryRun || progress.needsConfirmation
+        for plan in plans {
+            describe(plan, withFields: isComplete || !plan.draft.rollbacks.isEmpty, in: store)
+        }
+        let commands = plans.flatMap(\.commands)
+        if commands.isEmpty, isComplete { progress.note("No changes.") }
+        // Every moment before a pause lets the update replace more tasks.
+        guard commands.contains(where: { isComplete || $0.spec?.marker?.kind != .pause }),
+            let expected = await forecast(commands, in: store, isComplete: isComplete)
+        else { return .done }
+        let known = plans.flatMap(\.warnings).map(\.english)
+        // In a real run, the cluster's own response reports a rejection.
+        for warning in expected.warnings
+        where !known.contains(warning.message) && (isComplete || warning.kind != .rejected) {
+            progress.warn(warning.message)
+        }
+        if isComplete { progress.note("expected result: \(expected.verdict.message)") }
+        return expected.forecast.rejections.isEmpty ? .done : .failed
+    }
+
+    private func describe(_ plan: ChangePlan, withFields: Bool, in store: Store) {
+        let draft = plan.draft
+        func named(_ text: LocalizedText) -> String {
+            text.english.hasPrefix(draft.subject)
+                ? text.english : "\(draft.subject): \(text.english)"
+        }
+        for warning in plan.pins + plan.warnings { progress.warn(named(warning)) }
+        for line in draft.lines { progress.note(named(line)) }
+        for command in plan.commands where withFields {
+            for line in command.changedFields(in: store) { progress.note(line) }
+        }
+        for line in draft.details + draft.rollbacks.compactMap(\.unpinnedWarning) {
+            progress.note(named(line))
+        }
+    }
+
+    /// A real run waits for its forecast for at most a second.
+    private func forecast(_ commands: [ClusterCommand], in store: Store, isComplete: Bool) async
+        -> ExpectedResult?
+    {
+        let request = ForecastRequest(commands)
+        if isComplete {
+            return await ExpectedResult(before: store, progress) { () throws(EngineError) in
+                try await session.forecast(request)
+            }
+        }
+        let forecast: Forecast? = await lastReport(until: .now + .seconds(1)) { [session] report in
+            if let forecast = try? await session.forecast(request) { report(forecast) }
+        }
+        if forecast == nil { progress.note("the expected result is unknown") }
+        return forecast.map { ExpectedResult($0, before: store) }
+    }
+
+    private func watch(
+        _ services: [Service],
+        expecting sent: [ServiceID: ServiceSpec],
+        _ requests: [any ChangeRequest]
+    ) async throws -> RolloutWatch {
+        var replicas: [ServiceID: UInt64] = [:]
+        for case let request as ServiceRequest in requests {
+            if case .scale(let count) = request.kind { replicas[request.id] = count }
+        }
+        let snapshot = try await session.snapshot(showing: services.map(\.id), reporting: progress)
+        let watches = services.compactMap { snapshot.store.service($0.id) }.map {
+            ServiceWatch($0, after: .change, replicas: replicas[$0.id], now: snapshot.now)
+                .expecting(sent[$0.id], of: $0)
+        }
+        return RolloutWatch(watches)
+    }
+}
+
+extension ClusterCommand {
+    fileprivate func changedFields(in store: Store) -> [String] {
+        if case .updateNode(let id, _, let spec) = self, let node = store.node(id) {
+            return SpecDifference.between(node.spec, spec).map {
+                "\(node.displayName): \($0.summary)"
+            }
+        }
+        guard let service = service.flatMap({ store.service($0) }),
+            let spec = resultingSpec(in: store)
+        else { return [] }
+        let fields = SpecDifference.between(service.userSpec, spec.withoutMarker) {
+            store.network($0)?.name ?? $0.short
+        }
+        return fields.map { "\(service.name): \($0.withoutCredentials.summary)" }
+    }
+}

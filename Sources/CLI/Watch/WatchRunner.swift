@@ -1,0 +1,89 @@
+import Basics
+import ClusterSession
+import EngineClient
+import Localization
+import POSIX
+import Reports
+import SwarmModel
+import SwarmStore
+
+/// The monitoring loop of `skep watch`.
+struct WatchRunner {
+    var notices: NoticeDelivery
+
+    private static let pause = Duration.seconds(1)
+    /// The minimum ratio of sleep time to evaluation time.
+    private static let share = 20
+    /// The interval for evaluating an unchanged cluster, since some problems expire with time.
+    private static let rest = Duration.seconds(15)
+
+    /// Watches until the task is canceled.
+    mutating func run(_ session: any ClusterSession) async throws {
+        try notices.begin()
+        let network = NetworkWatch()
+        let progress = notices.progress
+        async let _ = network.run(session, progress: progress)
+        var seen: (snapshot: ClusterSnapshot, time: WallTime)?
+        // The state remembers the exits that a low task history limit removes from a snapshot.
+        var cluster = await session.stateWithOutages()
+        while true {
+            let snapshot = await session.snapshot()
+            let now = WallTime.now
+            let start = ContinuousClock.now
+            let isKnown = seen.map { snapshot.looksLike($0.snapshot) && now - $0.time < Self.rest }
+            if notices.isDue(at: now) || isKnown != true {
+                seen = (snapshot, now)
+                _ = cluster.advance(to: snapshot, receivedAt: now)
+                let findings = ClusterFindings(cluster)
+                try notices.read(findings.all + network.findings, at: now, exists: findings.knows)
+            }
+            let cost = ContinuousClock.now - start
+            try await notices.deliver(at: now)
+            // Evaluate a large cluster less often to limit CPU usage.
+            try await Task.sleep(for: max(Self.pause, min(cost * Self.share, .seconds(5))))
+        }
+    }
+
+    /// Waits for the cluster, and sends an alert while it is unreachable or has no leader.
+    ///
+    /// - Throws: a connection error on the first run, when it may mean a wrong address.
+    mutating func awaitResponse(of target: TargetOptions, isFirstRun: Bool) async throws {
+        var known = ""
+        while true {
+            let reason: String
+            do {
+                await (try await target.open(notices.progress)).close()
+                return
+            } catch AttachFailure.noLeader(let report) {
+                reason = report.description
+            } catch AttachFailure.locked(let address) {
+                reason = AttachFailure.locked(address).description
+            } catch {
+                if isFirstRun, known.isEmpty { throw error }
+                reason = "\(error)"
+            }
+            if reason != known { notices.progress.warn("skep: retrying: \(reason)") }
+            known = reason
+            let silence = ClusterFinding(
+                .contact,
+                .failure,
+                message: "the cluster is unreachable",
+                reason: reason
+            )
+            let end = ContinuousClock.now + Self.pause * 5
+            while ContinuousClock.now < end {
+                try notices.read([silence], at: .now)
+                try await notices.deliver(at: .now)
+                try await Task.sleep(for: Self.pause)
+            }
+        }
+    }
+}
+
+extension ClusterSnapshot {
+    /// Whether the cluster is unchanged since `other`.
+    fileprivate func looksLike(_ other: ClusterSnapshot) -> Bool {
+        lostContact == other.lostContact && managers == other.managers
+            && store.differences(from: other.store).isEmpty
+    }
+}
