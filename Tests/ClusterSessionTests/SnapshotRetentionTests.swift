@@ -39,7 +39,12 @@ import Testing
         func keep(at second: Int) -> [Int] {
             _ = store.takeChanges()
             past.append((second, store))
-            SnapshotRetention.thin(&past, to: 96, moment: { .zero + .seconds($0.second) }, store: \.store)
+            SnapshotRetention.thin(
+                &past,
+                to: 96,
+                moment: { .zero + .seconds($0.second) },
+                store: \.store
+            )
             return past.map(\.second)
         }
         let ids = (0...SnapshotRetention.hugeCount).map { _ in TaskID(using: &random) }
@@ -62,6 +67,9 @@ import Testing
         #expect(SnapshotRetention.leastMissed(of: [moment, moment, moment]) == 1)
         let moments = [0, 10, 20, 21, 30].map { moment + .seconds($0) }
         #expect(SnapshotRetention.leastMissed(of: moments) == 1)
-        #expect(SnapshotRetention.leastMissed(of: [0, 10, 11, 20, 40].map { moment + .seconds($0) }) == 2)
+        #expect(
+            SnapshotRetention.leastMissed(of: [0, 10, 11, 20, 40].map { moment + .seconds($0) })
+                == 2
+        )
     }
 }

@@ -132,7 +132,9 @@ struct Stage {
 
     /// Returns the actual tasks of the forecast's services, for comparison.
     func tasks(of forecast: Forecast) -> [Forecast.FinalTaskState] {
-        forecast.services.flatMap { store.tasks(of: $0.service) }.map { Forecast.FinalTaskState($0) }
-            .sorted { $0.id < $1.id }
+        forecast.services.flatMap { store.tasks(of: $0.service) }.map {
+            Forecast.FinalTaskState($0)
+        }
+        .sorted { $0.id < $1.id }
     }
 }

@@ -58,7 +58,11 @@ struct AdmissionTests {
     }
 
     private func maintenance(of node: Node) -> Maintenance {
-        let drainOptions = MaintenancePlan.DrainSettings(parallelism: 1, accepted: [], stoppedInPlace: ["db"])
+        let drainOptions = MaintenancePlan.DrainSettings(
+            parallelism: 1,
+            accepted: [],
+            stoppedInPlace: ["db"]
+        )
         let plan = MaintenancePlan(
             nodes: [node],
             command: [],

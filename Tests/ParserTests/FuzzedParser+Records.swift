@@ -74,7 +74,10 @@ extension FuzzedParser {
         let plan = MaintenanceRecord(in: store)?.plan
         precondition(plan?.command.isEmpty != false, "a command was read from the cluster")
         let owner = OperationOwner(author: "a", startedAt: epoch)
-        let options = SafeDrain.Options(for: store.nodes[0], parallelism: plan?.drainOptions.parallelism)
+        let options = SafeDrain.Options(
+            for: store.nodes[0],
+            parallelism: plan?.drainOptions.parallelism
+        )
         let operations: [any ClusterOperation] = [
             supervisor, MarkerCleanup(store), VolumeMove(aborting: service, owner: owner),
             SafeDrain(store.nodes[0], options, owner: owner, in: store),

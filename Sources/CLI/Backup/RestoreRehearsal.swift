@@ -69,7 +69,9 @@ struct RestoreRehearsal {
         }
     }
 
-    private static func problem(of outlook: Forecast.ServiceOutcome, in forecast: Forecast) -> String? {
+    private static func problem(of outlook: Forecast.ServiceOutcome, in forecast: Forecast)
+        -> String?
+    {
         let replicas = forecast.replicas.filter { $0.service == outlook.service }
         let reasons = replicas.compactMap { replica -> String? in
             if case .waiting(let reason) = replica.outcome { reason } else { nil }

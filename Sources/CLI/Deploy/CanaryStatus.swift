@@ -98,7 +98,8 @@ struct CanaryStatus: Sendable {
             }
             sink.finish()
         }
-        var (history, silent) = (UsageHistory(), Set<NodeID?>())
+        var history = UsageHistory()
+        var silent = Set<NodeID?>()
         let running = members.flatMap { $0.old + $0.new }.filter { $0.state == .running }
         for await reply in replies {
             let store = await session.snapshot().store

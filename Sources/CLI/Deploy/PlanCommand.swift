@@ -115,11 +115,16 @@ struct PlanResponse {
             + "\(restarts)."
     }
 
-    private func row(_ item: StackPlan.Item, overwrittenChanges: [String: OverwrittenChange]) -> CommandReport.Row
+    private func row(_ item: StackPlan.Item, overwrittenChanges: [String: OverwrittenChange])
+        -> CommandReport.Row
     {
         let mark = PlanMark(item.change)
-        var (fields, effect): ([SpecDifference], TaskEffect) = ([], .none)
-        if case .change(let found, let known) = item.change { (fields, effect) = (found, known) }
+        var (fields, effect): [SpecDifference] = []
+        TaskEffect = .none
+        if case .change(let found, let known) = item.change {
+            fields = found
+            effect = known
+        }
         let below = fields.compactMap { field -> CommandReport.Cell? in
             guard let overwrittenChange = overwrittenChanges[field.field] else { return nil }
             let message = "\(field.field) \(field.old) → \(field.new)"
@@ -136,7 +141,8 @@ struct PlanResponse {
                         [
                             "Name": .string(field.field), "Old": .string(field.old),
                             "New": .string(field.new),
-                            "SetsBack": overwrittenChanges[field.field].map { .string($0.text) } ?? .null,
+                            "SetsBack": overwrittenChanges[field.field].map { .string($0.text) }
+                                ?? .null,
                         ]
                     }
                 ),

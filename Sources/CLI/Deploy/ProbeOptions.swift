@@ -35,7 +35,7 @@ struct ProbeOptions: ParsableArguments {
         guard ProbeCall.rates.contains(probeRate) else {
             throw ValidationError("--probe-rate must be from 1 to 200")
         }
-        guard maxErrors ?? 0 >= 0 else {
+        guard (maxErrors ?? 0) >= 0 else {
             throw ValidationError("--max-errors must be 0 or greater")
         }
         guard let url else {
@@ -87,7 +87,8 @@ struct ProbeRun: Sendable {
     private let task: Task<Void, Never>
 
     init(_ prober: Prober, maxErrors: Int?) {
-        (self.prober, self.maxErrors) = (prober, maxErrors)
+        self.prober = prober
+        self.maxErrors = maxErrors
         task = Task { await prober.run() }
     }
 
@@ -113,7 +114,8 @@ struct ProbeRun: Sendable {
     /// Waits for enough requests to reach the new tasks of a step, and returns why the step must not pass.
     func failure(testing canary: Canary, now: Moment) async -> String? {
         // Only half of the requests use a new connection, and can therefore reach any task.
-        let (start, needed) = (canary.reachedAt ?? now, 2 * canary.sampleSize)
+        let start = canary.reachedAt ?? now
+        let needed = 2 * canary.sampleSize
         repeat {
             if let failure = excess ?? silence { return failure }
             let (succeeded, failed) = log.requests(since: start)
@@ -138,7 +140,8 @@ struct ProbeRun: Sendable {
 
     func report(to progress: ProgressLine, in snapshot: ClusterSnapshot) {
         let log = log
-        let (mean, slowest) = (Self.milliseconds(log.meanLatency), Self.milliseconds(log.slowest))
+        let mean = Self.milliseconds(log.meanLatency)
+        let slowest = Self.milliseconds(log.slowest)
         let kinds = log.failed > 0 ? " (\(log.failedKeptAlive) on kept-alive connections)" : ""
         let line =
             "probe: \(log.summary.english)"

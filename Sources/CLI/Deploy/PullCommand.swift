@@ -52,7 +52,7 @@ struct PullCommand: ScriptCommand {
     @OptionGroup var change: ChangeOptions
 
     func validate() throws {
-        guard parallel ?? 1 > 0 else { throw ValidationError("--parallel must be at least 1") }
+        guard (parallel ?? 1) > 0 else { throw ValidationError("--parallel must be at least 1") }
     }
 
     func run(in console: HostingConsole?) async throws {

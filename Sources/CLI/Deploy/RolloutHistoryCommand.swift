@@ -82,7 +82,8 @@ struct RolloutHistoryCommand: ScriptCommand {
         let releases = history.releases
         response.remarks = unpinnedRemarks(for: releases.map(\.spec))
         response.rows = known.entries.reversed().map { entry in
-            let (release, author) = (entry.release, entry.author)
+            let release = entry.release
+            let author = entry.author
             let time = entry.start.map { snapshot.wallTime(of: $0).toTheSecond.rfc3339 }
             let image = release.spec.task.container.image
             let notes = [

@@ -46,7 +46,9 @@ struct RolloutResult: Sendable {
     var notes: [String] = []
 
     init(outcome: Outcome, services: [ServiceWatch], snapshot: ClusterSnapshot) {
-        (self.outcome, self.services, self.snapshot) = (outcome, services, snapshot)
+        self.outcome = outcome
+        self.services = services
+        self.snapshot = snapshot
         canaries = CanaryStatus.all(of: services.map(\.id), in: snapshot)
     }
 

@@ -30,7 +30,8 @@ struct URLGate {
         let partial = canary.members.filter {
             $0.updated > 0 && $0.old.contains(where: \.isServing)
         }
-        var (tested, obstacle) = (0, String?.none)
+        var tested = 0
+        var obstacle: String?
         for member in partial {
             guard let port = publishedPort(of: member.service) else {
                 obstacle =

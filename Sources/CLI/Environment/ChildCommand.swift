@@ -45,7 +45,9 @@ struct ChildCommand: Sendable {
     func run(reporting report: (String) -> Void) async throws -> Int32 {
         let file = try Self.file(holding: [])
         defer { fclose(file) }
-        var (offset, line, buffer) = (0, [UInt8](), [UInt8](repeating: 0, count: 65_536))
+        var offset = 0
+        var line: [UInt8] = []
+        var buffer = [UInt8](repeating: 0, count: 65_536)
         func flush() {
             if !line.isEmpty { report(String(decoding: line, as: UTF8.self)) }
             line = []

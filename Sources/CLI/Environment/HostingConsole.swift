@@ -67,7 +67,8 @@ struct HostingConsole: Sendable {
             return 0
         } catch {
             if Task.isCancelled { return SkepExitCode.interrupted.rawValue }
-            let (code, message) = (Skep.exitCode(for: error), Skep.message(for: error))
+            let code = Skep.exitCode(for: error)
+            let message = Skep.message(for: error)
             if !message.isEmpty { print(message, isWarning: !code.isSuccess) }
             return code.rawValue
         }

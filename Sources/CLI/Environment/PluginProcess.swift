@@ -25,7 +25,8 @@ struct PluginProcess {
     func runBeside(report: ([String]) -> Void) async -> Int32 {
         var ends: [Int32] = [-1, -1]
         guard pipe(&ends) == 0 else { return Self.notStarted }
-        let (reading, writing) = (ends[0], ends[1])
+        let reading = ends[0]
+        let writing = ends[1]
         defer { close(reading) }
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         _ = fcntl(reading, F_SETFL, O_NONBLOCK)

@@ -3,10 +3,8 @@ import FoundationEssentials
 extension SystemEnvironment {
     func paths(startingWith word: String) -> [String] {
         let directory = word.lastIndex(of: "/").map { String(word[...$0]) } ?? ""
-        let (prefix, location) = (
-            word.dropFirst(directory.count),
-            directory.isEmpty ? "./" : StackFiles.expanded(directory)
-        )
+        let prefix = word.dropFirst(directory.count)
+        let location = directory.isEmpty ? "./" : StackFiles.expanded(directory)
         let names = (try? FileManager.default.contentsOfDirectory(atPath: location)) ?? []
         return names.filter { $0.hasPrefix(prefix) && (!$0.hasPrefix(".") || !prefix.isEmpty) }
             .sorted().prefix(200).map { name in

@@ -80,7 +80,8 @@ struct TypedCommand {
     }
 
     private static func expandingAlias(_ words: [String]) -> [String] {
-        let (name, arguments) = (Array(words.prefix(2)), words.dropFirst(2))
+        let name = Array(words.prefix(2))
+        let arguments = words.dropFirst(2)
         let unwatched = arguments.filter { !["--watch", "--watch=true", "-w"].contains($0) }
         if name == ["rollout", "status"], unwatched.count < arguments.count {
             return ["wait"] + unwatched

@@ -168,8 +168,12 @@ struct ExecCommand: AsyncParsableCommand {
         } catch {
             throw Failure(error.message)
         }
-        (options.user, options.directory, options.isPrivileged) = (user, workdir, privileged)
-        (options.hasTerminal, options.takesInput, options.isDetached) = (tty, interactive, detach)
+        options.user = user
+        options.directory = workdir
+        options.isPrivileged = privileged
+        options.hasTerminal = tty
+        options.takesInput = interactive
+        options.isDetached = detach
         return options
     }
 }

@@ -24,7 +24,11 @@ struct ExecRun: Sendable {
         if options.hasTerminal, let extent = TerminalRelay.extent {
             await process.resize(to: extent)
             if options.takesInput {
-                let relay = TerminalRelay(shell: DetachableTerminal(process), size: extent, keys: keys)
+                let relay = TerminalRelay(
+                    shell: DetachableTerminal(process),
+                    size: extent,
+                    keys: keys
+                )
                 let end = await Self.blocking { relay.run() }
                 guard end == .ended else { throw Failure("read escape sequence") }
                 return try await process.exitCode()

@@ -31,7 +31,10 @@ struct LogMerger: Sendable {
     {
         let (events, sink) = AsyncStream<Event>.makeStream()
         var feed = feed
-        var (waiting, open, quiet, end) = ([LogFeed.Entry](), 0, 0, SkepExitCode.done)
+        var waiting: [LogFeed.Entry] = []
+        var open = 0
+        var quiet = 0
+        var end = SkepExitCode.done
         func flush() throws -> Bool {
             defer { waiting = [] }
             // The sort is stable, so the lines of a task keep their order.

@@ -52,7 +52,7 @@ struct StatusCommand: ScriptCommand {
             var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
             func end(_ severity: ClusterFinding.Severity?) -> SkepExitCode {
-                let isWrong = setsExitCode && severity ?? .note > .note
+                let isWrong = setsExitCode && (severity ?? .note) > .note
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
             if looksForRisks {

@@ -41,10 +41,11 @@ enum LessonProgress {
     /// Write errors are ignored.
     static func note(_ step: String?, of lesson: Lesson, took: Duration? = nil) {
         var all = read()
-        let (key, word) = (key(of: lesson), step ?? end)
+        let key = key(of: lesson)
+        let word = step ?? end
         var fields = all[key] ?? []
         if !fields.contains(word) { fields.append(word) }
-        if let seconds = took?.components.seconds, seconds < Self.seconds(in: fields) ?? .max {
+        if let seconds = took?.components.seconds, seconds < (Self.seconds(in: fields) ?? .max) {
             fields.removeAll { $0.hasPrefix(best) }
             fields.append(best + "\(seconds)")
         }

@@ -69,7 +69,8 @@ struct LessonTrial {
         func complain(_ line: Int, _ message: String) {
             problems.append((line, "\(step.name): \(message)"))
         }
-        let (docker, keys) = (step.solution.dockerLineInFile, step.solution.keysLineInFile)
+        let docker = step.solution.dockerLineInFile
+        let keys = step.solution.keysLineInFile
         if console.model.lessonStatus == .reached {
             complain(step.goalLineInFile, "the goal is already met at the start of the step")
             return

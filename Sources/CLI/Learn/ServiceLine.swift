@@ -110,7 +110,8 @@ struct ServiceLine {
         for constraint in task.placement.constraints { add("constraint", constraint) }
         for label in task.placement.preferences { add("placement-pref", "spread=\(label)") }
         add("replicas-max-per-node", count: task.placement.maxReplicas)
-        let (limits, reserved) = (task.resources.limits, task.resources.reservations)
+        let limits = task.resources.limits
+        let reserved = task.resources.reservations
         if limits.nanoCPUs > 0 { add("limit-cpu", "\(Double(limits.nanoCPUs) / 1e9)") }
         add("limit-memory", count: limits.memoryBytes)
         add("limit-pids", count: limits.pids)

@@ -38,7 +38,7 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
                 "cannot read \(Self.file(in: directory)): remove it and specify --runtime again"
             )
         }
-        guard kind ?? kept.kind == kept.kind, named == nil || kept.kind != .process else {
+        guard (kind ?? kept.kind) == kept.kind, named == nil || kept.kind != .process else {
             throw Failure(
                 "the cluster in \(directory.path) uses the \(kept.kind.rawValue) runtime: "
                     + "remove it with `skep local down`, or choose another directory with --state"

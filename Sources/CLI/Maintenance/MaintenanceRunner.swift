@@ -82,7 +82,7 @@ struct MaintenanceRunner: Sendable {
             case (_, .done) where after.isSkipped == true: progress.note("\(after.name) is skipped")
             case _ where after.isSkipped == true: break
             case (.draining, .running): progress.note("\(after.name) is drained")
-            case (.returning, .settling) where after.availability ?? .active != .active:
+            case (.returning, .settling) where (after.availability ?? .active) != .active:
                 progress.note(
                     "\(after.name) is back and remains unavailable for new tasks, as before"
                 )
@@ -110,7 +110,11 @@ struct MaintenanceRunner: Sendable {
                 return check.passes ? .succeeded : .failed("the drain has risks")
             case .runCommand(let id): return .exited(try await runCommand(of: plan, on: id))
             case .verifyNode(let id):
-                let check = NodeVerification(node: id, drainOptions: plan.drainOptions, nodes: nodes)
+                let check = NodeVerification(
+                    node: id,
+                    drainOptions: plan.drainOptions,
+                    nodes: nodes
+                )
                 return try await check.problem().map { .failed($0) } ?? .succeeded
             case .copyVolumes, .removePartialCopy, .runGates, .checkImages: return nil
             }

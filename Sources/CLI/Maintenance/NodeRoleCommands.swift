@@ -164,7 +164,8 @@ struct RoleOptions: ParsableArguments {
     /// Prints the expected result of changing the nodes in order, and returns whether to continue.
     private func check(_ changed: [Node], to role: NodeRole, _ nodes: NodeRunner) async -> Bool {
         guard !changed.isEmpty else { return true }
-        let (snapshot, progress) = (await nodes.session.snapshot(), nodes.progress)
+        let snapshot = await nodes.session.snapshot()
+        let progress = nodes.progress
         if role == .worker,
             let (node, reason) = RoleChange.rejection(ofDemoting: changed, from: snapshot.managers)
         {

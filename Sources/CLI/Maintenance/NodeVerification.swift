@@ -34,8 +34,11 @@ struct NodeVerification: Sendable {
     private func check(_ engines: NodeEngines) async throws -> String? {
         let store = await nodes.session.snapshot().store
         guard let current = store.node(node) else { return nil }
-        let (name, version) = (current.displayName, current.description.engineVersion)
-        if let expected = drainOptions.expectedVersion, DockerVersion(version)?.description != expected {
+        let name = current.displayName
+        let version = current.description.engineVersion
+        if let expected = drainOptions.expectedVersion,
+            DockerVersion(version)?.description != expected
+        {
             return "\(name) runs Docker \(version), not \(expected)"
         }
         guard drainOptions.skipsDiscovery != true else { return nil }

@@ -50,7 +50,7 @@ struct PruneCommand: ScriptCommand {
     var asksFirst: Bool { !isConfirmed }
 
     func validate() throws {
-        guard parallel ?? 1 > 0 else { throw ValidationError("--parallel must be at least 1") }
+        guard (parallel ?? 1) > 0 else { throw ValidationError("--parallel must be at least 1") }
     }
 
     func run(in console: HostingConsole?) async throws {

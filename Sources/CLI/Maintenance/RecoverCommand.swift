@@ -66,7 +66,7 @@ struct RecoverCommand: ScriptCommand {
     var asksFirst: Bool { !isConfirmed }
 
     func validate() throws {
-        if confirm ?? listenAddr ?? dataPathAddr != nil, survivor == nil {
+        if (confirm ?? listenAddr ?? dataPathAddr) != nil, survivor == nil {
             throw ValidationError(
                 "--confirm, --listen-addr and --data-path-addr require --force-new-cluster"
             )
@@ -209,8 +209,8 @@ struct RecoverCommand: ScriptCommand {
             // A real worker tries the lost managers too, and can be marked as down before it returns.
             let isWaiting = snapshot.store.nodes.contains {
                 $0.status.state == .unknown
-                    || $0.status.state == .down && $0.spec.role == .worker
-                        && !snapshot.source.isSimulated
+                    || ($0.status.state == .down && $0.spec.role == .worker
+                        && !snapshot.source.isSimulated)
             }
             return !isWaiting || .now > deadline
         }

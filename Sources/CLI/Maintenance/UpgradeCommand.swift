@@ -79,7 +79,8 @@ struct UpgradePlanCommand: ScriptCommand {
         ]
         response.rows = plan.order.enumerated().map { index, node in
             let role = node.manager.map { $0.isLeader ? "leader" : "manager" } ?? "worker"
-            let (status, version) = (node.status.state.rawValue, node.description.engineVersion)
+            let status = node.status.state.rawValue
+            let version = node.description.engineVersion
             let isNewer = DockerVersion(version).map { $0 > to } == true
             return CommandReport.Row(
                 name: store.argument(for: node.id),
@@ -130,7 +131,8 @@ struct UpgradePlanCommand: ScriptCommand {
     }
 
     /// Suggests only commands that pass the checks of a maintenance now.
-    private func commands(for order: [Node], _ nodes: NodeRunner) async throws -> [CommandReport.Cell]
+    private func commands(for order: [Node], _ nodes: NodeRunner) async throws -> [CommandReport
+        .Cell]
     {
         let store = await nodes.session.snapshot().store
         var lines: [CommandReport.Cell] = [.init("")]

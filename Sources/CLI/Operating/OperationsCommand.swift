@@ -130,7 +130,7 @@ struct OperationsWaitCommand: ScriptCommand {
             try await NodeRunner(session: session, progress: progress).wait { snapshot in
                 guard snapshot.lostContact == nil else { return false }
                 let claims = Claim.all(in: snapshot.store, now: snapshot.now)
-                    .filter { $0.name == name ?? $0.name }
+                    .filter { $0.name == (name ?? $0.name) }
                 if let stopped = claims.first(where: { [.interrupted, .paused].contains($0.state) })
                 {
                     throw Failure(

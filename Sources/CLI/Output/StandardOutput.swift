@@ -74,7 +74,8 @@ enum StandardOutput {
 
     /// Prints the message of an error as ArgumentParser would, and exits with its code.
     static func exit(with error: any Error) -> Never {
-        let (code, message) = (Skep.exitCode(for: error), Skep.fullMessage(for: error))
+        let code = Skep.exitCode(for: error)
+        let message = Skep.fullMessage(for: error)
         if !message.isEmpty {
             if code.isSuccess { print(message) } else { writeError(TerminalText(message + "\n")) }
         }

@@ -53,7 +53,7 @@ struct TargetOptions: ParsableArguments {
 
     /// - Throws: an error if an option is set, which a console would have to ignore.
     func requireNone() throws {
-        guard host ?? context ?? cluster.statePath != nil || readOnly.isSet else { return }
+        guard (host ?? context ?? cluster.statePath) != nil || readOnly.isSet else { return }
         throw Failure(
             "a command in the console applies to its tab's cluster. Remove --host, --context, --state and --read-only."
         )

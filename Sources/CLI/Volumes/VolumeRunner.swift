@@ -77,9 +77,9 @@ struct VolumeRunner: Sendable {
         let copy = VolumeCopy(plan, owner: owner.id, engines: engines)
         if !plan.isSwitched { try await copy.prepare() }
         let start = ContinuousClock.now
-        let (name, source, target) = (
-            plan.service.name, plan.source.displayName, plan.target.displayName
-        )
+        let name = plan.service.name
+        let source = plan.source.displayName
+        let target = plan.target.displayName
         let move = try await run(
             VolumeMove(plan, owner: owner),
             of: plan.service,

@@ -43,12 +43,12 @@ struct AlertTracker: Hashable, Codable, Sendable {
         var rolledBackUpdate: WallTime?
         var fix: String?
 
-private enum CodingKeys: String, CodingKey {
-case kind, id, name, words, reason, since
-case isReported = "isTold"
-case resolvedAt = "goneSince"
-case end, rolledBackUpdate, fix
-}
+        private enum CodingKeys: String, CodingKey {
+            case kind, id, name, words, reason, since
+            case isReported = "isTold"
+            case resolvedAt = "goneSince"
+            case end, rolledBackUpdate, fix
+        }
     }
 
     private(set) var problems: [Problem] = []
@@ -56,11 +56,11 @@ case end, rolledBackUpdate, fix
     private var rollbacks: [String: WallTime]?
 
     private enum CodingKeys: String, CodingKey {
-case problems = "troubles"
-case rollbacks
-}
+        case problems = "troubles"
+        case rollbacks
+    }
 
-init() {}
+    init() {}
 
     /// Updates the tracked problems from the cluster's current findings.
     ///

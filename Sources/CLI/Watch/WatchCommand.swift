@@ -114,7 +114,8 @@ struct WatchCommand: AsyncParsableCommand {
             let cluster = await session.snapshot().store.cluster.id.description
             var state = WatchState(cluster: cluster)
             if let left, [cluster, ""].contains(left.cluster) {
-                (state.memory, state.queue) = (left.memory, left.queue)
+                state.memory = left.memory
+                state.queue = left.queue
             } else if let left {
                 progress.warn(
                     "skep: \(location) now belongs to swarm \(cluster), not \(left.cluster). "

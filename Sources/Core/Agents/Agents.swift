@@ -220,7 +220,8 @@ extension Agents {
         epochCount = try fields.decode(UInt32.self, forKey: .epochCount)
         heartbeatPeriod = try fields.decode(Int64.self, forKey: .heartbeatPeriod)
         images = try fields.decode(ImageTable.self, forKey: .images)
-        runs = try fields.decodeIfPresent(SlotTable<ContainerCommandState>.self, forKey: .runs) ?? runs
+        runs =
+            try fields.decodeIfPresent(SlotTable<ContainerCommandState>.self, forKey: .runs) ?? runs
         replicas = try fields.decodeIfPresent(ReplicaSource.self, forKey: .replicas) ?? replicas
         isRuntimeSilent = try fields.decodeIfPresent(Bool.self, forKey: .isRuntimeSilent) ?? false
         taskFaults = try fields.decodeIfPresent([TaskFault].self, forKey: .taskFaults) ?? []

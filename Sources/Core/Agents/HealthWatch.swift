@@ -166,7 +166,8 @@ struct HealthWatch: Hashable, Codable, Sendable {
             let start = startedAt + .nanoseconds(schedule.start(of: index + 1))
             let end = start + .nanoseconds(schedule.length)
             guard let fixedResult else {
-                let (code, output) = isHealthy(index + 1) ? (Int32(0), "") : (1, Self.catalogFailure)
+                let (code, output) =
+                    isHealthy(index + 1) ? (Int32(0), "") : (1, Self.catalogFailure)
                 return HealthRecord.Probe(start: start, end: end, exitCode: code, output: output)
             }
             return HealthRecord.Probe(

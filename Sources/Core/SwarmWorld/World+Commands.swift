@@ -71,7 +71,9 @@ extension World {
         guard let report = try request(target, count: 1).requests else {
             return ShellOutput(code: 1)
         }
-        if case .unknownName = report.failure, let page = SimulatedInternet.page(fetch) { return page }
+        if case .unknownName = report.failure, let page = SimulatedInternet.page(fetch) {
+            return page
+        }
         let image = report.traces.first.flatMap { store.task($0.task)?.image } ?? ""
         let path = fetch.path.prefix { $0 != "?" }
         let response = agents.catalog.profile(of: image)?.answers.first { $0.path == path }

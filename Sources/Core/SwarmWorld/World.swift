@@ -277,7 +277,8 @@ extension World {
         credentials =
             try fields.decodeIfPresent(Credentials.self, forKey: .credentials)
             ?? Credentials(seed: store.cluster.id.seed)
-        turns = try fields.decodeIfPresent(RoundRobinState.self, forKey: .turns) ?? RoundRobinState()
+        turns =
+            try fields.decodeIfPresent(RoundRobinState.self, forKey: .turns) ?? RoundRobinState()
         draft = try fields.decodeIfPresent(Proposal.self, forKey: .draft)
         shownTicket = try fields.decode(ProposalID.self, forKey: .shownTicket)
         stores = try fields.decode([ProposalID: Store].self, forKey: .stores)

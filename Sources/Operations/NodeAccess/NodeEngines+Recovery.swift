@@ -112,8 +112,8 @@ extension NodeEngines {
             var manager = known
             if let own, let info = ownInfo,
                 info["Swarm"]?["NodeID"]?.text == "\(node.id)"
-                    || info["Swarm"]?["NodeID"]?.text ?? "" == ""
-                        && info["Name"]?.text == node.description.hostname,
+                    || ((info["Swarm"]?["NodeID"]?.text ?? "") == ""
+                        && info["Name"]?.text == node.description.hostname),
                 manager.read(info)
             {
                 return (manager, own)

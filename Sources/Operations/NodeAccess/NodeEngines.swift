@@ -111,8 +111,10 @@ package actor NodeEngines {
     /// Closes all connections.
     package func close() async {
         sweep?.cancel()
-        let (all, retired) = (statuses.values, retired)
-        (statuses, self.retired) = ([:], [])
+        let all = statuses.values
+        let retired = retired
+        statuses = [:]
+        self.retired = []
         await withDiscardingTaskGroup { group in
             for connection in retired { group.addTask { await connection.close() } }
             for status in all {

@@ -18,7 +18,7 @@ extension EngineConnection {
     func mismatch(with node: NodeID) async throws(EngineError) -> String? {
         let found = try await EngineFacts(of: self).node
         // A simulated machine is selected by name, but a real machine must be in the swarm.
-        if found == node || found == nil && target.machine != nil { return nil }
+        if found == node || (found == nil && target.machine != nil) { return nil }
         return found != nil
             ? "this address belongs to a different node"
             : "the engine is locked or not part of a swarm"

@@ -101,7 +101,8 @@ extension NodeEngines {
         if case .socket = attached.address { return [] }
         let transports = NodeTransports(attached: attached, settings: settings, names: SSHNames())
         return managers.flatMap { node in
-            let isConfigured = settings["\(node.id)"] ?? settings[node.description.hostname] != nil
+            let isConfigured =
+                (settings["\(node.id)"] ?? settings[node.description.hostname]) != nil
             let routes = ((try? transports.transports(to: node)) ?? []).filter {
                 isConfigured || $0.address.kind == attached.address.kind
             }

@@ -32,7 +32,8 @@ package final class Prober: Sendable {
 
     /// - Throws: An error if the URL is invalid.
     package init(_ call: ProbeCall, in session: any ClusterSession) throws(EngineError) {
-        (self.call, self.session) = (call, session)
+        self.call = call
+        self.session = session
         switch call.address {
         case .simulatedPort(let port):
             target = .simulated(PublishedPages(session: session), port: port)
@@ -61,7 +62,8 @@ package final class Prober: Sendable {
                     report(self.log)
                 } while (try? await Task.sleep(for: Self.reportInterval)) != nil
             }
-            var (next, keepsAlive) = (ContinuousClock.now, false)
+            var next = ContinuousClock.now
+            var keepsAlive = false
             while (try? await Task.sleep(until: next)) != nil {
                 group.addTask { [keepsAlive] in await self.request(keepsAlive: keepsAlive) }
                 keepsAlive.toggle()
@@ -75,14 +77,20 @@ package final class Prober: Sendable {
 
     private func request(keepsAlive: Bool) async {
         let sent = ContinuousClock.now
-        var (failure, reason, isKeptAlive) = (ProbeSample.Failure?.none, String?.none, false)
+        var failure: ProbeSample.Failure?
+        var reason: String?
+        var isKeptAlive = false
         switch target {
         case .url(let probe):
             isKeptAlive = keepsAlive
             switch await probe.get(keepsAlive: keepsAlive) {
             case .status(let status): failure = status < 400 ? nil : .status(status)
-            case .unreachable(let text): (failure, reason) = (.refused, text)
-            case .broken(let text): (failure, reason) = (.reset, text)
+            case .unreachable(let text):
+                failure = .refused
+                reason = text
+            case .broken(let text):
+                failure = .reset
+                reason = text
             case .timeout: failure = .timeout
             }
         case .simulated(let pages, let port):

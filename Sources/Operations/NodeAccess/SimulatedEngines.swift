@@ -43,7 +43,8 @@ actor SimulatedEngines {
             roster: MachineDirectory(session: session),
             identity: EngineIdentity(version: version)
         )
-        (self.server, self.directory) = (server, directory)
+        self.server = server
+        self.directory = directory
         do {
             _ = try await server.start([EngineServer.Listener(.unix(path: path))])
             return .success(path)
@@ -56,6 +57,8 @@ actor SimulatedEngines {
         _ = await beginning?.value
         await server?.stop()
         if let directory { try? FileManager.default.removeItem(atPath: directory) }
-        (server, directory, beginning) = (nil, nil, nil)
+        server = nil
+        directory = nil
+        beginning = nil
     }
 }

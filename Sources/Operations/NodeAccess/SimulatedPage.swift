@@ -56,7 +56,8 @@ struct SimulatedPage {
     ///   - body: the page.
     ///   - replica: the replica name, such as `web.2`, or `nil` if no replica responded.
     init(head: [String], body: String, by replica: String?) {
-        (self.head, self.body) = (head, body)
+        self.head = head
+        self.body = body
         // The reason phrase may be empty, but the space before it is required.
         if head[0].split(separator: " ").count < 3 { self.head[0] += " " }
         let kind = Self.kind(of: body)

@@ -29,7 +29,7 @@ package struct UsageReading: Hashable, Sendable {
     package init?(_ statistics: JSONValue) {
         guard let read = statistics["read"]?.text.flatMap({ WallTime(rfc3339: $0) }),
             let total = statistics["cpu_stats"]?["cpu_usage"]?["total_usage"]?.integer,
-            statistics["num_procs"]?.integer ?? 0 == 0
+            (statistics["num_procs"]?.integer ?? 0) == 0
         else { return nil }
         at = read
         processorTime = total

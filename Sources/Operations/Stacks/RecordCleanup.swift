@@ -16,7 +16,8 @@ package struct RecordCleanup: Sendable {
     package private(set) var warnings: [String] = []
 
     package init(_ extent: Extent, in snapshot: ClusterSnapshot) {
-        let (store, now) = (snapshot.store, snapshot.now)
+        let store = snapshot.store
+        let now = snapshot.now
         obstacles = Claim.all(in: store, now: now).filter { $0.kind != .pin || !$0.nodes.isEmpty }
             .map {
                 "\($0.description.english) needs skep's records. \($0.remedy.english)"

@@ -26,7 +26,7 @@ extension StackSteps {
         var canJoin: Bool {
             stored.spec.marker == nil && stored.updateStatus?.state.isActive != true
                 && !UpdatePause.isPaused(stored)
-                && (spec.task.restart?.condition ?? .any == .any || !replacesTasks)
+                && ((spec.task.restart?.condition ?? .any) == .any || !replacesTasks)
         }
     }
 
@@ -94,7 +94,8 @@ extension StackSteps {
         }
         for index in indices {
             guard let reason = canaryRejection(of: steps[index], holders: holders) else { continue }
-            (steps[index].command, steps[index].item.change) = (nil, .refused(.invalid(reason)))
+            steps[index].command = nil
+            steps[index].item.change = .refused(.invalid(reason))
         }
     }
 
@@ -178,7 +179,8 @@ extension StackSteps {
                 SpecDifference.between(stored.spec.withoutDeferredChanges, desired),
                 .none
             )
-            (steps[index].command, steps[index].note) = (stored.updating(to: desired), nil)
+            steps[index].command = stored.updating(to: desired)
+            steps[index].note = nil
         }
     }
 

@@ -90,9 +90,8 @@ extension StackSteps {
     ///
     /// If the data cannot be compared, the version that the services use is kept.
     private func match(for name: String, among versions: [Stored]) -> Stored? {
-        let (same, unclear) = (
-            versions.filter { $0.isSame == true }, versions.filter { $0.isSame == nil }
-        )
+        let same = versions.filter { $0.isSame == true }
+        let unclear = versions.filter { $0.isSame == nil }
         return same.first { $0.name == name } ?? same.last ?? unclear.last(where: \.isUsed)
             ?? unclear.first { $0.name == name }
     }

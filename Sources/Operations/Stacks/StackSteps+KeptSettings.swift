@@ -60,14 +60,15 @@ extension StackSteps {
         let options = mount.volumeDriver?.options ?? [:]
         if options.values.contains(where: { $0.contains("{{") }) { return false }
         // A node has no options for a plugin's volume that another node has created.
-        return !volume.options.isEmpty || volume.driver == "local" && request.facts.hasRealVolumes
+        return !volume.options.isEmpty || (volume.driver == "local" && request.facts.hasRealVolumes)
     }
 }
 
 extension Mount {
     /// Returns the keys of the Compose file in which this volume differs from an existing one.
     fileprivate func differences(from existing: DriverSpec?) -> [String] {
-        let (old, new) = (existing ?? DriverSpec(), volumeDriver ?? DriverSpec())
+        let old = existing ?? DriverSpec()
+        let new = volumeDriver ?? DriverSpec()
         return (old.volumePlugin == new.volumePlugin ? [] : ["driver"])
             + (old.options == new.options ? [] : ["driver_opts"])
     }

@@ -23,7 +23,8 @@ extension StackRequest {
             let message = "service \(service.name) depends on \(unknown), which is not in the stack"
             throw .written(.invalid(message), at: service.location)
         }
-        var (waves, done) = ([[String]](), Set<String>())
+        var waves: [[String]] = []
+        var done = Set<String>()
         while let first = left.first {
             let wave = left.filter { $0.dependencies.allSatisfy(done.contains) }.map(\.name)
             guard !wave.isEmpty else {
@@ -46,7 +47,8 @@ extension StackRequest {
         from first: ComposeStack.Service,
         among services: [ComposeStack.Service]
     ) -> [String] {
-        var (path, current) = ([String](), first)
+        var path: [String] = []
+        var current = first
         while !path.contains(current.name) {
             path.append(current.name)
             current = services.first { current.dependencies.contains($0.name) } ?? current

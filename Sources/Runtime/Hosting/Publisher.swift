@@ -45,7 +45,8 @@ struct Publisher {
         version += 1
         lastTime = time
         interval =
-            snapshot.store.taskCount > SnapshotRetention.hugeCount ? Self.hugeInterval : Self.interval
+            snapshot.store.taskCount > SnapshotRetention.hugeCount
+            ? Self.hugeInterval : Self.interval
         for (_, continuation) in subscribers { continuation.yield(snapshot) }
     }
 

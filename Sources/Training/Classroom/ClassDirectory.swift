@@ -80,7 +80,9 @@ package struct ClassDirectory: Sendable {
 
     /// Returns the trainer's latest request to move to a step, or `nil` if there is none.
     package func summons() -> StepChangeRequest? {
-        StepChangeRequest(text(of: Self.call).split(whereSeparator: \.isWhitespace).map(String.init))
+        StepChangeRequest(
+            text(of: Self.call).split(whereSeparator: \.isWhitespace).map(String.init)
+        )
     }
 
     // MARK: - Trainer side

@@ -105,7 +105,9 @@ import Testing
         driver.type("<enter>")
         let (call, id) = try #require(calls(&driver).first)
         let node = demo.nodes[3]
-        #expect(call == .pull(ImagePullRequest(image: "postgres:17", nodes: [node], service: demo.db)))
+        #expect(
+            call == .pull(ImagePullRequest(image: "postgres:17", nodes: [node], service: demo.db))
+        )
         driver.send(.nodes(id, .storage(.pull(node, .pulling(done: 25, total: 100)))))
         #expect(driver.text.contains("25% of 100B"))
         driver.send(.nodes(id, .storage(.pull(node, .there(isNew: true)))))

@@ -135,7 +135,8 @@ struct RolloutTests {
             let reading = RolloutProgress(tracker: tracker, now: demo.builder.now)
             return try #require(reading.rows(0..<1).first).stretches
         }
-        func stretch(_ phases: ClosedRange<RolloutRow.Phase>, _ seconds: Int) -> RolloutRow.PhaseInterval
+        func stretch(_ phases: ClosedRange<RolloutRow.Phase>, _ seconds: Int)
+            -> RolloutRow.PhaseInterval
         {
             RolloutRow.PhaseInterval(phases: phases, spent: .seconds(seconds))
         }

@@ -19,7 +19,8 @@ struct SavedLayoutsTests {
     }
 
     /// Returns a new console that starts with another console's saved view settings.
-    private func next(after memory: SavedLayouts, columns: [String: [String]] = [:]) -> ConsoleDriver
+    private func next(after memory: SavedLayouts, columns: [String: [String]] = [:])
+        -> ConsoleDriver
     {
         var settings = ConsoleSettings()
         settings.memory = SavedLayouts(memory.text) ?? SavedLayouts()

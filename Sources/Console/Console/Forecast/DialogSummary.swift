@@ -154,7 +154,9 @@ struct DialogSummary {
         return outlook.isShort ? 1 : 0
     }
 
-    private func cells(of outlook: Forecast.ServiceOutcome, _ replicas: [Forecast.Replica]) -> [Span] {
+    private func cells(of outlook: Forecast.ServiceOutcome, _ replicas: [Forecast.Replica])
+        -> [Span]
+    {
         [
             Span(outlook.name, .accent), Span(SafeText(outlook.before)),
             Span(SafeText(outlook.lowest), [.text, .warn, .bad][Self.severity(outlook)]),

@@ -64,7 +64,8 @@ enum NodeCommands {
             words.insert("--parallel", at: index)
         }
         guard let arguments: DrainArguments = try call.parsed(words),
-            arguments.drainOptions.accept.isEmpty, arguments.safe || arguments.drainOptions.parallel == nil
+            arguments.drainOptions.accept.isEmpty,
+            arguments.safe || arguments.drainOptions.parallel == nil
         else { return try model.runSubcommand(call) }
         let node = try model.resolver().node(arguments.name)
         guard arguments.safe else {

@@ -48,7 +48,12 @@ struct SnapshotHistory: Sendable {
             if last.era == snapshot.era, snapshot.now - last.now < spacing { return }
         }
         moments.append(moment)
-        SnapshotRetention.thin(&moments, to: Self.limit, moment: \.snapshot.now, store: \.snapshot.store)
+        SnapshotRetention.thin(
+            &moments,
+            to: Self.limit,
+            moment: \.snapshot.now,
+            store: \.snapshot.store
+        )
     }
 
     /// Returns the index of the last snapshot at or before the given time.

@@ -41,8 +41,12 @@ package struct RolloutDescriber: RolloutDescribing {
 }
 
 extension ServiceWatch {
-    package init(_ service: Service, after occasion: WaitPurpose, replicas: UInt64? = nil, now: Moment)
-    {
+    package init(
+        _ service: Service,
+        after occasion: WaitPurpose,
+        replicas: UInt64? = nil,
+        now: Moment
+    ) {
         self.init(
             service,
             after: occasion,

@@ -191,7 +191,9 @@ struct PlacementText {
             return isGlobal ? stallReason(ofGlobal: service) : nil
         case .task(let id):
             guard let task = cluster.store.task(id) else { return nil }
-            if JobFailures.isCutOff(task, in: cluster.store) { return (JobFailures.cutOffText, .bad) }
+            if JobFailures.isCutOff(task, in: cluster.store) {
+                return (JobFailures.cutOffText, .bad)
+            }
             if let end = NoRestartReason(task), isLast(task) {
                 if end == .complete { return (end.text, .ok) }
                 return JobFailures.refills(task, in: cluster.store)

@@ -183,7 +183,8 @@ extension TaskExitReport {
     private func health(_ exitState: ContainerExitState?) -> JSONValue {
         guard let exitState, !exitState.health.isEmpty else { return .null }
         return [
-            "Status": .string(exitState.health), "FailingStreak": JSONValue(exitState.failingStreak),
+            "Status": .string(exitState.health),
+            "FailingStreak": JSONValue(exitState.failingStreak),
             "Log": .array(
                 exitState.probes.map {
                     ["ExitCode": JSONValue($0.exitCode), "Output": .string($0.output)]

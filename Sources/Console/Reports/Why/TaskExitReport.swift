@@ -34,7 +34,9 @@ package struct TaskExitReport {
     /// The exit code, or `nil` if no process has exited.
     package var exitCode: Int32? {
         guard task.isDead else { return nil }
-        if let exitState, exitState.start != nil || exitState.exitCode != 0 { return exitState.exitCode }
+        if let exitState, exitState.start != nil || exitState.exitCode != 0 {
+            return exitState.exitCode
+        }
         guard let container = task.status.container, task.state != .rejected else { return nil }
         if container.exitCode == 0, task.state == .failed || task.state == .orphaned { return nil }
         return container.exitCode

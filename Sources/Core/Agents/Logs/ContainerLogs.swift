@@ -83,7 +83,8 @@ package struct ContainerLogs: Sendable {
         )
     }
 
-    private func text(of task: SwarmTask, _ node: Node?, _ life: ContainerLifetime) -> LogTemplateValues
+    private func text(of task: SwarmTask, _ node: Node?, _ life: ContainerLifetime)
+        -> LogTemplateValues
     {
         var random = KeyedRandom.generator(seed, task.id.seed, .container)
         let id = task.status.container?.id ?? ContainerID(using: &random)

@@ -61,7 +61,8 @@ extension Agents {
             }
             noteOrders()
         case .health(let isHealthy, let record):
-            let health = isHealthy.map { $0 ? ContainerHealth.healthy : .unhealthy } ?? replica.health
+            let health =
+                isHealthy.map { $0 ? ContainerHealth.healthy : .unhealthy } ?? replica.health
             let hasChanged = record != nil && record != healthRecords[report.task]
             if hasChanged { healthRecords[report.task] = record }
             guard replica.health != health else { return hasChanged }

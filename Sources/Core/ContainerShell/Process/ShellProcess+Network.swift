@@ -50,7 +50,9 @@ extension ShellProcess {
             }
             if let address = address(in: arguments[1]) {
                 write(
-                    .out("\(ShellUtilities.filled(address, 17)) \(arguments[1])  \(arguments[1])\n"),
+                    .out(
+                        "\(ShellUtilities.filled(address, 17)) \(arguments[1])  \(arguments[1])\n"
+                    ),
                     index
                 )
                 finish(index, 0)

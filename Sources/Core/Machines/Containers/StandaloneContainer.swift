@@ -31,7 +31,9 @@ package struct StandaloneContainer: Codable, Sendable {
     package var removesItself: Bool { host.flag("AutoRemove") }
     package var labels: [String: String] { config.map("Labels") }
     package var command: [String] { config.texts("Entrypoint") + config.texts("Cmd") }
-    package var restartPolicy: StandaloneRestartPolicy { StandaloneRestartPolicy(host["RestartPolicy"]) }
+    package var restartPolicy: StandaloneRestartPolicy {
+        StandaloneRestartPolicy(host["RestartPolicy"])
+    }
     package var networkMode: String { host.text("NetworkMode") }
     /// Whether the logs can be read.
     ///

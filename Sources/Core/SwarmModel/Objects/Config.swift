@@ -30,4 +30,3 @@ package struct ConfigSpec: Hashable, Sendable {
         self.templating = templating
     }
 }
-

@@ -80,4 +80,3 @@ package struct NetworkSpec: Hashable, Sendable {
         ["bridge", "host", "macvlan", "ipvlan", "null", "none"].contains(driver.name)
     }
 }
-

@@ -81,4 +81,3 @@ package enum SecretData: Hashable, Sendable {
         }
     }
 }
-

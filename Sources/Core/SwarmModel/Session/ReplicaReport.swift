@@ -27,10 +27,10 @@ package struct ReplicaReport: Hashable, Codable, Sendable {
         /// `error` is empty if there is no detail beyond the exit code.
         case ended(code: Int32, error: String)
 
-private enum HealthCodingKeys: String, CodingKey {
-case isHealthy = "isWell"
-case record
-}
+        private enum HealthCodingKeys: String, CodingKey {
+            case isHealthy = "isWell"
+            case record
+        }
     }
 
     package struct Endpoint: Hashable, Codable, Sendable {

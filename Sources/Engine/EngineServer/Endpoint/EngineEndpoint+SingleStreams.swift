@@ -128,7 +128,11 @@ extension EngineEndpoint {
             await withTaskGroup(of: Void.self) { group in
                 group.addTask {
                     await output {
-                        let frame = StandaloneLogFraming.framed($0, isError: $1, isTerminal: isTerminal)
+                        let frame = StandaloneLogFraming.framed(
+                            $0,
+                            isError: $1,
+                            isTerminal: isTerminal
+                        )
                         return await connection.write(frame)
                     }
                 }

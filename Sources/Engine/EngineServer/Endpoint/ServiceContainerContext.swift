@@ -105,7 +105,9 @@ struct ServiceContainerContext: ContainerContext {
         let target = snapshot.store.requestTarget(host: host, port: fetch.port, from: task)
         let outcome = try await session.perform(.request(target, count: 1))
         guard let report = outcome.requests else { return ShellOutput(code: 1) }
-        if case .unknownName = report.failure, let page = SimulatedInternet.page(fetch) { return page }
+        if case .unknownName = report.failure, let page = SimulatedInternet.page(fetch) {
+            return page
+        }
         return ShellResponses.fetch(
             fetch,
             report,

@@ -29,9 +29,8 @@ extension NodeEngines {
         let step = max(1, (all.count + Self.nodeLimit - 1) / Self.nodeLimit)
         let sample = all.enumerated().filter { $0 % step == 0 || $1 == call.focus }.map(\.1)
         var report = NetworkReport(nodes: all)
-        (report.skippedNodes, report.isSimulated) = (
-            all.count - sample.count, snapshot.source.isSimulated
-        )
+        report.skippedNodes = all.count - sample.count
+        report.isSimulated = snapshot.source.isSimulated
 
         let first = await read(sample, call, members)
         var gaps: Set<DiscoveryGap> = []
@@ -51,7 +50,7 @@ extension NodeEngines {
             report.unchecked[node.id] = "the node is \(node.status.state.rawValue)"
         }
         let networks = snapshot.store.networks.filter {
-            $0.spec.driverName == "overlay" && call.network ?? $0.id == $0.id
+            $0.spec.driverName == "overlay" && (call.network ?? $0.id) == $0.id
         }
         report.findOverlaps(of: networks, members, local: local)
         async let lasting = confirm(gaps, call, speed: snapshot.clock.speed)
@@ -118,7 +117,8 @@ extension NodeEngines {
             }
             do throws(EngineError) {
                 var reading = Reading()
-                for network in members.networks(of: node) where call.network ?? network == network {
+                for network in members.networks(of: node) where (call.network ?? network) == network
+                {
                     let request = EngineRequest(
                         .get,
                         "/networks/\(network)",
@@ -187,7 +187,7 @@ extension NodeEngines {
                     let isSteady = ([test.source] + test.targets).allSatisfy {
                         store.task($0.id)?.isServing == true
                     }
-                    if test.cause(of: outcome) == nil || isLast && isSteady {
+                    if test.cause(of: outcome) == nil || (isLast && isSteady) {
                         report.add(test, outcome)
                     } else {
                         suspects?.insert(test.key)

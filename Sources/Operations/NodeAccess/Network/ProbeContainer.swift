@@ -152,7 +152,7 @@ struct ProbeContainer {
         let filter = EngineRequest.filters(["label": [Self.label], "status": ["created"]])
         let request = EngineRequest(.get, "/containers/json", query: [("all", "1"), filter])
         for container in (try? await engine.json(request))?.elements ?? []
-        where container["Created"]?.integer ?? 0 < Int64(Date().timeIntervalSince1970) - 600 {
+        where (container["Created"]?.integer ?? 0) < Int64(Date().timeIntervalSince1970) - 600 {
             await engine.removeContainer(container["Id"]?.text ?? "")
         }
     }

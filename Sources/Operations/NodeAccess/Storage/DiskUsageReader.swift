@@ -26,7 +26,7 @@ struct DiskUsageReader {
     func diskUsage() async throws(EngineError) -> NodeDiskUsage {
         let usage = try await usage(of: ["image", "container", "build-cache"])
         // Without the container list, all images would appear unused.
-        guard usage["Containers"] ?? usage["ContainerUsage"] != nil else {
+        guard (usage["Containers"] ?? usage["ContainerUsage"]) != nil else {
             throw EngineError(status: 502, message: "the engine did not list its containers")
         }
         let volumes = try await engine.json(EngineRequest(.get, "/volumes"))

@@ -28,12 +28,12 @@ extension NodeEngines {
         let engine = try await engine(of: node)
         var unfinished: String?
         for container in try await engine.containers(using: volumes, includesStopped: true) {
-            guard let owner = container.attempt, owner == attempt ?? owner else { continue }
+            guard let owner = container.attempt, owner == (attempt ?? owner) else { continue }
             unfinished = owner
             await engine.removeContainer(container["Id"]?.text ?? "")
         }
         for name in volumes {
-            guard let owner = try await engine.volume(name)?.attempt, owner == attempt ?? owner
+            guard let owner = try await engine.volume(name)?.attempt, owner == (attempt ?? owner)
             else { continue }
             // The copy from an earlier move has the label too.
             let record = VolumeRecord(of: name, in: store)

@@ -174,7 +174,8 @@ extension VolumeCopy {
             let stream = try? await engine.stream(.archive(.get, of: container, path: path))
         else { return nil }
         let start = ContinuousClock.now
-        var (bytes, pieces) = (0, stream.makeAsyncIterator())
+        var bytes = 0
+        var pieces = stream.makeAsyncIterator()
         while .now - start < .seconds(1), let piece = try? await pieces.next() {
             bytes += piece.count
         }

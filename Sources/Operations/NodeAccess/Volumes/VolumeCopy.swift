@@ -40,7 +40,8 @@ package struct VolumeCopy: Sendable {
     package func run(report: (Stage, _ bytes: Int64) -> Void) async throws -> (
         bytes: Int64, entries: Int
     ) {
-        let (source, target) = (try await engine(plan.source), try await engine(plan.target))
+        let source = try await engine(plan.source)
+        let target = try await engine(plan.target)
         try await requireUnused(on: source)
         try await clear(target)
         var labels: [[String: String]] = []
@@ -109,7 +110,9 @@ package struct VolumeCopy: Sendable {
             }
             return digest
         }
-        var (copied, verified, entries) = (Int64(0), Int64(0), 0)
+        var copied = Int64(0)
+        var verified = Int64(0)
+        var entries = 0
         var originals: [(checksum: [UInt8], setuidLink: String?)] = []
         for index in plan.volumes.indices {
             try await target.engine.upload(

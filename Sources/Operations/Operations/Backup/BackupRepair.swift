@@ -27,7 +27,7 @@ package struct BackupRepair {
             let before = entries[..<gap.startIndex].last?.name
             let after = entries[gap.endIndex...].first?.name
             let candidates = deployed.filter { service in
-                service.name > before ?? "" && after.map { service.name < $0 } ?? true
+                service.name > (before ?? "") && after.map { service.name < $0 } ?? true
             }
             let position = [before.map { "after \($0)" }, after.map { "before \($0)" }]
             fill(gap.count, from: candidates, at: position.compactMap(\.self))

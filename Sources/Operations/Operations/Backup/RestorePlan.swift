@@ -143,7 +143,7 @@ package struct RestorePlan: Sendable {
             )
         }
         let new = saved.labels.filter { node.spec.labels[$0.key] == nil }
-        let different = saved.labels.filter { node.spec.labels[$0.key] ?? $0.value != $0.value }
+        let different = saved.labels.filter { (node.spec.labels[$0.key] ?? $0.value) != $0.value }
         if !new.isEmpty {
             add(
                 "node",

@@ -24,7 +24,7 @@ struct RestoredPlacement {
         spec = saved.pinnedToMovedVolumes(replacing: nil, in: store)
         refusal = check(spec)
         let isMoved = VolumeRecord.all(of: saved, in: store).contains(where: \.isMoved)
-        guard !isMoved, saved.mode.replicas ?? 0 > 0,
+        guard !isMoved, (saved.mode.replicas ?? 0) > 0,
             let ids = plan.backup.volumeNodes?[saved.name]
         else { return }
 

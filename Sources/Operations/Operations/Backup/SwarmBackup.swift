@@ -20,22 +20,22 @@ package struct SwarmBackup: Codable, Sendable {
         let raft: RaftSettings
 
         init(_ spec: ClusterSpec) {
-            (labels, taskHistoryRetentionLimit, heartbeatPeriod) = (
-                spec.labels, spec.taskHistoryRetentionLimit, spec.heartbeatPeriod
-            )
-            (certificateExpiry, taskLogDriver, raft) = (
-                spec.certificateExpiry, spec.taskLogDriver, spec.raft
-            )
+            labels = spec.labels
+            taskHistoryRetentionLimit = spec.taskHistoryRetentionLimit
+            heartbeatPeriod = spec.heartbeatPeriod
+            certificateExpiry = spec.certificateExpiry
+            taskLogDriver = spec.taskLogDriver
+            raft = spec.raft
         }
 
         func applied(to old: ClusterSpec) -> ClusterSpec {
             var spec = old
-            (spec.labels, spec.taskHistoryRetentionLimit, spec.heartbeatPeriod) = (
-                labels, taskHistoryRetentionLimit, heartbeatPeriod
-            )
-            (spec.certificateExpiry, spec.taskLogDriver, spec.raft) = (
-                certificateExpiry, taskLogDriver, raft
-            )
+            spec.labels = labels
+            spec.taskHistoryRetentionLimit = taskHistoryRetentionLimit
+            spec.heartbeatPeriod = heartbeatPeriod
+            spec.certificateExpiry = certificateExpiry
+            spec.taskLogDriver = taskLogDriver
+            spec.raft = raft
             return spec
         }
     }
@@ -106,7 +106,8 @@ package struct SwarmBackup: Codable, Sendable {
         throws
     {
         createdAt = time.toTheSecond.rfc3339
-        (settings, hadAutolock) = (Settings(store.cluster.spec), store.cluster.spec.locksManagers)
+        settings = Settings(store.cluster.spec)
+        hadAutolock = store.cluster.spec.locksManagers
         nodes = store.nodes.map { node in
             SavedNode(
                 id: node.id.description,
@@ -152,7 +153,7 @@ package struct SwarmBackup: Codable, Sendable {
     package init(json bytes: [UInt8]) throws(Invalid) {
         do throws(JSONError) {
             let json = try JSONValue(bytes: bytes)
-            if json["version"]?.integer ?? 0 <= Int64(Self.currentVersion) {
+            if (json["version"]?.integer ?? 0) <= Int64(Self.currentVersion) {
                 self = try json.decoded(Self.self)
                 let saved = (json["services"]?.elements ?? []).map {
                     SavedService(
@@ -161,7 +162,8 @@ package struct SwarmBackup: Codable, Sendable {
                     )
                 }
                 let repair = BackupRepair(saved, configs: configs)
-                (services, damage) = (repair.services, repair.damage)
+                services = repair.services
+                damage = repair.damage
                 return
             }
         } catch {

@@ -42,7 +42,8 @@ package struct SwarmRestore: ClusterOperation {
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
         guard !isOver else { return [] }
-        let (store, now) = (snapshot.store, snapshot.now)
+        let store = snapshot.store
+        let now = snapshot.now
         if waitingSince != nil { return unpin(in: store, now: now) }
         let plan: RestorePlan
         do { plan = try RestorePlan(backup, options, in: store, now: now) } catch {

@@ -61,7 +61,9 @@ package struct Canary: Sendable {
             members.allSatisfy { $0.updated >= $0.target(at: step) }
         }
         let step = min(plan.count - 1, max(passed ?? 0, members.map(\.state.step).max() ?? 0))
-        (self.members, self.plan, self.step) = (members, plan, step)
+        self.members = members
+        self.plan = plan
+        self.step = step
         isFull = members.contains(where: \.state.isFull)
         deployment = state.deployment
         var conditions =

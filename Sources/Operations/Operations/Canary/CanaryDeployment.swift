@@ -37,12 +37,13 @@ package struct CanaryDeployment: Hashable, Codable, Sendable {
 
     private static func failure(of diagnosis: ServiceDiagnosis) -> TaskFailure? {
         if case .failed(.notRestarted(let task, _)) = diagnosis.verdict { return task }
-        let (job, store) = (diagnosis.service, diagnosis.store)
+        let job = diagnosis.service
+        let store = diagnosis.store
         if let runs = diagnosis.runs {
             let hasFailed = diagnosis.verdict == .failed(.updatePaused) || runs.keepsFailing
             return hasFailed ? runs.failures.last.map { TaskFailure($0, in: store) } : nil
         }
-        guard diagnosis.tasks == .jobFailing, job.spec.task.restart?.maxAttempts ?? 0 == 0 else {
+        guard diagnosis.tasks == .jobFailing, (job.spec.task.restart?.maxAttempts ?? 0) == 0 else {
             return nil
         }
         let failed = store.tasks(of: job.id).filter {

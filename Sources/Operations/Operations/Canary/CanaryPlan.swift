@@ -64,7 +64,7 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
                 )
             }
             let earlier = list.last { $0.isPercent == isPercent }
-            guard count > earlier?.count ?? 0, list.last != .all else {
+            guard count > (earlier?.count ?? 0), list.last != .all else {
                 throw Invalid(
                     description:
                         "invalid canary steps \"\(steps)\": each step must be larger than the one before"
@@ -78,13 +78,18 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
         partial = list.filter { $0 != .all }
         bakeMilliseconds = UInt32((bake ?? .zero) / .milliseconds(1))
         self.hasGates = hasGates
-        self.isManual = isManual || bake == nil && !hasGates
+        self.isManual = isManual || (bake == nil && !hasGates)
     }
 
     /// The plan of a service that is updated at once, and is aborted with the canaries of its deployment.
     package static let immediate = CanaryPlan()
 
-    private init() { (partial, bakeMilliseconds, isManual, hasGates) = ([], 0, false, false) }
+    private init() {
+        partial = []
+        bakeMilliseconds = 0
+        isManual = false
+        hasGates = false
+    }
 
     /// Whether a user could have entered this plan, which decoding does not check.
     var isValid: Bool { (try? Self(steps: steps, bake: bake)) != nil }
@@ -107,7 +112,7 @@ package struct CanaryPlan: Hashable, Codable, Sendable {
     /// The first replica count that was probably meant as a percentage, because it leaves no old replica.
     package func oversizedStep(for total: Int) -> Int? {
         let counts = partial.filter { !$0.isPercent }.map(\.count)
-        return counts.first { $0 > 1 && ($0 > total || $0 == total && $0 == counts.first) }
+        return counts.first { $0 > 1 && ($0 > total || ($0 == total && $0 == counts.first)) }
     }
 
     /// The steps for a sentence, in which `1,100%` would read as one number.

@@ -44,7 +44,7 @@ package struct CanaryState: Hashable, Codable, Sendable {
     }
 
     package func hasNewTasks(at step: Int) -> Bool {
-        role == nil || role == .late && plan.isLast(step)
+        role == nil || (role == .late && plan.isLast(step))
     }
 }
 
@@ -78,7 +78,8 @@ extension ServiceSpec {
             since: since,
             startedBy: owner
         )
-        (state.role, state.deployment) = (canaryRole(replacing: service), deployment)
+        state.role = canaryRole(replacing: service)
+        state.deployment = deployment
         let stable = ReleaseHistory(of: service, in: store, now: now ?? store.now).stable
         state.stable = StableRelease(number: stable.number, image: stable.spec.task.container.image)
         let total = service.spec.mode.replicas.map { Int(clamping: $0) } ?? 0
@@ -129,7 +130,8 @@ extension ServiceSpec {
         marker.canary?.batches &+= 1
         return marker.applied(to: spec) { update in
             guard !state.isAtLastStep else { return }
-            (update.parallelism, update.delay) = (UInt64(size), ServiceMarker.pauseDelay)
+            update.parallelism = UInt64(size)
+            update.delay = ServiceMarker.pauseDelay
         }
     }
 }

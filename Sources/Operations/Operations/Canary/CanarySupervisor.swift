@@ -62,7 +62,8 @@ package struct CanarySupervisor: Sendable {
 
     mutating func check(_ services: [Service], in store: Store, now: Moment) {
         canaries = Canary.all(of: services, in: store, now: now)
-        (decisions, obstacles) = ([], [:])
+        decisions = []
+        obstacles = [:]
         for canary in canaries {
             if case .failed(let reason) = canary.phase { abort(canary, because: reason) }
             if canary.isFull { completed.formUnion(canary.members.map(\.service.id)) }
@@ -99,11 +100,11 @@ package struct CanarySupervisor: Sendable {
         let isOwnCheck = checksEveryStep || !conditions.isSubset(of: [.promotion])
         return !passedGates.contains(canary.id)
             && (!canary.conditions.isSubset(of: [.promotion])
-                || isOwnCheck && canary.acceptsConditions)
+                || (isOwnCheck && canary.acceptsConditions))
     }
 
     private func hasPassed(_ canary: Canary) -> Bool {
-        let isManual = canary.isManual || conditions.contains(.promotion) && !canary.isAtLastStep
+        let isManual = canary.isManual || (conditions.contains(.promotion) && !canary.isAtLastStep)
         return canary.phase == .baked && !isManual && !needsCheck(canary)
     }
 

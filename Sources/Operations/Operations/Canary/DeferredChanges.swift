@@ -21,29 +21,29 @@ struct DeferredChanges: Hashable, Codable, Sendable {
             )
         }
         // A single replica has no old tasks to protect, and its new release may need the changes.
-        let keepsOldTasks = role != nil || spec.mode.replicas ?? 0 > 1
+        let keepsOldTasks = role != nil || (spec.mode.replicas ?? 0) > 1
         if keepsOldTasks { spec.endpoint = running.endpoint }
         // The new constraints may be the ones that lead a new task to its data.
-        if role != nil || keepsOldTasks && spec.task.container.mounts.isEmpty {
+        if role != nil || (keepsOldTasks && spec.task.container.mounts.isEmpty) {
             spec.task.placement.constraints = running.task.placement.constraints
         }
         let keys = Set(spec.labels.keys).union(running.labels.keys).filter { key in
             let describesTasks = key == StackLabel.image || key.hasPrefix("skep.")
             return spec.labels[key] != running.labels[key]
-                && (role != nil || keepsOldTasks && !describesTasks)
+                && (role != nil || (keepsOldTasks && !describesTasks))
         }
         for key in keys { spec.labels[key] = running.labels[key] }
         if role != nil {
-            (spec.task, spec.update, spec.rollback) = (
-                running.task, running.update, running.rollback
-            )
+            spec.task = running.task
+            spec.update = running.update
+            spec.rollback = running.rollback
         }
         guard spec != original else { return nil }
-        (held, desired) = (
-            Self.summary(of: spec, labels: keys), Self.summary(of: original, labels: keys)
-        )
+        held = Self.summary(of: spec, labels: keys)
+        desired = Self.summary(of: original, labels: keys)
         if role != nil, !spec.task.equals(original.task) {
-            (desired.task, hasTemplate) = (original.task, true)
+            desired.task = original.task
+            hasTemplate = true
         }
     }
 
@@ -58,18 +58,18 @@ struct DeferredChanges: Hashable, Codable, Sendable {
     /// Whether skep could have written these changes, because any client can edit a label.
     var isValid: Bool {
         [held, desired].allSatisfy {
-            ($0.update ?? .standard).isValid && $0.mode.replicas ?? 0 <= Int32.max
+            ($0.update ?? .standard).isValid && ($0.mode.replicas ?? 0) <= Int32.max
         }
     }
 
     /// Makes the changes, except in the fields that another client has changed since.
     func apply(to spec: inout ServiceSpec) {
         if hasTemplate, spec.task.container.image == held.task.container.image {
-            let (constraints, forceUpdate) = (
-                spec.task.placement.constraints, spec.task.forceUpdate
-            )
+            let constraints = spec.task.placement.constraints
+            let forceUpdate = spec.task.forceUpdate
             spec.task = desired.task
-            (spec.task.placement.constraints, spec.task.forceUpdate) = (constraints, forceUpdate)
+            spec.task.placement.constraints = constraints
+            spec.task.forceUpdate = forceUpdate
         }
         Self.merge(&spec, from: held, to: desired)
     }

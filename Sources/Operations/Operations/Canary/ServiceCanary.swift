@@ -31,7 +31,9 @@ package struct ServiceCanary: Sendable {
         total = ServiceSlots(of: service, in: store).desired
         var template = TemplateComparison(service.spec.task)
         for slot in store.shownSlots(of: service.id) {
-            var (hasOld, hasNew, start) = (false, false, Moment?.none)
+            var hasOld = false
+            var hasNew = false
+            var start: Moment?
             let tasks = store.tasks(of: service.id, shownIn: slot)
             // An engine restart gives a new version to a task that had ended before the canary.
             let lastUnchanged = tasks.filter { $0.meta.version <= state.since }.map(
@@ -49,7 +51,7 @@ package struct ServiceCanary: Sendable {
             }
             if hasNew { updated += 1 }
             if let start { starts.append(start) }
-            hasOverlap = hasOverlap || hasOld && hasNew
+            hasOverlap = hasOverlap || (hasOld && hasNew)
         }
         starts.sort()
         // Only servers have canaries, so an exit with code 0 is a failure too.
@@ -104,7 +106,8 @@ package struct ServiceCanary: Sendable {
 
     func batch(for step: Int, isFull: Bool) -> ClusterCommand {
         var state = state
-        (state.step, state.isFull) = (step, isFull)
+        state.step = step
+        state.isFull = isFull
         return service.updating(
             to: service.userSpec.batch(state, replacing: service.spec, updated: updated, of: total)
         )

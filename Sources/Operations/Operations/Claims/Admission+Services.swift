@@ -91,10 +91,11 @@ extension Admission {
     private func risk(of spec: ServiceSpec, to service: Service, pinnedBy marker: ServiceMarker)
         -> RiskKind?
     {
-        let (current, desired) = (service.userSpec, spec.withoutMarker)
+        let current = service.userSpec
+        let desired = spec.withoutMarker
         let replicas = desired.mode.replicas ?? 0
         // The pin would put the additional replicas on the same volume.
-        if replicas > current.mode.replicas ?? 0 { return .data }
+        if replicas > (current.mode.replicas ?? 0) { return .data }
         if let home = marker.node.flatMap({ store.node($0) }), !desired.allows(home) {
             return .data
         }

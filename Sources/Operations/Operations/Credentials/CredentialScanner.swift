@@ -92,7 +92,7 @@ struct CredentialScanner {
         let isNamed = CredentialName.matches(flag) && !Self.switches.contains { flag.hasPrefix($0) }
         let isMySQL = flag.hasPrefix("-p") && !words.isDisjoint(with: Self.mysqlPrograms)
         let isSeparate = rest.first.map(Self.isBlank) == true
-        if isMySQL || isPasswordFlag(flag.prefix(2)) && (flag.count > 2 || !isSeparate) {
+        if isMySQL || (isPasswordFlag(flag.prefix(2)) && (flag.count > 2 || !isSeparate)) {
             return restOfArgument(flag.base[flag.startIndex...].dropFirst(2))
         }
         guard isNamed || isCombined || isPasswordFlag(flag) else { return nil }

@@ -26,7 +26,8 @@ package struct DeploymentRecord: Sendable {
         var firstEntry: Int?
 
         init(author: String, startedAt: WallTime) {
-            (self.author, self.startedAt) = (author, startedAt)
+            self.author = author
+            self.startedAt = startedAt
         }
 
         /// What a rollback covers, given the baselines that no later release has outdated.
@@ -83,7 +84,9 @@ package struct DeploymentRecord: Sendable {
         progress.baselines.removeAll {
             store.service(named: $0.name).map { $0.stack != stack } ?? false
         }
-        (self.stack, self.progress, self.config) = (stack, progress, config)
+        self.stack = stack
+        self.progress = progress
+        self.config = config
     }
 
     package static func all(in store: Store) -> [DeploymentRecord] {

@@ -148,7 +148,7 @@ extension DeploymentRecord {
         -> [String]
     {
         let replaced = progress.baselines.filter {
-            $0.isSuperseded(in: store) || $0.spec != nil && store.service(named: $0.name) == nil
+            $0.isSuperseded(in: store) || ($0.spec != nil && store.service(named: $0.name) == nil)
         }
         var names = Set(replaced.map(\.name))
         guard !isActive(at: now) else { return names.sorted() }

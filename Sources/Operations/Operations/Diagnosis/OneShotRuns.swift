@@ -29,7 +29,7 @@ package struct OneShotRuns: Sendable {
         for slot in store.slotKeys(of: service.id) where !store.isGivenUp(slot, by: service) {
             let tasks = store.tasks(of: service.id, in: slot).filter { $0.desiredState != .remove }
             guard let last = tasks.last else { continue }
-            isInProgress = isInProgress || last.isLive && last.isDesired
+            isInProgress = isInProgress || (last.isLive && last.isDesired)
             if dirtiness.isDirty(last, on: last.nodeID.flatMap { store.node($0) }) {
                 hasOutdatedSlots = true
                 if workload.isGuess, last.state == .running { mayStillServe = true }
@@ -65,7 +65,8 @@ extension ServiceSpec {
         let runs = service.flatMap { OneShotRuns(of: $0, in: store, now: now) }
         if let service, runs != nil, isSameRelease(as: service.userSpec) {
             var spec = self
-            (spec.mode, spec.task) = (service.spec.mode, service.spec.task)
+            spec.mode = service.spec.mode
+            spec.task = service.spec.task
             return spec
         }
         guard let replicas = mode.replicas, replicas == 0 || workload.kind == .scheduled,

@@ -93,7 +93,9 @@ package struct EndedSlots: Sendable {
     init(of service: Service, in store: Store) {
         if service.spec.mode.isJob {
             let job = JobFailures(of: service, in: store)
-            (failures, isFailingJob, cutOff) = (job.failed, job.isFailing, job.cutOff)
+            failures = job.failed
+            isFailingJob = job.isFailing
+            cutOff = job.cutOff
             return
         }
         guard let policy = service.spec.task.restart,

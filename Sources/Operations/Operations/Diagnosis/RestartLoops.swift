@@ -111,5 +111,5 @@ package struct RestartLoops: Sendable {
 
 extension SwarmTask {
     /// Whether the task failed or completed and is restarted for that, as opposed to being shut down.
-    var endedByItself: Bool { state == .failed || state == .complete && hasFailed }
+    var endedByItself: Bool { state == .failed || (state == .complete && hasFailed) }
 }

@@ -75,9 +75,10 @@ package struct Workload: Hashable, Sendable {
             Self.declared(by: spec) ?? Self.observed(in: tasks(), of: spec, store, now: now)
         guard kind == .oneShot, isGuess, let service else { return }
         // A migration that hangs is replaced too, so one replaced task does not outweigh its name.
-        if evidence == .name, spec.mode.replicas ?? .max <= 1 { return }
+        if evidence == .name, (spec.mode.replicas ?? .max) <= 1 { return }
         if EarlierRuns(of: service, among: tasks()).ranUntilReplaced(in: store, now: now) {
-            (kind, evidence) = (.server, .replacedRun)
+            kind = .server
+            evidence = .replacedRun
         }
     }
 
@@ -91,7 +92,7 @@ package struct Workload: Hashable, Sendable {
 
     private static func declared(by spec: ServiceSpec) -> (Kind, Evidence)? {
         if spec.mode.isJob { return (.job, .mode) }
-        if spec.task.restart?.condition ?? .any == .any { return (.server, .alwaysRestarts) }
+        if (spec.task.restart?.condition ?? .any) == .any { return (.server, .alwaysRestarts) }
         if spec.labels[label] == "server" { return (.server, .label) }
         if ["1", "t", "true"].contains(spec.labels[cronLabel]?.lowercased()) {
             return (.scheduled, .cronLabel)
@@ -141,7 +142,7 @@ package struct Workload: Hashable, Sendable {
         if run >= shortRun || container.mounts.contains(where: { !$0.readOnly }) {
             return (uptime == nil ? .oneShot : .server, .unclearExit)
         }
-        return uptime ?? .zero > run + longestOverrun
+        return (uptime ?? .zero) > run + longestOverrun
             ? (.server, .longRun) : (.oneShot, .completedRun)
     }
 }

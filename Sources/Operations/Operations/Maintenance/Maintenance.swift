@@ -119,7 +119,8 @@ package struct Maintenance: ClusterOperation {
         self.effect = nil
         switch (effect, result) {
         case (.runCommand, .exited(Self.connectionClosedStatus)):
-            restartDeadline = now + max(plan.drainOptions.steadiness * 2, NodeReturn.usualSteadiness)
+            restartDeadline =
+                now + max(plan.drainOptions.steadiness * 2, NodeReturn.usualSteadiness)
         case (.runCommand, _): finishCommand(failure: result == .exited(0) ? nil : .commandFailed)
         case (_, .succeeded): isApproved = true
         case (.verifyNode, .failed(let problem)): stop(because: .verificationFailed(problem))
@@ -140,7 +141,7 @@ package struct Maintenance: ClusterOperation {
     private mutating func recordProgress(_ store: Store, now: Moment) -> [ClusterCommand]? {
         let record = MaintenanceRecord(in: store)
         if record?.lease.owner == owner { isOwner = true }
-        if plan.current == nil || failure != nil || isOwner && record?.lease.owner != owner {
+        if plan.current == nil || failure != nil || (isOwner && record?.lease.owner != owner) {
             if let record, record.lease.owner == owner {
                 return [
                     plan.current == nil
@@ -214,8 +215,14 @@ package struct Maintenance: ClusterOperation {
 
     private mutating func advance(to step: MaintenancePlan.Step) {
         plan.record(step)
-        (drain, nodeReturn, restartDeadline, settledSince) = (nil, nil, nil, nil)
-        (isApproved, isCommandRunning, isBack, isNodeRestored) = (false, false, false, false)
+        drain = nil
+        nodeReturn = nil
+        restartDeadline = nil
+        settledSince = nil
+        isApproved = false
+        isCommandRunning = false
+        isBack = false
+        isNodeRestored = false
     }
 
     /// Returns `false` and stops the run if a service has left its data.

@@ -100,12 +100,12 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     /// If that record no longer exists, another skep has finished the run.
     package internal(set) var isInCluster: Bool?
 
-private enum CodingKeys: String, CodingKey {
-case version, cluster, startedAt, author, command
-case drainOptions = "manner"
-case alreadyDegraded = "lame"
-case stops, isInCluster
-}
+    private enum CodingKeys: String, CodingKey {
+        case version, cluster, startedAt, author, command
+        case drainOptions = "manner"
+        case alreadyDegraded = "lame"
+        case stops, isInCluster
+    }
 
     package init(
         nodes: [Node],
@@ -177,7 +177,9 @@ case stops, isInCluster
         return plan
     }
 
-    package var acceptances: [RiskAcceptance] { drainOptions.accepted.compactMap { RiskAcceptance($0) } }
+    package var acceptances: [RiskAcceptance] {
+        drainOptions.accepted.compactMap { RiskAcceptance($0) }
+    }
 
     /// The services on a node that stop there instead of moving.
     package func servicesToStop(on node: NodeID, in store: Store) -> [Service] {

@@ -21,7 +21,7 @@ package struct NodeCommandLine: Hashable, Sendable {
         let rejection = Self.rejection(ofNameOf: node, in: store)
         let address = Self.address(of: node)
         // Without any placeholder, the command presumably reads SKEP_NODE.
-        if let rejection, uses("{}") || !uses("{id}") && !uses("{addr}") { throw rejection }
+        if let rejection, uses("{}") || (!uses("{id}") && !uses("{addr}")) { throw rejection }
         if address == nil, uses("{addr}") { throw .unusableAddress }
         let values = ["{}": node.displayName, "{id}": "\(node.id)", "{addr}": address ?? ""]
         arguments = template.map { Self.replacing(values, in: $0) }

@@ -23,7 +23,7 @@ package enum PinnedService {
     static func isRunning(_ service: Service, in store: Store) -> Bool {
         // A server that has exited with code 0 also fills its slot.
         service.spec.marker?.stoppedReplicas == nil && Readiness(of: service, in: store) >= .running
-            && store.tally(of: service.id).running >= service.spec.mode.replicas ?? 0
+            && store.tally(of: service.id).running >= (service.spec.mode.replicas ?? 0)
     }
 
     /// The command that pins a replicated service before a node is drained.

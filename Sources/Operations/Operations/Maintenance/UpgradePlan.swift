@@ -52,13 +52,11 @@ package struct UpgradePlan: Sendable {
         let current = Set(store.nodes.map { DockerVersion($0.description.engineVersion) })
         let apiClients = store.services.filter(\.spec.task.container.mayUseOldAPI)
         let all = (file?["problems"]?.items ?? []).compactMap { item -> Problem? in
-            let (from, before) = (
-                item["from"]?.text.flatMap { DockerVersion($0) },
-                item["before"]?.text.flatMap { DockerVersion($0) }
-            )
+            let from = item["from"]?.text.flatMap { DockerVersion($0) }
+            let before = item["before"]?.text.flatMap { DockerVersion($0) }
             func applies(_ version: DockerVersion?) -> Bool {
                 version.map { version in
-                    from ?? version <= version && before.map { version < $0 } ?? true
+                    (from ?? version) <= version && before.map { version < $0 } ?? true
                 } ?? false
             }
             guard applies(target) || current.contains(where: applies) else { return nil }

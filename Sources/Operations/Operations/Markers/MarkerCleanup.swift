@@ -123,7 +123,7 @@ extension Store {
             let state = service.updateStatus?.state
             // An update that finds no task to replace never gets a status.
             return state == .completed || state == .rollbackCompleted
-                || state == nil && RolloutSupervisor.isComplete(service, in: self, now: now)
+                || (state == nil && RolloutSupervisor.isComplete(service, in: self, now: now))
         case .volume, .restore: return PinnedService.isRunning(service, in: self)
         // `docker service rollback` has brought back the marker of an operation that had ended.
         case .pause, .canary:

@@ -23,7 +23,8 @@ extension ServiceMarker {
             node: node,
             constraints: node.map { [Self.constraint(avoiding: $0)] } ?? []
         )
-        (savedUpdate, appliedUpdate) = (config, spec.update)
+        savedUpdate = config
+        appliedUpdate = spec.update
     }
 
     /// Parses `parallelism,delay,action,monitor,ratio,order`, with durations in nanoseconds.

@@ -106,7 +106,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// Whether skep could have written this marker, because any client can edit a label.
     private var isValid: Bool {
         guard kind == .canary ? canary?.isValid == true : canary == nil else { return false }
-        return stoppedReplicas ?? 0 <= Int32.max && (savedUpdate ?? .standard).isValid
+        return (stoppedReplicas ?? 0) <= Int32.max && (savedUpdate ?? .standard).isValid
     }
 
     package static func constraint(avoiding node: NodeID) -> String { "node.id != \(node)" }
@@ -117,13 +117,16 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         maxReplicas: UInt64? = nil,
         _ change: (inout UpdateConfig) -> Void
     ) -> ServiceSpec {
-        var (marker, marked) = (self, spec)
+        var marker = self
+        var marked = spec
         var update = spec.update ?? .standard
         change(&update)
         // Disable automatic rollback. Swarm would roll back to the previous spec, which this update
         // overwrites.
         if update.failureAction == .rollback { update.failureAction = .pause }
-        (marker.savedUpdate, marker.appliedUpdate, marked.update) = (spec.update, update, update)
+        marker.savedUpdate = spec.update
+        marker.appliedUpdate = update
+        marked.update = update
         marked.task.placement.constraints += constraints
         if let maxReplicas {
             marker.savedMaxReplicas = spec.task.placement.maxReplicas
@@ -231,7 +234,8 @@ extension Service {
         let previous = previousSpec.map(\.withoutMarker)
         let saved = previous?.isPausedByOperator == false ? previous?.update : nil
         var applied = saved ?? .standard
-        (applied.delay, applied.parallelism) = (paused.delay, paused.parallelism)
+        applied.delay = paused.delay
+        applied.parallelism = paused.parallelism
         spec.update = paused.reverting(applied, to: saved)
         return spec
     }
@@ -239,7 +243,7 @@ extension Service {
 
 extension UpdateConfig {
     var isValid: Bool {
-        (0...1).contains(maxFailureRatio) && delay >= .zero && monitor ?? .zero >= .zero
+        (0...1).contains(maxFailureRatio) && delay >= .zero && (monitor ?? .zero) >= .zero
     }
 
     /// Restores each field that still has its applied value.

@@ -125,7 +125,8 @@ package struct Rebalance: ClusterOperation {
             }
             // Reactivate the source node between moves, because the plan assumed that the scheduler
             // can use it.
-            (taskMove, changedSince) = (nil, nil)
+            taskMove = nil
+            changedSince = nil
             release(store)
         }
     }
@@ -135,7 +136,8 @@ package struct Rebalance: ClusterOperation {
         // If a drain has taken over the node, that drain reverts the rebalance's temporary service
         // changes.
         if store.node(node)?.marker?.kind != .drain { cleanups.append(NodeCleanup(node)) }
-        (pausedNode, hasSeenPause) = (nil, false)
+        pausedNode = nil
+        hasSeenPause = false
     }
 
     private mutating func advance(_ index: Int, _ store: Store, now: Moment) -> ClusterCommand? {

@@ -160,7 +160,8 @@ package struct SafeDrain: ClusterOperation {
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
         guard !phase.isOver else { return [] }
-        let (store, now) = (snapshot.store, snapshot.now)
+        let store = snapshot.store
+        let now = snapshot.now
         if let stopReason {
             if let release = store.node(node).flatMap(lease.release) { return [release] }
             phase = .failed(.stopped(stopReason))
@@ -283,7 +284,7 @@ package struct SafeDrain: ClusterOperation {
         for service in store.services where ids.contains(service.id) {
             if service.spec.mode.isJob {
                 jobs.append(service.name)
-            } else if service.isGlobal && !Workload(of: service, in: store, now: now).exits
+            } else if (service.isGlobal && !Workload(of: service, in: store, now: now).exits)
                 || PinnedService.isPinned(service, to: node)
             {
                 stopping.append(service.name)

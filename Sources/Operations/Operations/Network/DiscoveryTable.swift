@@ -14,7 +14,8 @@ package struct DiscoveryTable: Sendable {
     /// network.
     package init?(_ response: JSONValue, node: NodeID, network: NetworkID) {
         guard let peers = response["Peers"]?.elements, !peers.isEmpty else { return nil }
-        (self.node, self.network) = (node, network)
+        self.node = node
+        self.network = network
         self.peers = Set(peers.compactMap { $0["IP"]?.text })
         guard case .object(let services)? = response["Services"] else { return }
         // Standalone containers are listed under a service without a name.

@@ -20,7 +20,10 @@ package struct NetworkReport: Sendable {
         package let from: NodeID
         package let to: NodeID
 
-        package init(from: NodeID, to: NodeID) { (self.from, self.to) = (from, to) }
+        package init(from: NodeID, to: NodeID) {
+            self.from = from
+            self.to = to
+        }
 
         var reversed: Path { Path(from: to, to: from) }
     }
@@ -190,7 +193,9 @@ package struct NetworkReport: Sendable {
                 let hosts = Set(rest.map(\.path.to))
                 let candidates = nodes.filter(hosts.contains)
                 guard
-                    let node = candidates.max(by: { peers[$0]?.count ?? 0 < peers[$1]?.count ?? 0 })
+                    let node = candidates.max(by: {
+                        (peers[$0]?.count ?? 0) < (peers[$1]?.count ?? 0)
+                    })
                 else { break }
                 let own = rest.filter { $0.path.from == node || $0.path.to == node }
                 let others = nodes.filter { $0 != node && peers[node]?.contains($0) == true }

@@ -18,7 +18,7 @@ package enum DowntimeRisk: Sendable {
             return spec.mode.replicas == 1 && spec.update?.order != .startFirst
                 && spec.task.container.mounts.allSatisfy(\.readOnly)
                 && !Self.mustRunAlone(spec.task.container)
-                && spec.labels[DataUse.overlapLabel] ?? "allow" == "allow"
+                && (spec.labels[DataUse.overlapLabel] ?? "allow") == "allow"
         case .noHealthCheck:
             return spec.endpoint?.ports.isEmpty == false && !spec.task.container.hasHealthCheck
         }

@@ -27,9 +27,10 @@ package struct ProbeSample: Hashable, Sendable {
         failure: Failure? = nil,
         reason: String? = nil
     ) {
-        (self.sent, self.latency, self.isKeptAlive, self.failure) = (
-            sent, latency, isKeptAlive, failure
-        )
+        self.sent = sent
+        self.latency = latency
+        self.isKeptAlive = isKeptAlive
+        self.failure = failure
         self.reason = reason
     }
 }
@@ -127,9 +128,9 @@ package struct ProbeLog: Sendable {
         }
         let last = buckets.count - 1
         guard let failure = sample.failure else {
-            (succeeded, totalLatency, slowest) = (
-                succeeded + 1, totalLatency + sample.latency, max(slowest, sample.latency)
-            )
+            succeeded = succeeded + 1
+            totalLatency = totalLatency + sample.latency
+            slowest = max(slowest, sample.latency)
             buckets[last].succeeded += 1
             buckets[last].slowest = max(buckets[last].slowest, sample.latency)
             return

@@ -92,11 +92,11 @@ struct TaskEvents: Sendable {
                 }
             }
             if wasRunning, task.isDead { life.ended = task.status.timestamp }
-            if life.started ?? life.stopRequested ?? life.ended != nil { lives[task.id] = life }
+            if (life.started ?? life.stopRequested ?? life.ended) != nil { lives[task.id] = life }
         }
         lives = lives.filter {
             now - $0.value.task.meta.updatedAt < time
-                || ($0.value.stopRequested != nil || $0.value.isNew) && $0.value.ended == nil
+                || (($0.value.stopRequested != nil || $0.value.isNew) && $0.value.ended == nil)
         }
     }
 
@@ -221,7 +221,7 @@ struct TaskEvents: Sendable {
 extension Service {
     fileprivate var isRollingOut: Bool {
         spec.hasUnpromotedRelease
-            || [.updating, .paused].contains(updateStatus?.state) && rollbackStart == nil
+            || ([.updating, .paused].contains(updateStatus?.state) && rollbackStart == nil)
     }
 
     fileprivate var rollbackStart: Moment? {

@@ -23,7 +23,7 @@ package enum TraefikLabel: String, Sendable {
             !["sticky", "healthcheck", "server.url"].contains(where: { has(".loadbalancer." + $0) })
         else { return nil }
         // Traefik 3 drops the route of a service that has labels with both prefixes.
-        let usesDocker = has("traefik.docker.") || isOldProxy && !has("traefik.swarm.")
+        let usesDocker = has("traefik.docker.") || (isOldProxy && !has("traefik.swarm."))
         self = usesDocker ? .docker : .swarm
     }
 

@@ -28,7 +28,10 @@ package struct RecoveryPlan: Sendable {
         package var detail = ""
 
         package init(id: NodeID, name: String, address: String, wasLeader: Bool) {
-            (self.id, self.name, self.address, self.wasLeader) = (id, name, address, wasLeader)
+            self.id = id
+            self.name = name
+            self.address = address
+            self.wasLeader = wasLeader
         }
 
         /// Updates the state from an `/info` response, or returns `false` if the response is from
@@ -37,7 +40,8 @@ package struct RecoveryPlan: Sendable {
             let swarm = info["Swarm"]
             // An engine that is locked or has failed to start its manager reports no ID.
             guard [id.description, ""].contains(swarm?["NodeID"]?.text ?? "") else { return false }
-            (name, detail) = (info["Name"]?.text ?? name, swarm?["Error"]?.text ?? "")
+            name = info["Name"]?.text ?? name
+            detail = swarm?["Error"]?.text ?? ""
             state =
                 switch (swarm?["LocalNodeState"]?.text, swarm?["ControlAvailable"]?.flag) {
                 case ("locked", _): .locked

@@ -159,7 +159,8 @@ extension TaskSpec {
     /// temporary constraint.
     func runsSameContainers(as other: TaskSpec) -> Bool {
         var own = self
-        (own.forceUpdate, own.placement) = (other.forceUpdate, other.placement)
+        own.forceUpdate = other.forceUpdate
+        own.placement = other.placement
         return own.equals(other)
     }
 

@@ -53,7 +53,7 @@ struct ReleaseHealth {
             var tasks: [SwarmTask] = []
             for task in store.tasks(of: service.id, shownIn: slot) {
                 if !belongs(task) {
-                    hasOtherTasks = hasOtherTasks || task.isDesired && task.nodeID != nil
+                    hasOtherTasks = hasOtherTasks || (task.isDesired && task.nodeID != nil)
                 } else if task.isLive
                     || release.startedAt.map({ task.meta.createdAt >= $0 }) ?? true
                 {
@@ -64,7 +64,7 @@ struct ReleaseHealth {
             guard let end,
                 let last = task(at: end, among: store.tasks(of: service.id, shownIn: slot))
             else { continue }
-            if !belongs(last), last.meta.createdAt < release.startedAt ?? end {
+            if !belongs(last), last.meta.createdAt < (release.startedAt ?? end) {
                 hasMissedSlot = true
             }
         }
@@ -94,7 +94,7 @@ struct ReleaseHealth {
     }
 
     private func isFailure(_ task: SwarmTask) -> Bool {
-        task.hasFailed || task.state == .complete && !workload.exits
+        task.hasFailed || (task.state == .complete && !workload.exits)
     }
 
     private func isStable(

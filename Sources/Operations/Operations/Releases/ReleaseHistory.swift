@@ -27,7 +27,8 @@ package struct ReleaseHistory: Sendable {
     package init(of service: Service, in store: Store, now: Moment) {
         var timeline = ReleaseTimeline(of: service, in: store)
         current = timeline.finish()
-        (earlier, networks) = (timeline.releases, timeline.record?.networks ?? [:])
+        earlier = timeline.releases
+        networks = timeline.record?.networks ?? [:]
         let workload = Workload(of: service, in: store, now: now)
         currentHealth = ReleaseHealth(of: current, service, workload, in: store, now: now)
         isUnfinished = currentHealth.hasOtherTasks || service.spec.hasUnpromotedRelease
@@ -120,7 +121,7 @@ package struct ReleaseHistory: Sendable {
         guard let last = attempts.last, !attempts.contains(where: \.outcome.isGood) else {
             return false
         }
-        return last.canary == .open || last.outcome == .failed && current.outcome != .failed
+        return last.canary == .open || (last.outcome == .failed && current.outcome != .failed)
     }
 
     /// Whether the current release runs, so that a wrong rollback would make things worse.
@@ -158,7 +159,7 @@ package struct ReleaseHistory: Sendable {
     package func release(of spec: ServiceSpec, at time: Moment) -> Release? {
         let matches = releases.filter { $0.spec.isSameRelease(as: spec) }
         // For a release that skep did not record, the start is that of its oldest remaining task.
-        return matches.last { $0.startedAt ?? time <= time } ?? matches.first { $0.author == nil }
+        return matches.last { ($0.startedAt ?? time) <= time } ?? matches.first { $0.author == nil }
     }
 
     private func currentOutcome(of service: Service, _ workload: Workload) -> ReleaseOutcome {

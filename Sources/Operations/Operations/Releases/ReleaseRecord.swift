@@ -63,10 +63,12 @@ package struct ReleaseRecord: Codable, Sendable {
     ) {
         let history = ReleaseHistory(of: service, in: store, now: now)
         var updated = service
-        (updated.spec, updated.previousSpec) = (marked, service.spec)
+        updated.spec = marked
+        updated.previousSpec = service.spec
         let spec = updated.userSpec
         releases = history.releases
-        (writtenAt, serviceCreatedAt) = (now, service.meta.createdAt)
+        writtenAt = now
+        serviceCreatedAt = service.meta.createdAt
         let ids = releases.flatMap { $0.spec.task.networks.map(\.target) }
         let names = ids.compactMap { id in
             (store.network(id)?.name ?? history.networks[id.description]).map {
@@ -160,7 +162,7 @@ package struct ReleaseRecord: Codable, Sendable {
         )
         let last = releases.count - 1
         let stored = Self(of: service.id, in: store).flatMap { $0.next ?? $0.releases.last }
-        if stored?.number ?? 0 >= releases[last].number { return nil }
+        if (stored?.number ?? 0) >= releases[last].number { return nil }
         // The outcome stays open, because the release can still begin to crash.
         if releases[last].outcome == .succeeded { releases[last].outcome = .inProgress }
     }
@@ -174,7 +176,10 @@ package struct ReleaseRecord: Codable, Sendable {
         return known.map { $0 - 1 }.last { $0 > 0 && !known.contains($0) }
     }
 
-    private init(releases: [Release], now: Moment) { (self.releases, writtenAt) = (releases, now) }
+    private init(releases: [Release], now: Moment) {
+        self.releases = releases
+        writtenAt = now
+    }
 
     func creation(for service: Service, generation: Int, replacing old: Config? = nil)
         -> ClusterCommand
@@ -205,7 +210,8 @@ package struct ReleaseRecord: Codable, Sendable {
     private static func series(of service: ServiceID) -> String { "skep-releases.\(service)" }
 
     static func isFromNewerSkep(_ config: Config) -> Bool {
-        (try? JSONValue(bytes: config.spec.data))?["version"]?.integer ?? 0 > Int64(currentVersion)
+        ((try? JSONValue(bytes: config.spec.data))?["version"]?.integer ?? 0)
+            > Int64(currentVersion)
     }
 
     static func generation(of config: Config) -> Int {

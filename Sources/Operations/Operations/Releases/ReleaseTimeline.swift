@@ -19,7 +19,8 @@ struct ReleaseTimeline {
         self.store = store
         record = ReleaseRecord(of: service.id, in: store)
         releases = record?.releases ?? []
-        let (current, previous) = (service.userSpec, service.previousSpec?.withoutMarker)
+        let current = service.userSpec
+        let previous = service.previousSpec?.withoutMarker
         self.current = current
         self.previous = previous.flatMap { $0.isSameRelease(as: current) ? nil : $0 }
     }
@@ -30,7 +31,7 @@ struct ReleaseTimeline {
     mutating func finish() -> Release {
         let isRollback =
             service.updateStatus?.state.isRollback == true || service.spec.marker?.kind == .rollback
-            || previous == nil && service.previousSpec?.marker?.kind == .rollback
+            || (previous == nil && service.previousSpec?.marker?.kind == .rollback)
         var runs = taskRuns()
         var start = runs.last?.spec == current ? runs.popLast()?.start : nil
         let isUnchanged =
@@ -104,7 +105,7 @@ struct ReleaseTimeline {
     /// The release that skep deployed and Swarm rolled back, if Swarm has since removed its tasks.
     private var forgottenFailure: ServiceSpec? {
         guard service.isRolledBackBySwarm, let record, let next = record.next,
-            releases.last?.number ?? 0 < next.number, let start = service.updateStatus?.startedAt
+            (releases.last?.number ?? 0) < next.number, let start = service.updateStatus?.startedAt
         else { return nil }
         return start >= record.writtenAt ? next.spec : nil
     }
@@ -187,15 +188,17 @@ struct ReleaseTimeline {
         if isRollback {
             release.restores = releases.last { $0.spec.isSameRelease(as: spec) }?.number
         } else if releases.last?.canary == .open, !replacesCanary,
-            service.spec.canary ?? service.previousSpec?.canary != nil
+            (service.spec.canary ?? service.previousSpec?.canary) != nil
         {
             // Another client has changed the service during the canary.
             release.canary = .open
         }
         if let next = record?.next, next.number == number {
             release.restores = next.restores ?? release.restores
-            (release.initialSettings, release.startedAt) = (next.initialSettings, record?.writtenAt)
-            (release.author, release.canary) = (next.author, next.canary)
+            release.initialSettings = next.initialSettings
+            release.startedAt = record?.writtenAt
+            release.author = next.author
+            release.canary = next.canary
         }
         releases.append(release)
     }

@@ -122,7 +122,8 @@ extension ChangeDraft {
 
     /// Aborts the canaries that another client has ended without a promotion.
     fileprivate mutating func abortBypassed(_ services: [Service], in snapshot: ClusterSnapshot) {
-        let (store, now) = (snapshot.store, snapshot.now)
+        let store = snapshot.store
+        let now = snapshot.now
         for service in services {
             guard
                 let release = ReleaseHistory(of: service, in: store, now: now)

@@ -68,7 +68,9 @@ package struct Rollback: Sendable {
             if unforced == service.spec, !store.hasOutdatedTasks(service) {
                 throw previous == service.spec ? .neverUpdated : .onlyRestarted
             }
-            (target, spec, command) = (history.current, previous, swarmRollback)
+            target = history.current
+            spec = previous
+            command = swarmRollback
             return
         }
         let canary = number == nil ? service.spec.canary : nil
@@ -78,7 +80,8 @@ package struct Rollback: Sendable {
         if let canary, target.spec.isSameRelease(as: history.current.spec) {
             var spec = service.userSpec
             canary.deferred?.revert(&spec)
-            (self.target, self.spec) = (history.current, spec)
+            self.target = history.current
+            self.spec = spec
             let marked = allAtOnce ? spec.markedAsImmediateRollback : spec.markedAsRollback
             command = service.updating(to: canary.role == .settings ? spec : marked)
             return
@@ -95,7 +98,8 @@ package struct Rollback: Sendable {
         ) {
             throw .cannotRun(target.number, obstacle)
         }
-        (self.target, self.spec) = (target, spec)
+        self.target = target
+        self.spec = spec
         command = service.rollingBack(to: spec, allAtOnce: allAtOnce, in: store)
     }
 

@@ -210,6 +210,6 @@ package struct RollbackSteps: Sendable {
 extension Service {
     fileprivate var hasPausedRollback: Bool {
         updateStatus?.state == .rollbackPaused
-            || updateStatus?.state == .paused && spec.marker?.kind == .rollback
+            || (updateStatus?.state == .paused && spec.marker?.kind == .rollback)
     }
 }

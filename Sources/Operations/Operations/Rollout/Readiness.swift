@@ -32,7 +32,7 @@ package enum Readiness: Comparable, Sendable {
             return
         }
         // Swarm has not monitored a task that started after the update ended.
-        if let end = service.updateStatus?.completedAt, slots.lastUp ?? .zero <= end {
+        if let end = service.updateStatus?.completedAt, (slots.lastUp ?? .zero) <= end {
             self = .ready
             return
         }

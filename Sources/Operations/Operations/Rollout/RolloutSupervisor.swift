@@ -57,7 +57,8 @@ package struct RolloutSupervisor: ClusterOperation {
     }
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
-        let (store, now) = (snapshot.store, snapshot.now)
+        let store = snapshot.store
+        let now = snapshot.now
         guard !services.isEmpty else { return [] }
         isOver = false
         guard now >= nextCheck else { return [] }

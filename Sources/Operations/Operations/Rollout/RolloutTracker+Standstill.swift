@@ -46,7 +46,7 @@ extension RolloutTracker {
         if let completesAt, known - completesAt > Self.lateness { return .lostTask }
         let isAbandoned =
             service.isGlobal && count(.failed) == count
-            && slotKeys.allSatisfy { slot(at: $0)?.new?.desired ?? .running > .running }
+            && slotKeys.allSatisfy { (slot(at: $0)?.new?.desired ?? .running) > .running }
         return isAbandoned ? .abandoned : nil
     }
 }

@@ -312,7 +312,8 @@ package struct RolloutTracker: Sendable {
 
     private mutating func keep(_ slot: SlotProgress) {
         var slot = slot
-        (slot.old, slot.new) = (slot.old.map(located), slot.new.map(located))
+        slot.old = slot.old.map(located)
+        slot.new = slot.new.map(located)
         let before = slots.updateValue(slot, forKey: slot.slot)
         if let before { stages[before.stage.rawValue] -= 1 }
         stages[slot.stage.rawValue] += 1
@@ -325,7 +326,7 @@ package struct RolloutTracker: Sendable {
     /// must not count as new.
     private func isNew(_ task: SwarmTask, in slot: SlotProgress) -> Bool {
         guard isUpToDate(task) else { return false }
-        if slot.new?.id == task.id || task.isLive && task.desiredState <= .running { return true }
+        if slot.new?.id == task.id || (task.isLive && task.desiredState <= .running) { return true }
         return beganAt.map { task.milestones.created >= $0 } ?? false
     }
 

@@ -183,7 +183,8 @@ package struct ServiceWatch: Sendable {
             events = record(snapshot.store, slots)
             // Do not report events that happened before the wait began.
             if isFirst, occasion != .change { events = [] }
-            (up, desired) = (slots.up + slots.complete, slots.desired)
+            up = slots.up + slots.complete
+            desired = slots.desired
             state = state(diagnosis, slots, canary, in: snapshot)
         } else {
             state = end(.superseded("its removal"))
@@ -236,7 +237,7 @@ package struct ServiceWatch: Sendable {
     }
 
     private func isFailure(_ task: SwarmTask) -> Bool {
-        task.hasError || !exits && task.mayHaveFailedHealthCheck
+        task.hasError || (!exits && task.mayHaveFailedHealthCheck)
     }
 
     private mutating func record(_ store: Store, _ slots: ServiceSlots) -> [RolloutEvent] {
@@ -297,7 +298,7 @@ extension ServiceWatch {
         }
         if let status, service.isRolledBackBySwarm { return rollback(status, diagnosis) }
         let isSameTask =
-            !isCanary && service.taskSpec == revision || service.userSpec.task.equals(userTask)
+            (!isCanary && service.taskSpec == revision) || service.userSpec.task.equals(userTask)
         guard isSameTask, !isReplaced,
             (isCanary ? service.userSpec : service.spec).endpoint == endpoint,
             replicas == nil || replicas == service.spec.mode.replicas

@@ -23,7 +23,7 @@ struct MovedVolumeRisk {
                 self.init(spec, startingOn: node, record, in: store)
                 return
             }
-            let addsReplica = spec.mode.replicas ?? 0 > max(1, old?.mode.replicas ?? 0)
+            let addsReplica = (spec.mode.replicas ?? 0) > max(1, old?.mode.replicas ?? 0)
             if record.isMoved, addsReplica, spec.task.placement.maxReplicas != 1,
                 DataUse.exclusiveVolumes(of: spec).contains(record.volume)
             {
@@ -46,7 +46,9 @@ struct MovedVolumeRisk {
             remedy = "Run skep volume restore \(record.volume) FILE again."
             return
         }
-        let (name, volume, home) = (node.displayName, record.volume, record.homeName)
+        let name = node.displayName
+        let volume = record.volume
+        let home = record.homeName
         if record.partial.contains(where: { $0.id == node.id }) {
             reason =
                 "\(spec.name) could start on \(name), which has a partial copy of volume \(volume). The current data is on \(home)."
@@ -98,7 +100,7 @@ extension ServiceSpec {
         // If another client has already moved the service, a pin would abandon its newer writes.
         let tasks = service.map { store.tasks(of: $0.id) } ?? []
         let isElsewhere = tasks.contains {
-            $0.isLive && $0.isDesired && $0.nodeID ?? home.id != home.id
+            $0.isLive && $0.isDesired && ($0.nodeID ?? home.id) != home.id
         }
         guard !isElsewhere else { return self }
         var spec = self

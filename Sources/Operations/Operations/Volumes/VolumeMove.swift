@@ -315,9 +315,8 @@ package struct VolumeMove: ClusterOperation {
                 marker.constraints.append(ServiceMarker.constraint(avoiding: node))
             }
         }
-        (marker.sourceConstraints, marker.switchedAfter) = (
-            old.sourceConstraints, old.switchedAfter
-        )
+        marker.sourceConstraints = old.sourceConstraints
+        marker.switchedAfter = old.switchedAfter
         marker.transfer = old.transfer
         marker.owner = owner.id
         marker.startedBy = owner
@@ -421,7 +420,7 @@ extension VolumeMove {
             end(reason)
             return nil
         }
-        guard attempt.neverStarted || attempt.hasOnlyCrashes && unusedAt != nil || acceptsDataLoss
+        guard attempt.neverStarted || (attempt.hasOnlyCrashes && unusedAt != nil) || acceptsDataLoss
         else {
             end(
                 "\(reason). It may have written to its data there, so skep does not return it to the source. "

@@ -255,7 +255,7 @@ package struct VolumeMovePlan: Sendable {
                 "\(service.name) has no task on a node. Name the node that has the data with --from."
             )
         }
-        guard from?.id ?? node.id == node.id else {
+        guard (from?.id ?? node.id) == node.id else {
             throw Rejection(
                 "\(service.name) uses the volume on \(node.displayName). Remove --from."
             )

@@ -119,7 +119,7 @@ struct VolumePin {
             $0.isLive && $0.isDesired && $0.nodeID != nil
         }
         // An unfinished update has already placed an additional task, which makes room when it ends.
-        if assigned > service.spec.mode.replicas ?? 0 { return true }
+        if assigned > (service.spec.mode.replicas ?? 0) { return true }
         return hasRoom(for: 1, of: spec, as: service, on: homes, in: store)
     }
 

@@ -201,7 +201,7 @@ extension VolumeRecord {
             }
             let lease = record.map { labels.lease(of: $0.config) }
             let isDue = lease.map { $0.owner.isEmpty || $0.needsRenewal(at: snapshot.now) } ?? true
-            guard copies != record?.copies || owner != nil && isDue else { return nil }
+            guard copies != record?.copies || (owner != nil && isDue) else { return nil }
             return write(copies, owner: owner ?? "", in: store)
         }
     }

@@ -99,7 +99,9 @@ extension EngineHost {
     }
 
     /// Returns the rule by which the program exits on its own, or `nil` if it keeps running.
-    private static func exit(of container: StandaloneContainer, _ profile: ImageProfile) -> ExitRule? {
+    private static func exit(of container: StandaloneContainer, _ profile: ImageProfile)
+        -> ExitRule?
+    {
         let environment = container.config.texts("Env").map { $0.lowercased() }
         return profile.exits.first { rule in
             rule.conditions.allSatisfy {

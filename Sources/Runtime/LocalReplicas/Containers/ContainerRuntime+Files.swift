@@ -17,7 +17,8 @@ extension ContainerRuntime {
 
     func removeStrayFiles() {
         guard let memory else { return }
-        for name in Files.names(in: memory) where TaskID(name).flatMap({ localReplicas[$0] }) == nil {
+        for name in Files.names(in: memory) where TaskID(name).flatMap({ localReplicas[$0] }) == nil
+        {
             Files.remove("\(memory)/\(name)")
         }
     }

@@ -28,7 +28,9 @@ extension ProcessRuntime {
     }
 
     private func note(_ record: HealthRecord, of task: TaskID) {
-        guard let localReplica = localReplicas[task], case .running = localReplica.stage else { return }
+        guard let localReplica = localReplicas[task], case .running = localReplica.stage else {
+            return
+        }
         localReplica.directory.isHealthy = record.isHealthy
         announce(task, .health(isHealthy: record.isHealthy, record: record))
     }

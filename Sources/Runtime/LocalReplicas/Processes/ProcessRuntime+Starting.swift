@@ -137,7 +137,12 @@ extension ProcessRuntime {
 
     /// Builds the request that makes a supervisor process (shim) run a health check in the
     /// replica's environment.
-    func check(_ arguments: [String], of replica: Replica, in localReplica: LocalReplica, pid: Int32)
+    func check(
+        _ arguments: [String],
+        of replica: Replica,
+        in localReplica: LocalReplica,
+        pid: Int32
+    )
         throws(ReplicaRejection) -> ShimRequest
     {
         var order = command(arguments, of: replica, in: localReplica, with: try furnish(replica))

@@ -133,7 +133,9 @@ package actor ProcessRuntime: ReplicaRuntime {
         follow: Bool,
         tail: Int?
     ) async -> AsyncStream<[ReplicaLine]> {
-        guard let directory = localReplicas[task]?.directory else { return AsyncStream { $0.finish() } }
+        guard let directory = localReplicas[task]?.directory else {
+            return AsyncStream { $0.finish() }
+        }
         let changes = follow ? wakeup.changes(in: directory.path) : nil
         let reader = ReplicaLogReader(directory.logPath, tail: tail, changes: changes)
         return AsyncStream { await reader.next() }

@@ -43,7 +43,9 @@ struct ReplicaDirectory: Sendable {
         try Files.replace(path + "/home", with: home.text)
     }
 
-    var home: ReplicaAssignment? { Files.read(path + "/home").flatMap(ReplicaAssignment.init(text:)) }
+    var home: ReplicaAssignment? {
+        Files.read(path + "/home").flatMap(ReplicaAssignment.init(text:))
+    }
 
     /// Whether a supervisor process (shim) has taken responsibility for the replica, even if it has
     /// since exited.

@@ -52,7 +52,8 @@ private struct CandidateFinder {
     /// The caller removes those that do not start with the typed word.
     private(set) var found: [Candidate] = []
 
-    init(_ half: PartialCommandLine, names: @escaping (NameKind, String) -> [DockerCompletion.Name]) {
+    init(_ half: PartialCommandLine, names: @escaping (NameKind, String) -> [DockerCompletion.Name])
+    {
         self.half = half
         self.names = names
     }

@@ -29,7 +29,9 @@ struct TaskContainer: TaskContainerView {
     }
 
     /// Returns the container with that ID or name on any node.
-    static func named(_ name: String, by engine: TargetEngineState) throws(EngineError) -> TaskContainer {
+    static func named(_ name: String, by engine: TargetEngineState) throws(EngineError)
+        -> TaskContainer
+    {
         let task = try StoreLookup(store: engine.store).container(name).task
         guard let container = TaskContainer(task, engine) else { throw .noContainer(name) }
         return container
