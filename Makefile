@@ -176,7 +176,7 @@ fuzz-parsers: deps ## fuzz the parsers with libFuzzer (PARSERS="stack env", defa
 fuzz-parser-%:
 	@mkdir -p $(CORPUS)/$*
 	@SKEP_PARSER=$* SKEP_CORPUS=$(CORPUS)/$* SWIFT_BACKTRACE=enable=no $(FUZZER) $(CORPUS)/$* \
-	    -max_total_time=$(FUZZ_SECONDS) -timeout=10 -rss_limit_mb=2048 -dict=Tests/ParserTests/limits.dict \
+	    -max_total_time=$(FUZZ_SECONDS) -timeout=10 -rss_limit_mb=2048 -dict=Tests/Tools/ParserTests/limits.dict \
 	    -artifact_prefix=$(CORPUS)/$*- > $(CORPUS)/$*.log 2>&1 || { echo "$*: failed, see $(CORPUS)/$*.log"; exit 1; }
 	@echo "$*: $$(tail -n 1 $(CORPUS)/$*.log)"
 
@@ -222,9 +222,9 @@ bench: build ## run the benchmarks of docs/dev/performance.md and print "name va
 	@$(BUILD) --product skep-bench
 	@.build/release/skep-bench $(SKEP)
 
-casts: build ## play Journeys/*.journey and record them as asciicasts in .build/casts
+casts: build ## play Tests/Journeys/*.journey and record them as asciicasts in .build/casts
 	@$(BUILD) --product skep-casts
-	@.build/release/skep-casts --binary $(SKEP) Journeys/*.journey
+	@.build/release/skep-casts --binary $(SKEP) Tests/Journeys/*.journey
 
 screenshot: build ## regenerate the manual's pictures from the real program
 	@$(BUILD) --product skep-casts

@@ -17,9 +17,11 @@ let house: [SwiftSetting] = [
     .unsafeFlags(["-enable-testing"], .when(configuration: .release)),
 ]
 
-/// Places each target in `Sources/LAYER/TARGET`.
-func layer(_ name: String, _ targets: [Target]) -> [Target] {
-    for target in targets { target.path = "Sources/\(name)/\(target.name)" }
+/// Places each target in `ROOT/LAYER/TARGET`.
+func layer(_ name: String, in root: String = "Sources", _ targets: [Target]) -> [Target] {
+    for target in targets where target.path == nil {
+        target.path = "\(root)/\(name)/\(target.name)"
+    }
     return targets
 }
 
@@ -31,7 +33,7 @@ func executable(_ name: String, _ uses: [Target.Dependency], path: String) -> Ta
     .executableTarget(name: name, dependencies: uses, path: path, swiftSettings: house)
 }
 
-/// The target in `Tests/NAMETests`, which can also import the dependencies of its dependencies.
+/// The target `NAMETests`, which can also import the dependencies of its dependencies.
 func tests(_ name: String, _ uses: [Target.Dependency], exclude: [String] = []) -> Target {
     .testTarget(name: "\(name)Tests", dependencies: uses, exclude: exclude, swiftSettings: house)
 }
@@ -135,12 +137,12 @@ let engine = layer(
     [
         library("Compose", model + ["YAMLText"]),
         library("DockerCommands", session + ["GoTemplate", "ContainerShell", "Machines"]),
-        library("EngineAPI", session + ["Machines", "ContainerShell"]),
+        library("ServerAPI", session + ["Machines", "ContainerShell"]),
         library("EngineClient", session + http + ["Ciphers", "TLS", "Forecasting", "POSIX"]),
         library(
             "EngineServer",
             session + http + [
-                "EngineAPI", "Machines", "ContainerShell", "Ciphers", "TLS", "Replicas",
+                "ServerAPI", "Machines", "ContainerShell", "Ciphers", "TLS", "Replicas",
             ]
         ),
     ]
@@ -178,7 +180,7 @@ let operations = layer(
         library(
             "NodeAccess",
             session + nio + [
-                "Ciphers", "NodeCalls", "EngineAPI", "EngineClient", "EngineServer", "Localization",
+                "Ciphers", "NodeCalls", "ServerAPI", "EngineClient", "EngineServer", "Localization",
                 "Operations",
                 "PortBalancing", "Stacks", "TarArchives",
             ]
@@ -291,101 +293,123 @@ let tools: [Target] = [
 ]
 
 let testSupport: [Target] = [
-    .target(name: "CPseudoTerminal", path: "Tests/CPseudoTerminal"),
-    library("ProgramKit", path: "Tests/ProgramKit"),
-    library("MirrorKit", store, path: "Tests/MirrorKit"),
-    library("UndoKit", path: "Tests/UndoKit"),
-    library("ScreenKit", ["Cells"], path: "Tests/ScreenKit"),
-    library("TerminalKit", ["CPseudoTerminal"], path: "Tests/TerminalKit"),
-    library("JourneyKit", ["Recording", "TerminalKit", "ProgramKit"], path: "Tests/JourneyKit"),
-    executable("FlawedServer", [], path: "Tests/FlawedServer"),
-    executable("ReplicaRunner", ["LocalReplicas"], path: "Tests/ReplicaRunner"),
+    .target(name: "CPseudoTerminal", path: "Tests/Kits/CPseudoTerminal"),
+    library("ProgramKit", path: "Tests/Kits/ProgramKit"),
+    library("MirrorKit", store, path: "Tests/Kits/MirrorKit"),
+    library("UndoKit", path: "Tests/Kits/UndoKit"),
+    library("ScreenKit", ["Cells"], path: "Tests/Kits/ScreenKit"),
+    library("TerminalKit", ["CPseudoTerminal"], path: "Tests/Kits/TerminalKit"),
+    library(
+        "JourneyKit",
+        ["Recording", "TerminalKit", "ProgramKit"],
+        path: "Tests/Kits/JourneyKit"
+    ),
+    executable("FlawedServer", [], path: "Tests/Kits/FlawedServer"),
+    executable("ReplicaRunner", ["LocalReplicas"], path: "Tests/Kits/ReplicaRunner"),
 ]
 
 /// The targets that contain a fuzzed parser or depend on one.
 let parsers: [Target.Dependency] = ["Classroom", "ConfigFile", "Curses", "Recording"]
 
-let suites: [Target] = [
-    tests("Basics", ["Basics"]),
-    tests("Ciphers", ["Ciphers"]),
-    tests("Localization", ["Localization"]),
-    tests("TLS", nio + ["TLS", "Basics", "ProgramKit"]),
-    tests("TarArchives", ["TarArchives", "ContainerShell"]),
-    tests("YAMLText", ["YAMLText"]),
-
-    tests("Agents", ["Agents", "ClusterFuzzer"]),
-    tests("Allocation", ["Allocation"]),
-    tests("ClusterSession", ["ClusterSession"]),
-    tests("ContainerShell", ["ContainerShell", "SwarmStore"], exclude: ["Cases"]),
-    tests("Forecasting", ["Forecasting", "MirrorKit"]),
-    tests("Machines", ["Machines"]),
-    tests("Orchestration", ["Orchestration"]),
-    tests("Overlay", ["Overlay"]),
-    tests("RaftCore", ["RaftCore"]),
-    tests("Scheduling", ["Scheduling"]),
-    tests("SwarmModel", ["SwarmModel"], exclude: ["Fixtures"]),
-    tests("SwarmStore", ["SwarmStore"]),
-    tests("SwarmWorld", ["SwarmWorld", "ClusterFuzzer"]),
-
-    tests(
-        "Compose",
-        ["Compose", "DockerCommands", "EngineClient", "ProgramKit"],
-        exclude: ["Cases"]
-    ),
-    tests("DockerCommands", ["DockerCommands"]),
-    tests("EngineAPI", ["EngineAPI"]),
-    tests(
-        "EngineClient",
-        ["EngineClient", "EngineServer", "Hosting", "ProgramKit"],
-        exclude: ["Fixtures"]
-    ),
-    tests("EngineServer", ["EngineServer", "Hosting", "ProgramKit", nioEmbedded]),
-
-    tests("Hosting", ["Hosting"], exclude: ["Fixtures"]),
-    tests("LocalReplicas", ["LocalReplicas", "ProgramKit", "ReplicaRunner"]),
-    tests("PortBalancing", ["PortBalancing", nioEmbedded]),
-
-    tests("NodeAccess", ["NodeAccess", "Hosting", "ProgramKit", "Reports"]),
-    tests("Operations", ["Operations", "Stacks", "SwarmWorld", "MirrorKit", "UndoKit"]),
-    tests("Stacks", ["Stacks", "Hosting", "Localization"]),
-
-    tests("Cells", ["Cells", "ScreenKit"]),
-    tests("ConfigFile", ["ConfigFile"]),
-    tests(
-        "Console",
-        ["Console", "Forecasting", "MirrorKit", "ProgramKit", "ScreenKit"],
-        exclude: ["Screens"]
-    ),
-    tests("ConsoleLoop", ["ConsoleLoop", "ScreenKit"]),
-    tests("Curses", ["Curses", "TerminalKit"]),
-    tests("Theming", ["Theming"], exclude: ["Cards"]),
-
-    tests("Classroom", ["Classroom", "ProgramKit"]),
-    tests("Lessons", ["Lessons", "SwarmWorld"]),
-    tests("Recording", ["Recording", "Hosting", "JourneyKit"], exclude: ["Fixtures"]),
-
-    tests("CLI", ["skep", "Agreement", "ProgramKit", "FlawedServer"]),
-    tests("Contract", ["skep", "ProgramKit"], exclude: ["Scripts"]),
-    tests("EndToEnd", ["skep", "JourneyKit"], exclude: ["Released"]),
-    tests("Lab", ["skep", "Agreement"]),
-
-    tests("Agreement", ["Agreement", "skep"]),
-    tests("ClusterFuzzer", ["ClusterFuzzer"]),
-    tests("JourneyKit", ["JourneyKit"]),
-    tests("ProgramKit", ["ProgramKit"]),
-    tests("TerminalKit", ["TerminalKit"]),
-    tests("Tidy", []),
-    // The fuzzer needs testable imports, so only `make fuzz-parsers` can build it.
+/// The fuzzer needs testable imports, so only `make fuzz-parsers` can build it.
+let parserTests: Target =
     Context.environment["SKEP_LIBFUZZER"] == nil
-        ? tests("Parser", parsers, exclude: ["LibFuzzer.swift", "limits.dict", "Samples"])
-        : .executableTarget(
-            name: "ParserFuzzer",
-            dependencies: parsers,
-            path: "Tests/ParserTests",
-            exclude: ["FindingTests.swift", "MutationTests.swift", "limits.dict", "Samples"],
-            swiftSettings: house + [.unsafeFlags(["-parse-as-library"])]
+    ? tests("Parser", parsers, exclude: ["LibFuzzer.swift", "limits.dict", "Samples"])
+    : .executableTarget(
+        name: "ParserFuzzer",
+        dependencies: parsers,
+        path: "Tests/Tools/ParserTests",
+        exclude: ["FindingTests.swift", "MutationTests.swift", "limits.dict", "Samples"],
+        swiftSettings: house + [.unsafeFlags(["-parse-as-library"])]
+    )
+
+let suitesByLayer: KeyValuePairs<String, [Target]> = [
+    "Support": [
+        tests("Basics", ["Basics"]),
+        tests("Ciphers", ["Ciphers"]),
+        tests("Localization", ["Localization"]),
+        tests("TLS", nio + ["TLS", "Basics", "ProgramKit"]),
+        tests("TarArchives", ["TarArchives", "ContainerShell"]),
+        tests("YAMLText", ["YAMLText"]),
+    ],
+    "Core": [
+        tests("Agents", ["Agents", "ClusterFuzzer"]),
+        tests("Allocation", ["Allocation"]),
+        tests("ClusterSession", ["ClusterSession"]),
+        tests("ContainerShell", ["ContainerShell", "SwarmStore"], exclude: ["Cases"]),
+        tests("Forecasting", ["Forecasting", "MirrorKit"]),
+        tests("Machines", ["Machines"]),
+        tests("Orchestration", ["Orchestration"]),
+        tests("Overlay", ["Overlay"]),
+        tests("RaftCore", ["RaftCore"]),
+        tests("Scheduling", ["Scheduling"]),
+        tests("SwarmModel", ["SwarmModel"], exclude: ["Fixtures"]),
+        tests("SwarmStore", ["SwarmStore"]),
+        tests("SwarmWorld", ["SwarmWorld", "ClusterFuzzer"]),
+    ],
+    "Engine": [
+        tests(
+            "Compose",
+            ["Compose", "DockerCommands", "EngineClient", "ProgramKit"],
+            exclude: ["Cases"]
         ),
+        tests("DockerCommands", ["DockerCommands"]),
+        tests("ServerAPI", ["ServerAPI"]),
+        tests(
+            "EngineClient",
+            ["EngineClient", "EngineServer", "Hosting", "ProgramKit"],
+            exclude: ["Fixtures"]
+        ),
+        tests("EngineServer", ["EngineServer", "Hosting", "ProgramKit", nioEmbedded]),
+    ],
+    "Runtime": [
+        tests("Hosting", ["Hosting"], exclude: ["Fixtures"]),
+        tests("LocalReplicas", ["LocalReplicas", "ProgramKit", "ReplicaRunner"]),
+        tests("PortBalancing", ["PortBalancing", nioEmbedded]),
+    ],
+    "Operations": [
+        tests("NodeAccess", ["NodeAccess", "Hosting", "ProgramKit", "Reports"]),
+        tests("Operations", ["Operations", "Stacks", "SwarmWorld", "MirrorKit", "UndoKit"]),
+        tests("Stacks", ["Stacks", "Hosting", "Localization"]),
+    ],
+    "Console": [
+        tests("Cells", ["Cells", "ScreenKit"]),
+        tests("ConfigFile", ["ConfigFile"]),
+        tests(
+            "Console",
+            ["Console", "Forecasting", "MirrorKit", "ProgramKit", "ScreenKit"],
+            exclude: ["Screens"]
+        ),
+        tests("ConsoleLoop", ["ConsoleLoop", "ScreenKit"]),
+        tests("Curses", ["Curses", "TerminalKit"]),
+        tests("Theming", ["Theming"], exclude: ["Cards"]),
+    ],
+    "Training": [
+        tests("Classroom", ["Classroom", "ProgramKit"]),
+        tests("Lessons", ["Lessons", "SwarmWorld"]),
+        tests("Recording", ["Recording", "Hosting", "JourneyKit"], exclude: ["Fixtures"]),
+    ],
+    "CLI": [
+        tests("CLI", ["skep", "Agreement", "ProgramKit", "FlawedServer"]),
+        tests("EndToEnd", ["skep", "JourneyKit"], exclude: ["Released"]),
+    ],
+    "RealEngines": [
+        tests("Contract", ["skep", "ProgramKit"], exclude: ["Scripts"]),
+        tests("Lab", ["skep", "Agreement"]),
+    ],
+    "Tools": [
+        tests("Agreement", ["Agreement", "skep"]),
+        tests("ClusterFuzzer", ["ClusterFuzzer"]),
+        tests("Tidy", []),
+        parserTests,
+    ],
+    "Kits": [
+        tests("JourneyKit", ["JourneyKit"]),
+        tests("ProgramKit", ["ProgramKit"]),
+        tests("TerminalKit", ["TerminalKit"]),
+    ],
 ]
+let suites = suitesByLayer.flatMap { layer($0.key, in: "Tests", $0.value) }
 
 let package = Package(
     name: "skep",
@@ -438,13 +462,13 @@ for target in package.targets where target.swiftSettings != nil {
 if let chosen = Context.environment["SKEP_TESTS"], !chosen.isEmpty {
     var needed = Set(chosen.split(whereSeparator: ", ".contains).map { "\($0)Tests" })
     for name in needed where !suites.contains(where: { $0.name == name }) {
-        fatalError("SKEP_TESTS: there is no directory Tests/\(name)")
+        fatalError("SKEP_TESTS: there is no directory Tests/*/\(name)")
     }
     var count = 0
     while count < needed.count {
         count = needed.count
         for target in package.targets where needed.contains(target.name) {
-            for case .byNameItem(let name, _) in target.dependencies { needed.insert(name) }
+            needed.formUnion(target.dependencyNames)
         }
     }
     package.targets.removeAll { !needed.contains($0.name) && $0.type != .plugin }
@@ -455,5 +479,26 @@ if let chosen = Context.environment["SKEP_TESTS"], !chosen.isEmpty {
 for suite in suites where !linking.isEmpty {
     suite.dependencies = suite.dependencies.map {
         if case .byNameItem("skep", _) = $0 { "CLI" } else { $0 }
+    }
+}
+
+// SwiftPM rebuilds a target only if a direct dependency has changed. Code that uses a struct of an
+// indirect one would keep its old layout and crash, so each library that it can import is listed.
+let libraries = package.targets.filter { $0.type == .regular }
+for target in package.targets where target.swiftSettings != nil {
+    var known = Set(target.dependencyNames)
+    var pending = target.dependencyNames
+    while let next = pending.popLast() {
+        let indirect = libraries.first { $0.name == next }?.dependencyNames ?? []
+        for name in indirect where known.insert(name).inserted {
+            pending.append(name)
+            target.dependencies.append(.byName(name: name))
+        }
+    }
+}
+
+extension Target {
+    var dependencyNames: [String] {
+        dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
     }
 }

@@ -1,7 +1,7 @@
 import Agents
 import Basics
 import ClusterSession
-import EngineAPI
+import ServerAPI
 import EngineClient
 import EngineServer
 import Glibc

@@ -4,9 +4,7 @@ import PackagePlugin
 /// Generates `EmbeddedFiles.all` from the data directories, so that skep needs no files at run time.
 @main
 struct EmbedFiles: BuildToolPlugin {
-    private static let directories = [
-        "failures", "images", "lessons", "stacks", "themes", "upgrades",
-    ]
+    private static let directories = ["catalogs", "lessons", "stacks", "themes"]
 
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
         let root = context.package.directoryURL

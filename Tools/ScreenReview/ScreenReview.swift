@@ -9,7 +9,7 @@ import Theming
 /// terminal.
 @main
 enum ScreenReview {
-    private static let directory = "Tests/ConsoleTests/Screens"
+    private static let directory = "Tests/Console/ConsoleTests/Screens"
     private static let page = ".build/screens.html"
 
     static func main() throws {

@@ -1,5 +1,5 @@
 import ClusterSession
-import EngineAPI
+import ServerAPI
 import EngineClient
 import Glibc
 

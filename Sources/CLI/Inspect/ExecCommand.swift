@@ -2,7 +2,7 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import DockerCommands
-import EngineAPI
+import ServerAPI
 import EngineClient
 import FoundationEssentials
 import Glibc

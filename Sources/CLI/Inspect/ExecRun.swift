@@ -1,7 +1,7 @@
 import POSIX
 import ClusterSession
 import Dispatch
-import EngineAPI
+import ServerAPI
 import EngineClient
 import Glibc
 import SwarmModel

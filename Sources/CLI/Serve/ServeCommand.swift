@@ -3,7 +3,7 @@ import Basics
 import ClusterSession
 import Curses
 import DockerCommands
-import EngineAPI
+import ServerAPI
 import EngineServer
 import Hosting
 import SwarmStore

@@ -1,5 +1,5 @@
 package import ClusterSession
-package import EngineAPI
+package import ServerAPI
 import Machines
 import NIOCore
 import NIOPosix

@@ -1,5 +1,5 @@
 import ClusterSession
-import EngineAPI
+import ServerAPI
 import NodeCalls
 import SwarmModel
 import SwarmStore

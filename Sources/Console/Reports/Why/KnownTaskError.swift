@@ -1,7 +1,7 @@
 import EmbeddedFiles
 import YAMLText
 
-/// An entry of `failures/task-errors.yml`, which describes the fields.
+/// An entry of `catalogs/task-errors.yml`, which describes the fields.
 package struct KnownTaskError: Sendable {
     struct Sample: Sendable {
         let text: String
@@ -21,7 +21,7 @@ package struct KnownTaskError: Sendable {
     private let excluded: [ErrorPhrase]
 
     package static let all: [KnownTaskError] = {
-        let text = EmbeddedFiles.all["failures/task-errors.yml"] ?? ""
+        let text = EmbeddedFiles.all["catalogs/task-errors.yml"] ?? ""
         let groups = (try? YAMLElement.settings(in: text))?.members ?? []
         return groups.flatMap { group in
             (group.value.items ?? []).map { KnownTaskError($0, group: group.key.text ?? "") }

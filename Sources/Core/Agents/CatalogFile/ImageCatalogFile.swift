@@ -52,7 +52,7 @@ extension ImageCatalog {
     /// The built-in catalog.
     package static let standard: ImageCatalog = {
         // The tests ensure that the built-in text parses.
-        let path = "images/catalog.yml"
+        let path = "catalogs/images.yml"
         let catalog = try? ImageCatalogFile.parse(EmbeddedFiles.all[path] ?? "", file: path)
         return catalog ?? ImageCatalog()
     }()

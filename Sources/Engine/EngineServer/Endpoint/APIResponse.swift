@@ -1,4 +1,4 @@
-import EngineAPI
+import ServerAPI
 
 /// The response to a request.
 enum APIResponse: Sendable {

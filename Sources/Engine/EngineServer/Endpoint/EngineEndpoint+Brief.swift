@@ -1,4 +1,4 @@
-import EngineAPI
+import ServerAPI
 
 extension EngineEndpoint {
     /// The maximum body size in bytes of a write request that is handled on the event loop.

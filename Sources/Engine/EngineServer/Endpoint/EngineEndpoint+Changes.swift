@@ -2,7 +2,7 @@ import SwarmStore
 import UncheckedWrites
 import Basics
 import ClusterSession
-import EngineAPI
+import ServerAPI
 import Machines
 import SwarmModel
 

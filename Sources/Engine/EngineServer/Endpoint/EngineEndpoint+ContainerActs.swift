@@ -1,7 +1,7 @@
 import UncheckedWrites
 import Basics
 import ClusterSession
-import EngineAPI
+import ServerAPI
 import Machines
 import SwarmModel
 import SwarmStore

@@ -1,6 +1,6 @@
 import Basics
 import ClusterSession
-import EngineAPI
+import ServerAPI
 import SwarmModel
 import SwarmStore
 

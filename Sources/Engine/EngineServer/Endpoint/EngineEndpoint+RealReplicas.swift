@@ -1,4 +1,4 @@
-import EngineAPI
+import ServerAPI
 import Replicas
 import SwarmModel
 

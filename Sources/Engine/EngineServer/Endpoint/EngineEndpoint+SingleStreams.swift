@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
 import ContainerShell
-import EngineAPI
+import ServerAPI
 import Machines
 import SwarmModel
 import SwarmStore

@@ -2,7 +2,7 @@ import Machines
 import Basics
 import ClusterSession
 import ContainerShell
-import EngineAPI
+import ServerAPI
 import SwarmModel
 import SwarmStore
 

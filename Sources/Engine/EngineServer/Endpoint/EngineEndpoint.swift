@@ -1,6 +1,6 @@
 import ClusterSession
 import ContainerShell
-import EngineAPI
+import ServerAPI
 import Machines
 import SwarmModel
 

@@ -1,7 +1,7 @@
 import Machines
 import Basics
 import ContainerShell
-import EngineAPI
+import ServerAPI
 import SwarmModel
 
 /// State about task containers that this server keeps because the cluster does not: execs, and

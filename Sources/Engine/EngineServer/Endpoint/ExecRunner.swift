@@ -1,6 +1,6 @@
 import Machines
 import ContainerShell
-import EngineAPI
+import ServerAPI
 
 /// The container that an exec runs in, which provides its files, clock and network.
 protocol ContainerContext: Sendable {

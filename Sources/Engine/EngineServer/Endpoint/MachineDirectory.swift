@@ -1,6 +1,6 @@
 import Basics
 package import ClusterSession
-import EngineAPI
+import ServerAPI
 import SwarmModel
 import SwarmStore
 import Synchronization

@@ -2,7 +2,7 @@ import UncheckedWrites
 import Basics
 import ClusterSession
 import ContainerShell
-import EngineAPI
+import ServerAPI
 import SwarmModel
 import SwarmStore
 

@@ -1,4 +1,4 @@
-import EngineAPI
+import ServerAPI
 import NIOCore
 import NIOHTTP1
 import SwarmModel

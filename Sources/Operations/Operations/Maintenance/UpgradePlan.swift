@@ -46,7 +46,7 @@ package struct UpgradePlan: Sendable {
 
     package init(to target: DockerVersion, in store: Store) throws {
         let file = try YAMLElement.settings(
-            in: EmbeddedFiles.all["upgrades/known-problems.yml"] ?? ""
+            in: EmbeddedFiles.all["catalogs/engine-upgrades.yml"] ?? ""
         )
         updated = file?["updated"]?.text ?? ""
         let current = Set(store.nodes.map { DockerVersion($0.description.engineVersion) })

@@ -9,7 +9,7 @@ import SwarmStore
 /// A simulated engine reports the same values here as through the API. For a real engine, only the
 /// swarm's information about the node is shown.
 ///
-/// `EngineAPI` cannot build this response, because it describes only simulated engines. The prompt
+/// `ServerAPI` cannot build this response, because it describes only simulated engines. The prompt
 /// also runs on real swarms and recordings, where it must omit the values that it does not know.
 struct EngineInfo {
     let engine: TargetEngineState

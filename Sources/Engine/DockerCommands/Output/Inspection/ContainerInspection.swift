@@ -6,7 +6,7 @@ import SwarmStore
 
 /// The `docker inspect` output for a container, limited to the information that the swarm has.
 ///
-/// `EngineAPI` has a longer form with a simulated engine's values, which would be false for a real
+/// `ServerAPI` has a longer form with a simulated engine's values, which would be false for a real
 /// container. Both take the container's state from ``TaskContainerView``.
 struct ContainerInspection {
     let container: TaskContainer

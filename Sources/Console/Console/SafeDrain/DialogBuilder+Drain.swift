@@ -1,0 +1,138 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+import Operations
+import Reports
+import SwarmModel
+import SwarmStore
+
+extension DialogBuilder {
+    func safeDrainContents(_ node: Node, _ parallelism: UInt64, stopsBoundServices: Bool)
+        -> DialogContent
+    {
+        var contents = DialogContent(
+            title: "Safe drain of node \(node.displayName)",
+            docker: safeDrainDocker(node),
+            verb: "Safe drain"
+        )
+        contents.explanation = "A safe drain starts each replacement before it stops the old task."
+        contents.addLine(
+            "Replacements start first, \(parallelism) at a time per service, except for services that write data.",
+            .dim
+        )
+        contents.addLine("skep pauses the node and changes each service's spec temporarily.", .dim)
+        if stopsBoundServices { addBoundServices(of: node, to: &contents) }
+        addVolumeMoves(from: node, to: &contents)
+        var options = SafeDrain.Options(for: node, parallelism: parallelism)
+        options.asksUser = true
+        options.stopsBoundServices = stopsBoundServices
+        for service in servicesWithData(on: node)
+        where contents.awaitedNodes[service.name] == nil
+            && !options.accepted.accepts(.data, service: service.name, node: node.displayName)
+        {
+            options.accepted.append(RiskAcceptance(.data, name: service.name))
+            contents.needsAcceptance = true
+        }
+        if contents.needsAcceptance {
+            let names = Amount.list(options.accepted.filter { $0.kind == .data }.compactMap(\.name))
+            contents.warn("A safe drain does not move the volumes of \(names).")
+        }
+        contents.action = .safeDrain(node.id, options)
+        if node.spec.availability == .drain {
+            contents.rejection =
+                "the node's availability is already \(NodeAvailability.drain.rawValue)"
+        }
+        return contents
+    }
+
+    /// Names the services that any drain takes down, because they can run on no other node.
+    private func addBoundServices(of node: Node, to contents: inout DialogContent) {
+        let bound = DrainRisk.replicatedServices(on: node, in: store).filter {
+            $0.isBound(to: node.id, in: store)
+        }
+        guard let first = bound.first else { return }
+        let name = node.displayName
+        for service in bound { contents.awaitedNodes[service.name] = name }
+        if bound.count > 1 {
+            contents.warn(
+                "\(Amount.list(bound.map(\.name), limit: bound.count)) can run only on \(name), so they will be down until the node returns."
+            )
+        } else if DataUse(of: first, on: node.id, in: store).localVolumes.isEmpty {
+            contents.warn(
+                "\(first.name) can run only on \(name), so it will be down until the node returns."
+            )
+        } else {
+            contents.warn(
+                "\(first.name) keeps its data on \(name), so it will be down until the node returns."
+            )
+        }
+    }
+
+    /// Offers the ways to keep the data of the node's services.
+    private func addVolumeMoves(from node: Node, to contents: inout DialogContent) {
+        let services = servicesWithData(on: node)
+        guard !services.isEmpty else { return }
+        contents.offers = [
+            DialogOffer(
+                verb: "Stop in place",
+                explanation: "Services with data stop, and start again when the node is back.",
+                change: .maintenance([node.id])
+            )
+        ]
+        let endangered = services.map(\.name).filter { contents.awaitedNodes[$0] == nil }
+        if !endangered.isEmpty {
+            contents.suggestions = [
+                "To keep the data, stop \(Amount.list(endangered, limit: 3)) in place until the node is back."
+            ]
+        }
+        for service in services {
+            guard let volume = DataUse(of: service, on: node.id, in: store).localVolumes.first,
+                VolumeMovePlan.isPossible(for: volume, of: service, on: node.id, in: store)
+            else { continue }
+            contents.offers.append(
+                DialogOffer(
+                    verb: "Move volume",
+                    explanation:
+                        "\(service.name) is down while skep copies its data to another node.",
+                    change: .moveVolume(volume, from: nil)
+                )
+            )
+            if !endangered.isEmpty {
+                contents.suggestions.append("Or move volume \(volume) to another node first.")
+            }
+            return
+        }
+    }
+
+    /// Names the services that a maintenance takes down although they have no local volume.
+    func addOutages(duringMaintenanceOf node: Node, to contents: inout DialogContent) {
+        let stopped = servicesWithData(on: node).map(\.id)
+        let ids = store.tasks(on: node.id).filter(\.isServing).map(\.serviceID).uniqued()
+        for service in ids.compactMap({ store.service($0) }).sorted(by: { $0.name < $1.name })
+        where !stopped.contains(service.id) && !service.spec.mode.isJob {
+            let isOnlyTask = store.tally(of: service.id).desired == 1
+            if service.isGlobal ? isOnlyTask : service.isBound(to: node.id, in: store) {
+                contents.warn(
+                    "\(service.name) can run only on \(node.displayName), so it will be down until the node returns."
+                )
+            } else if isOnlyTask, !DataUse(of: service, on: node.id, in: store).allowsOverlap {
+                contents.warn("\(service.name) will be down until its replacement starts.")
+            }
+        }
+    }
+
+    func servicesWithData(on node: Node) -> [Service] {
+        DrainRisk.replicatedServices(on: node, in: store).filter {
+            !DataUse(of: $0, on: node.id, in: store).localVolumes.isEmpty
+        }
+    }
+
+    private func safeDrainDocker(_ node: Node) -> QuotedCommand {
+        let constraint = ServiceMarker.constraint(avoiding: node.id)
+        return .joining([
+            "docker node update --availability pause \(store.argument(for: node.id));",
+            "docker service update --constraint-add \(constraint) SERVICE …",
+        ])
+    }
+}
