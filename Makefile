@@ -38,20 +38,20 @@ CORPUS := .build-fuzz/corpus
 # `make test` compiles every suite in Tests except these, which need sockets, terminals or an engine.
 SYSTEM_SUITES := ConsoleLoop Curses EngineClient EngineServer JourneyKit LocalReplicas NodeAccess PortBalancing \
     ProgramKit TLS TerminalKit
-SUITES := $(filter-out $(SYSTEM_SUITES) Classroom Contract Lab,$(patsubst Tests/%Tests,%,$(wildcard Tests/*Tests)))
+SUITES := $(filter-out $(SYSTEM_SUITES) Classroom Contract Lab,$(patsubst %Tests,%,$(notdir $(wildcard Tests/*/*Tests))))
 
-# These patterns divide the tests among the three test commands. `make test` runs every test of SUITES that matches
-# neither SYSTEM nor LONG, and also QUICK.
+# These patterns match names of suites, and divide them among the three test commands. `make test` runs every test of
+# SUITES that matches neither SYSTEM nor LONG, and also QUICK.
 OFFLINE_CONTRACT := Normalizer|ContractScript|KnownDifferences
 REAL := ^LabTests|^ContractTests.(?!$(OFFLINE_CONTRACT))
 SYSTEM := ^($(shell echo $(SYSTEM_SUITES) | tr ' ' '|')|EndToEnd|Hosting)Tests|^ContractTests.($(OFFLINE_CONTRACT))
 SYSTEM := $(SYSTEM)|^CLITests.([A-Za-z]*Command|ReadOnly|Webhook)|^ComposeTests.DockerComparison
-# Tests that each need about a minute of CPU time or more.
-LONG := incrementally updated list|detects an injected bug|random keys, snapshots|idle rollout predicts|extreme value|up to four actions
+# Tests that each need about a minute of CPU time or more are in a nested suite with this name.
+LONG := /Long/
 # This suite runs serially, because deriving a class code in one test delays the heartbeats of the others.
 CLASSROOM := ^ClassroomTests
 # The part of SYSTEM that `make test` runs instead: compatibility with the releases, and a few journeys.
-QUICK := ^EndToEndTests.*(Released|quick journey)|^HostingTests.(StoredState|Recovery)
+QUICK := /Quick/|^EndToEndTests.[A-Za-z/]*Released|^HostingTests.(StoredState|Recovery)
 # The scripts limit the number of their engines themselves. All other tests on real engines run serially.
 SCRIPTS := ^ContractTests.ContractTests
 # Tests with timeouts run a few at a time, and never alongside the thousands of CPU-bound tests.
@@ -87,7 +87,7 @@ deps: ## install missing system packages with apt
 	    echo "skep needs Swift 6.3: see https://www.swift.org/install/linux/"; exit 1; }
 
 build: deps ## build skep in release mode
-	@[ -e $(BUILT_SKEP) ] || echo "The first build takes 8 to 16 minutes on two cores."
+	@[ -e $(BUILT_SKEP) ] || echo "The first build takes 8 to 30 minutes on two cores."
 	@$(BUILD) --product skep
 
 run: build ## run the console on the simulated demo cluster
@@ -102,7 +102,7 @@ test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 build-tests: deps
 	@[ -e .build/release/skepPackageTests.xctest ] || \
-	    echo "The first make test takes 15 to 30 minutes on two cores, or half of that after make run."
+	    echo "The first make test takes 15 to 50 minutes on two cores, or half of that after make run."
 	@SKEP_TESTS='$(SUITES)' $(BUILD) --build-tests
 
 build-all: deps

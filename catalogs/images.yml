@@ -1,5 +1,5 @@
 # The images available to simulated containers, and their behavior.
-# See images/README.md for the format.
+# See catalogs/images.md for the format.
 
 images:
   # ---------------------------------------------------------------- images from the course notes

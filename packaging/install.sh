@@ -64,9 +64,11 @@ place "$made/bash" share/bash-completion/completions/skep
 place "$made/zsh" "$zsh/_skep"
 place "$made/fish" share/fish/vendor_completions.d/skep.fish
 
-for file in $(find themes stacks images -type f | LC_ALL=C sort); do
+for file in $(find themes stacks -type f | LC_ALL=C sort); do
     place "$file" "share/skep/$file"
 done
+place catalogs/images.yml share/skep/images/catalog.yml
+place catalogs/images.md share/skep/images/README.md
 packaging/copyright.sh > "$made/copyright"
 place "$made/copyright" share/doc/skep/copyright
 place README.md share/doc/skep/README.md

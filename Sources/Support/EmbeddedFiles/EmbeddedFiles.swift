@@ -1,4 +1,4 @@
-/// The files in `failures`, `images`, `lessons`, `stacks`, `themes` and `upgrades`.
+/// The files in `catalogs`, `lessons`, `stacks` and `themes`.
 ///
 /// The plugin in `Tools/EmbedFiles` generates `all`, which has each text by its path.
 package enum EmbeddedFiles {

@@ -14,8 +14,12 @@ extension EndToEndTests {
             ((try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? [])
             .filter { $0.hasSuffix(".journey") && !quick.contains($0) }.sorted()
 
-        @Test(arguments: quick)
-        func `each quick journey runs as scripted`(name: String) throws { try play(name) }
+        struct Quick {
+            @Test(arguments: JourneyTests.quick)
+            func `each journey runs as scripted`(name: String) throws {
+                try JourneyTests().play(name)
+            }
+        }
 
         @Test(arguments: others)
         func `each journey runs as scripted`(name: String) throws { try play(name) }

@@ -10,7 +10,13 @@ final class Lab: Sendable {
     private static let script = root.appending(path: "lab/lab.sh").path
     private static let number = Int(ProcessInfo.processInfo.processIdentifier) % 100
 
-    enum Engine: String { case installed, current }
+    enum Engine: String {
+        case installed, current
+
+        /// The engine in `LAB_ENGINE`, or the current one.
+        static let chosen =
+            ProcessInfo.processInfo.environment["LAB_ENGINE"].flatMap(Engine.init) ?? .current
+    }
 
     let directory: String
     private let engine: Engine
@@ -37,7 +43,7 @@ final class Lab: Sendable {
     }
 
     /// Runs a test that destroys its swarm on a lab of its own.
-    static func disposable(engine: Engine = .installed, _ test: (Lab) throws -> Void) throws {
+    static func disposable(engine: Engine = .chosen, _ test: (Lab) throws -> Void) throws {
         let lab = Lab(prefix: "skd", network: "10.197.\(number)", engine: engine)
         defer { _ = try? lab.script("down") }
         try lab.script("up", "--tls")
@@ -47,7 +53,7 @@ final class Lab: Sendable {
     private init(
         prefix: String = "skt",
         network: String = "192.168.\(100 + Lab.number)",
-        engine: Engine = .installed
+        engine: Engine = .chosen
     ) {
         self.engine = engine
         directory = "/tmp/\(prefix)-lab-\(ProcessInfo.processInfo.processIdentifier)"

@@ -21,19 +21,23 @@ struct MutationTests {
         }
     }
 
-    @Test(
-        arguments: [FuzzedParser.record, .backup],
-        ["-1", "\(Int64.max)", "\(UInt64.max)"]
-    )
-    func `any stored number can have an extreme value`(parser: FuzzedParser, value: String) throws {
-        var accepted = 0
-        for sample in try parser.samples {
-            let text = String(decoding: sample, as: UTF8.self)
-            for number in text.matches(of: /(?:^|":|[,=])(-?\d+)/).map(\.1) {
-                let edited = text[..<number.startIndex] + value + text[number.endIndex...]
-                if parser.read(Array(edited.utf8)) { accepted += 1 }
+    struct Long {
+        @Test(
+            arguments: [FuzzedParser.record, .backup],
+            ["-1", "\(Int64.max)", "\(UInt64.max)"]
+        )
+        func `any stored number can have an extreme value`(parser: FuzzedParser, value: String)
+            throws
+        {
+            var accepted = 0
+            for sample in try parser.samples {
+                let text = String(decoding: sample, as: UTF8.self)
+                for number in text.matches(of: /(?:^|":|[,=])(-?\d+)/).map(\.1) {
+                    let edited = text[..<number.startIndex] + value + text[number.endIndex...]
+                    if parser.read(Array(edited.utf8)) { accepted += 1 }
+                }
             }
+            #expect(accepted > 0)
         }
-        #expect(accepted > 0)
     }
 }

@@ -114,7 +114,9 @@ import Testing
     @Test func `script commands other than what-if and the tables do not import the console`()
         throws
     {
-        let scripts = ["Backup", "Deploy", "Inspect", "Maintenance", "Operating", "Watch"]
+        let scripts = [
+            "Backup", "Deploy", "Inspect", "Maintenance", "Operating", "Volumes", "Watch",
+        ]
         let files = try scripts.flatMap { try Self.sources(of: "CLI/\($0)") }
         let importers = files.filter { $0.text.contains("import Console") }.map(\.path)
         #expect(importers.sorted() == ["CLI/TableCommands.swift", "CLI/WhatIfCommand.swift"])

@@ -1,5 +1,5 @@
 import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 extension Flaw {
     /// The injectable bugs that only scenarios with skep's own operations, such as drain and

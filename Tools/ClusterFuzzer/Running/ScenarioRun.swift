@@ -1,5 +1,5 @@
 import Basics
-package import SwarmStore
+import SwarmStore
 import SwarmWorld
 
 /// The result of running one scenario and checking its invariants.

@@ -1,5 +1,5 @@
 import SwarmModel
-package import SwarmStore
+import SwarmStore
 
 /// Shrinks a failing scenario to a shorter one that fails in the same way.
 package struct Shrinker {

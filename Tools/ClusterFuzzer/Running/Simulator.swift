@@ -1,6 +1,6 @@
 import Basics
 import SwarmModel
-package import SwarmStore
+import SwarmStore
 package import SwarmWorld
 
 /// Runs a scenario on a simulated cluster, and checks the invariants at every instant, that is,

@@ -82,7 +82,7 @@ enum MaintenanceCommands {
             "Skip the current node",
             "skip",
             "s",
-            "--resume --skip-node",
+            "skep maintenance --resume --skip-node",
             rejection: { $0.whyNotSkipped }
         ) { board in
             var call = SubcommandCall(
@@ -102,7 +102,7 @@ enum MaintenanceCommands {
             "Retry the current node",
             "retry",
             "r",
-            "--resume",
+            "skep maintenance --resume",
             rejection: { $0.whyNotRetried }
         ) { board in
             .subcommand(
@@ -118,7 +118,7 @@ enum MaintenanceCommands {
             "Accept the risks that stopped the maintenance",
             "accept risk",
             "D",
-            "--resume --accept RISK",
+            "skep maintenance --resume --accept RISK",
             rejection: { $0.risks.isEmpty ? "no risk has stopped the maintenance" : nil }
         ) { board in
             let call = SubcommandCall(
@@ -136,7 +136,7 @@ enum MaintenanceCommands {
             "Cancel the maintenance",
             "cancel",
             "x",
-            "--forget",
+            "skep operations cancel maintenance",
             rejection: { $0.claim == nil && !$0.isRefused ? "no maintenance is in progress" : nil }
         ) { board in
             board.claim.map(\.cancellation)
@@ -166,7 +166,7 @@ enum MaintenanceCommands {
         _ title: LocalizedText,
         _ hint: LocalizedText,
         _ key: Character,
-        _ options: String,
+        _ command: String,
         rejection: @escaping @Sendable (MaintenanceStatus) -> LocalizedText?,
         _ change: @escaping @Sendable (MaintenanceStatus) -> Change
     ) -> Action {
@@ -177,7 +177,7 @@ enum MaintenanceCommands {
             keys: [.character(key)],
             in: [.maintenance],
             risk: .change,
-            docker: "skep maintenance \(options)",
+            docker: command,
             rejection: { $0.board.flatMap(rejection) },
             perform: { model in model.shownBoard.map { model.ask(change($0)) } ?? [] }
         )

@@ -3,7 +3,7 @@ import YAMLText
 
 /// Parses image catalogs from YAML.
 ///
-/// The format is documented in `images/README.md`.
+/// The format is documented in `catalogs/images.md`.
 package enum ImageCatalogFile {
     /// Parses a catalog.
     ///

@@ -1,3 +1,7 @@
+package import Basics
+
+package import Basics
+
 /// A config: named, unencrypted data.
 package struct Config: Hashable, Codable, Sendable {
     package let id: ConfigID

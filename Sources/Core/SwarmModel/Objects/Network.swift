@@ -1,3 +1,7 @@
+package import Basics
+
+package import Basics
+
 /// A network of the swarm.
 ///
 /// - Source: OBJ-40.

@@ -1,3 +1,7 @@
+package import Basics
+
+package import Basics
+
 /// A secret.
 ///
 /// The data is encrypted before it reaches the store, and is never displayed.

@@ -175,20 +175,22 @@ struct FuzzTests {
         }
     }
 
-    @Test(arguments: UInt64(1)...40)
-    func `random keys, snapshots and sizes never crash or draw off screen`(seed: UInt64) {
-        var random = SeededGenerator(seed: seed)
-        var demo = DemoCluster()
-        var driver = ConsoleDriver(demo.builder)
-        for _ in 0..<150 {
-            step(&driver, &demo, &random)
-            let grid = driver.grid()
-            #expect(grid.size == driver.model.size, "seed \(seed)")
-            if let cursor = grid.cursor {
-                #expect(
-                    grid.bounds.contains(row: cursor.row, column: cursor.column),
-                    "seed \(seed)"
-                )
+    struct Long {
+        @Test(arguments: UInt64(1)...40)
+        func `random keys, snapshots and sizes never crash or draw off screen`(seed: UInt64) {
+            var random = SeededGenerator(seed: seed)
+            var demo = DemoCluster()
+            var driver = ConsoleDriver(demo.builder)
+            for _ in 0..<150 {
+                FuzzTests().step(&driver, &demo, &random)
+                let grid = driver.grid()
+                #expect(grid.size == driver.model.size, "seed \(seed)")
+                if let cursor = grid.cursor {
+                    #expect(
+                        grid.bounds.contains(row: cursor.row, column: cursor.column),
+                        "seed \(seed)"
+                    )
+                }
             }
         }
     }

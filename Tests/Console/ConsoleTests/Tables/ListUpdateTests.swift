@@ -9,17 +9,19 @@ import Testing
 
 /// Compares incrementally updated task lists with lists built from scratch.
 struct ListUpdateTests {
-    @Test(arguments: UInt64(1)...40)
-    func `an incrementally updated list equals a rebuilt list`(seed: UInt64) {
-        var scenario = ListScenario(seed: seed)
-        for step in 0..<120 {
-            scenario.step()
-            guard let found = scenario.unlikeScratch() else { continue }
-            Issue.record("seed \(seed), step \(step): \(found)")
-            return
+    struct Long {
+        @Test(arguments: UInt64(1)...40)
+        func `an incrementally updated list equals a rebuilt list`(seed: UInt64) {
+            var scenario = ListScenario(seed: seed)
+            for step in 0..<120 {
+                scenario.step()
+                guard let found = scenario.unlikeScratch() else { continue }
+                Issue.record("seed \(seed), step \(step): \(found)")
+                return
+            }
+            // The test is meaningful only if most updates were incremental.
+            #expect(scenario.followed > scenario.rebuilds, "seed \(seed)")
         }
-        // The test is meaningful only if most updates were incremental.
-        #expect(scenario.followed > scenario.rebuilds, "seed \(seed)")
     }
 
     @Test func `a change to one task updates only its slot`() throws {
