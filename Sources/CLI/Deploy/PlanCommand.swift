@@ -119,8 +119,8 @@ struct PlanResponse {
         -> CommandReport.Row
     {
         let mark = PlanMark(item.change)
-        var (fields, effect): [SpecDifference] = []
-        TaskEffect = .none
+        var fields: [SpecDifference] = []
+        var effect = TaskEffect.none
         if case .change(let found, let known) = item.change {
             fields = found
             effect = known

@@ -8,6 +8,58 @@ import SwarmModel
 import SwarmStore
 
 extension DialogBuilder {
+    func availabilityContents(
+        _ node: Node,
+        _ availability: NodeAvailability,
+        leaving: Set<NodeID>
+    ) -> DialogContent {
+        // Remove skep's temporary placement constraints too. Otherwise Swarm could stop tasks once
+        // the node is active.
+        if availability == .active, node.marker != nil {
+            return cleanupContents(of: node.id)
+        }
+        let verb: LocalizedText =
+            switch availability {
+            case .active: "Activate"
+            case .pause: "Pause"
+            case .drain: "Drain"
+            }
+        var contents = DialogContent(
+            title: "\(verb) node \(node.displayName)",
+            docker:
+                "docker node update --availability \(availability.rawValue) \(store.argument(for: node.id))",
+            verb: verb
+        )
+        contents.use(plan(.availability(availability), of: node))
+        if node.spec.availability == availability {
+            contents.rejection = "the node's availability is already \(availability.rawValue)"
+            return contents
+        }
+        switch availability {
+        case .active:
+            contents.addLine("The node can receive new tasks again.")
+            contents.addLine(
+                "Existing tasks do not move back. Use rebalance to spread them evenly.",
+                .dim
+            )
+        case .pause:
+            contents.addLine("Running tasks stay, but the node receives no new tasks (cordon).")
+        case .drain:
+            contents.explanation =
+                "A drain stops tasks without waiting for their replacements to start."
+            if let manager = node.manager {
+                let role: LocalizedText = manager.isLeader ? "leader" : "manager"
+                contents.addLine("The node keeps its \(role) role and its vote.", .dim)
+            }
+            addBoundServices(of: node, to: &contents)
+            addVolumeMoves(from: node, to: &contents)
+            if leaving.count == 1 {
+                contents.alternative = .safeDrain(node.id, docker: safeDrainDocker(node))
+            }
+        }
+        return contents
+    }
+
     func safeDrainContents(_ node: Node, _ parallelism: UInt64, stopsBoundServices: Bool)
         -> DialogContent
     {
