@@ -27,6 +27,7 @@ extension FuzzedParser {
             ("skep-maintenance", "skep.maintenance", text, ""),
             ("skep-deploying.shop", "skep.deploying", text, ""),
             ("skep-volume.data", "skep.volume", text, ""),
+            ("skep-data.\(service.name)", "skep.data-nodes", text, ""),
             ("skep-releases.1", "skep.releases", "\(service.id)", text),
             ("shop_deploy.1", "skep.deploy", "1", text),
             ("shop_deploy.2", "skep.deploy", text, #"{"Time":"2026-01-01T00:00:00Z"}"#),
@@ -50,6 +51,7 @@ extension FuzzedParser {
             managers: ManagersSummary(nodes: store.nodes)
         )
         _ = (Claim.all(in: store, now: now), VolumeRecord.all(in: store))
+        _ = DataRecord(of: service.name, in: store)
         _ = UnfinishedDeployment.all(in: store, now: store.now + Lease.timeout).map(\.plan)
         _ = SwarmChecks(snapshot, at: epoch).page(width: 80)
         _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)
