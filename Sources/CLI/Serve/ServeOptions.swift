@@ -16,14 +16,9 @@ struct ServeOptions: ParsableArguments {
     )
     var listen: String?
 
-    @Option(
-        name: .customLong("node"),
-        help: ArgumentHelp(
-            "Hostname of the node whose engine is served. (default: an available manager)",
-            valueName: "hostname"
-        )
-    )
-    var node: String?
+    @OptionGroup private var nodeOption: NodeOption
+
+    var node: String? { nodeOption.name }
 
     @Option(
         name: .customLong("listen-all"),
@@ -98,4 +93,16 @@ enum ServeAddress {
             throw Failure(error)
         }
     }
+}
+
+/// The root command consumes `--node`, so a subcommand receives it only through this group.
+struct NodeOption: ParsableArguments {
+    @Option(
+        name: .customLong("node"),
+        help: ArgumentHelp(
+            "Node whose engine to use. (default: for a volume, the node with its data; otherwise an available manager)",
+            valueName: "hostname"
+        )
+    )
+    var name: String?
 }

@@ -46,14 +46,7 @@ struct VolumeBackupCommand: ScriptCommand {
     @Flag(name: .customLong("no-clobber"), help: "Fail if the file exists.")
     var keepsExisting = false
 
-    @Option(
-        help: ArgumentHelp(
-            "Node whose volume to save. (default: the node with the service's data)",
-            valueName: "node"
-        ),
-        completion: .nodes
-    )
-    var node: String?
+    @OptionGroup var node: NodeOption
 
     @Flag(help: "Do not stop the service. The files of a database may then be inconsistent.")
     var live = false
@@ -83,7 +76,7 @@ struct VolumeBackupCommand: ScriptCommand {
 
     private func backUp(to file: VolumeOutput, _ work: VolumeRunner) async throws -> SkepExitCode {
         let progress = work.progress
-        let source = try await work.open(on: node)
+        let source = try await work.open(on: node.name)
         let store = await work.nodes.session.snapshot().store
         if VolumeRecord(of: volume, in: store)?.isPartial(on: source.node.id) == true {
             throw Failure(

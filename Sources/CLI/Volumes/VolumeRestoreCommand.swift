@@ -31,14 +31,7 @@ struct VolumeRestoreCommand: ScriptCommand {
     @Argument(help: "Archive to read, or `-` for stdin.", completion: .file())
     var file: String
 
-    @Option(
-        help: ArgumentHelp(
-            "Node to restore the volume on. (default: the node with the service's data)",
-            valueName: "node"
-        ),
-        completion: .nodes
-    )
-    var node: String?
+    @OptionGroup var node: NodeOption
 
     @Flag(help: "Delete the files that the volume has now.")
     var replace = false
@@ -50,7 +43,7 @@ struct VolumeRestoreCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         try await change.run(onVolume: volume, accepting: risks.accept, in: console) { work in
-            let target = try await work.open(on: node)
+            let target = try await work.open(on: node.name)
             let record = await VolumeRecord(of: volume, in: work.nodes.session.snapshot().store)
             let mayReplace = replace || record?.isPartial(on: target.node.id) == true
             try await target.removableContainers(

@@ -137,7 +137,7 @@ struct SuggestedFixTests {
 
     @Test func `every check and every kind of finding has a case`() {
         let withoutCommand = [
-            "encrypted-networks", "contact", "availability",
+            "anonymous-volume", "encrypted-networks", "contact", "availability",
             "caution", "network", "subnet", "heartbeat", "clock",
         ]
         // The simulated cluster never keeps a live task on a removed node.

@@ -74,8 +74,9 @@ extension EndToEndTests {
             try skep.type("^k")
             try skep.see("stopping after this step")
             try skep.type("^k")
-            try skep.see("This step may have been applied")
+            // The request that hangs is the history entry, which precedes every step.
             try skep.see("Skipped:")
+            try skep.see("Creating network shop_default")
             try skep.see("Creating service shop_web")
             served.terminal.send(signal: SIGCONT)
             // The resumed cluster may apply the earlier request before the new plan, after it, or

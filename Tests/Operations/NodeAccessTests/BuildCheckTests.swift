@@ -10,7 +10,8 @@ struct BuildCheckTests {
         (.missing, [.absent, .present], true, "unknown"),
         (.missing, [.absent, .unknown], true, "unknown"),
         (.unknown("denied"), [.absent], true, "unknown"),
-        (.unknown("denied"), [.absent], false, "gone"),
+        (.unknown("denied"), [.absent], false, "unknown"),
+        (.unknown("no such host"), [.absent], false, "gone"),
         (.unknown("denied"), [.present, .rebuilt], false, "gone"),
     ]
 

@@ -7,12 +7,12 @@ import Testing
         "STDOUT_FILENO", "STDERR_FILENO", "Swift.print", "debugPrint(", "FileHandle.standard",
         "exit(withError", "OrExit(", "/dev/tty", "/dev/stdout", "/dev/stderr", "fputs(", "fputc(",
         " puts(", "putchar(", "perror(", " dump(", "vprintf(", "vfprintf(", "vdprintf(",
-        " write(1,", " write(2,", "Glibc.write(1,", "Glibc.write(2,", "KeptTerminal.write(",
+        " write(1,", " write(2,", "Glibc.write(1,", "Glibc.write(2,", "DetachableTerminal.write(",
     ]
 
     /// The escaping writer, and the files that relay the raw streams of a container's command.
     private static let exceptions = [
-        "CLI/StandardOutput.swift", "CLI/ExecRun.swift", "CLI/KeptTerminal.swift",
+        "CLI/StandardOutput.swift", "CLI/ExecRun.swift", "CLI/DetachableTerminal.swift",
         "CLI/TerminalRelay.swift",
     ]
 

@@ -345,7 +345,8 @@ struct OperationWatch {
     static func markers(in store: Store) -> [String] {
         store.services.filter(\.hasMarkerLabel).map(\.name)
             + store.nodes.filter(\.hasMarkerLabel).map(\.displayName)
-            + DeploymentRecord.all(in: store).map(\.stack)
+            // A record that later releases have made obsolete blocks nothing, and the next deployment removes it.
+            + UnfinishedDeployment.all(in: store, now: store.now).map(\.record.stack)
     }
 }
 

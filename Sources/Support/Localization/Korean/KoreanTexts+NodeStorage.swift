@@ -198,5 +198,7 @@ extension KoreanTexts {
             익명 볼륨은 같은 노드에서도 새 태스크마다 비어 있는 상태로 시작합니다
         save the data with the database's own tool first, because any update discards it, and then mount a named volume at that path
             업데이트하면 데이터가 사라지므로 먼저 데이터베이스 도구로 저장한 뒤, 해당 경로에 이름 있는 볼륨을 마운트하세요
+        Continue
+            계속
         """#
 }

@@ -191,7 +191,9 @@ struct SwarmCheckTests {
 
     @Test func `flags a named local volume until the service cannot leave its nodes`() {
         var (builder, nodes, _) = swarm()
-        let db = builder.service("db")
+        let db = builder.service("db") {
+            $0.task.container.mounts = [Mount(kind: .volume, source: "pg", target: "/data")]
+        }
         builder.task(db, slot: 1, on: nodes[3])
         func mount(_ mount: Mount) -> [String] {
             builder.change(db) { $0.spec.task.container.mounts = [mount] }

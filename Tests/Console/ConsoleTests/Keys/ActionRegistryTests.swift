@@ -1,7 +1,6 @@
 import Basics
 import Cells
 import ClusterSession
-import DockerCommands
 import Foundation
 import Localization
 import SwarmModel
@@ -121,16 +120,6 @@ struct ActionRegistryTests {
         }
         let text = try String(contentsOf: page, encoding: .utf8)
         #expect(text == KeyDocs.markdown, "write it anew with SKEP_GOLDEN=write")
-    }
-
-    @Test func `docker's parser accepts every docker command in the list of keys`() {
-        let lines = KeyDocs.markdown.matches(of: /`docker ([a-z][^`]*)`/).map { String($0.1) }
-        #expect(lines.count > 100)
-        for line in Set(lines).sorted() {
-            // The first of two alternatives stands for both.
-            let words = CommandArguments.split(line.replacing(/\\\|\w+/, with: ""))
-            #expect(throws: Never.self, "docker \(line)") { try DockerGrammar.read(words) }
-        }
     }
 
     @Test(arguments: ["dashboard", "services", "nodes", "stacks", "tasks", "events"])

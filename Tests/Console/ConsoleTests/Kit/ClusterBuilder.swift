@@ -165,8 +165,24 @@ struct ClusterBuilder {
             now: store.now
         )
         Self.live(&task, until: state, took: took, now: now, error: error)
-        store.create(task)
+        if task.isDead {
+            createEnded(task)
+        } else {
+            store.create(task)
+        }
         return id
+    }
+
+    /// Stores the task's end when it happens, because skep distrusts a status from the future.
+    private mutating func createEnded(_ task: SwarmTask) {
+        var earlier = task
+        earlier.status.timestamp = store.now
+        store.create(earlier)
+        guard var stored = store.task(task.id) else { return }
+        stored.status = task.status
+        store.now = task.status.timestamp
+        store.update(stored)
+        store.now = earlier.status.timestamp
     }
 
     /// Advances a task through the states up to `state`, taking `took` in total.
