@@ -1,7 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
 .PHONY: fuzz-parsers build-tests build-all test-system test-long test-sockets test-simulator test-real test-smoke
-.PHONY: robustness robustness-cluster random-user
+.PHONY: test-undo robustness robustness-cluster random-user
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -124,8 +124,11 @@ test-real: contract lab-test ## run the contract and lab tests on real engines (
 test-smoke: build-all ## run a short test on one real engine (needs root)
 	Tests/run.sh --filter ^ContractTests.SmokeTests
 
+test-undo: build-all ## compare the undo of all 11,110 histories of up to four actions with its model
+	Tests/run.sh --filter UndoRuleTests
+
 test-long:
-	Tests/run.sh --filter '$(LONG)'
+	Tests/run.sh --filter '$(LONG)' --skip UndoRuleTests
 	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
 
 test-sockets:

@@ -197,6 +197,7 @@ import UncheckedWrites
         "maintenance NODE -- true", "promote SIDE", "prune --yes", "pull plain:1.0", "rebalance",
         "recover", "restart s", "restore BACKUP", "rollout pause s", "rollout restart s",
         "scale s_db=1", "volume move s_db --to SIDE --yes",
+        "volume backup s_db -o BACKUP --yes", "volume restore s_db BACKUP --replace --yes",
     ]
     /// These commands ask for another release, or for the rest of this one.
     ///

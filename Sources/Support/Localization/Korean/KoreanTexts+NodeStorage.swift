@@ -200,5 +200,7 @@ extension KoreanTexts {
             업데이트하면 데이터가 사라지므로 먼저 데이터베이스 도구로 저장한 뒤, 해당 경로에 이름 있는 볼륨을 마운트하세요
         Continue
             계속
+        Afterward, docker service rollback keeps the new release. Use skep rollback %@, or add the constraint '%@', which makes this pin unnecessary.
+            이후 docker service rollback은 새 릴리스를 유지합니다. skep rollback %@ 명령을 사용하거나, 이 고정이 필요 없도록 '%@' 제약 조건을 추가하세요.
         """#
 }
