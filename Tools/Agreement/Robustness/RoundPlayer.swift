@@ -147,6 +147,7 @@ final class RoundPlayer {
         }
         aim(keepingNode: false)
         if [round.first.operation, round.second?.operation].contains("volume-restore") {
+            judge.conditions.restoresVolume = true
             try runner.run(setting.backUpVolume())
         }
     }

@@ -23,6 +23,8 @@ final class GuaranteeJudge {
         /// Whether only the first action and its preparation have run.
         var isUndisturbed = true
         var hasFault = false
+        /// A restore rightly discards the writes after its backup, so the test makes none.
+        var restoresVolume = false
         var updatedByDocker: Set<ShopService> = []
         var hasCrashingRelease = false
         var lostNode: String?
@@ -255,6 +257,7 @@ final class GuaranteeJudge {
 
     /// Gives each running database a write that only its current node has.
     private func write() throws {
+        if conditions.restoresVolume { return }
         for model in databases where !model.isAbandoned && model.isVerified(in: cluster) {
             guard let node = cluster.location(of: model.database), node == model.home else {
                 continue

@@ -123,11 +123,13 @@ final class ScreenJudge {
             "completed": "complete", "rollback_completed": "complete", "paused": "PAUSED",
             "rollback_paused": "PAUSED",
         ]
+        let isRolledBack =
+            service.update == "rollback_completed" && headline.contains("ROLLED BACK")
         let expected = service.update.flatMap { words[$0] }
         let isWrong =
             expected.map { !headline.contains($0) }
             ?? (service.isUpdating && headline.contains("complete"))
-        if isWrong, !headline.contains("CANARY"), !service.isHeld {
+        if isWrong, !isRolledBack, !headline.contains("CANARY"), !service.isHeld {
             return "the update of \(service.name) is \(service.update ?? "")"
         }
         if cluster.isCrashLooping(service) { return nil }
