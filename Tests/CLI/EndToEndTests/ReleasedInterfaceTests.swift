@@ -29,7 +29,7 @@ extension EndToEndTests {
         }
 
         private func page(_ name: String) throws -> String {
-            let path = Self.directory.appending(path: "../../../docs/\(name)").standardized
+            let path = Self.directory.appending(path: "../../../../docs/\(name)").standardized
             return try String(contentsOf: path, encoding: .utf8)
         }
 
