@@ -68,7 +68,9 @@ final class VolumeInput: Sendable {
     private let title: String
     private let descriptor: Int32
 
-    /// Reads the whole archive. A pipe is copied to a temporary file, because it can be read only once.
+    /// Reads the whole archive.
+    ///
+    /// A pipe is copied to a temporary file, because it can be read only once.
     init(verifying path: String, report: (Int64) -> Void) async throws {
         let isStandardInput = path == BackupFile.standardStream
         let title = isStandardInput ? "stdin" : path

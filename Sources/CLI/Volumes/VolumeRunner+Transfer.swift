@@ -50,7 +50,9 @@ extension VolumeRunner {
         return plan
     }
 
-    /// Stops the service, copies, and starts it again. Returns the final state and the downtime.
+    /// Stops the service, copies, and starts it again.
+    ///
+    /// Returns the final state and the downtime.
     func transfer(
         _ plan: VolumeMovePlan,
         copy: @escaping @Sendable (TransferProgress) async throws -> Void

@@ -32,7 +32,9 @@ package actor EngineServer {
     private let tls: ServerTLS?
     private let limits: ServerLimits
     private let count: ConnectionCount
-    /// The threads of stopped servers. A request's task can still use its channel after a stop, so
+    /// The threads of stopped servers.
+    ///
+    /// A request's task can still use its channel after a stop, so
     /// a thread is reused instead of shut down.
     private static let idleGroups = Mutex<[MultiThreadedEventLoopGroup]>([])
     private let connections = OpenChannels()

@@ -5,7 +5,9 @@ struct TarEntry {
     enum Kind { case file, directory, hardLink, symbolicLink, special, unsupported }
 
     private(set) var header: [UInt8]
-    /// The values that override or extend the header. Names need not be valid UTF-8.
+    /// The values that override or extend the header.
+    ///
+    /// Names need not be valid UTF-8.
     var records: [String: [UInt8]] = [:]
 
     init(header: [UInt8]) { self.header = header }
@@ -34,7 +36,9 @@ struct TarEntry {
 
     var link: [UInt8] { records["linkpath"] ?? text(157..<257) }
 
-    /// The length of the contents. Like Go's archive/tar, this ignores the size of a link or a directory.
+    /// The length of the contents.
+    ///
+    /// Like Go's archive/tar, this ignores the size of a link or a directory.
     var size: Int {
         if ("1"..."6").contains(type) { return 0 }
         let extended = records["size"].flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }

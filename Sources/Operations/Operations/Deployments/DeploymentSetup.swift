@@ -24,7 +24,9 @@ package struct DeploymentSetup: Sendable {
     /// Whether it takes over from another deployment that is still running.
     package var isForced = false
     package var objects: [Object] = []
-    /// Plans the services again once the new objects have IDs. It is `nil` if there are none.
+    /// Plans the services again once the new objects have IDs.
+    ///
+    /// It is `nil` if there are none.
     package var finalWaves: (@Sendable (Store) -> [[DeploymentPlan.Item]])?
     /// The names of the new networks, by the placeholder IDs in the plan.
     package var networks: [String: String] = [:]

@@ -28,7 +28,9 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     package var summary: [String] = []
     /// All services after the entry by name, or `nil` if they were not stored or use a newer format.
     package var specs: [String: ServiceSpec]?
-    /// The stored outcome. A ``StackLog`` fills in a missing one.
+    /// The stored outcome.
+    ///
+    /// A ``StackLog`` fills in a missing one.
     package var outcome = ReleaseOutcome.incomplete
     /// For an undo, the number of the entry whose state it returns to.
     package var restores: Int?
@@ -39,7 +41,9 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     ///
     /// It is `nil` until skep has stopped sending. The ID of a removed service is empty.
     var accepted: [String: String]?
-    /// Whether some changes never reached the cluster. A ``StackLog`` omits those.
+    /// Whether some changes never reached the cluster.
+    ///
+    /// A ``StackLog`` omits those.
     var isPartial = false
     /// The names of the networks that the specs refer to by ID.
     var networks: [String: String] = [:]

@@ -86,7 +86,9 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
         return admitted
     }
 
-    /// Reports a response. Pass its `command` if responses can arrive in another order.
+    /// Reports a response.
+    ///
+    /// Pass its `command` if responses can arrive in another order.
     package mutating func receive(
         _ result: Result<CommandOutcome, EngineError>,
         of command: ClusterCommand? = nil,

@@ -50,7 +50,9 @@ package struct VolumeMove: ClusterOperation {
     private let owner: OperationOwner
     /// The latest spec with this move's marker.
     private var marked: ServiceSpec?
-    /// The stopped service when the copy began. Its version is no evidence, because an election changes it.
+    /// The stopped service when the copy began.
+    ///
+    /// Its version is no evidence, because an election changes it.
     private var copied: Service?
     /// Whether the volume that a restore has marked as overwritten is complete.
     private var isVolumeComplete = false

@@ -165,7 +165,9 @@ extension ClusterSession {
         }
     }
 
-    /// Labels the entries of a stack with their outcomes. After a failure, they are derived again.
+    /// Labels the entries of a stack with their outcomes.
+    ///
+    /// After a failure, they are derived again.
     package func storeOutcomes(of stack: String, in snapshot: ClusterSnapshot) async {
         for update in StackLog(of: stack, in: snapshot.store, now: snapshot.now).outcomeUpdates {
             _ = try? await submitUnlessCanceled(update)
