@@ -172,5 +172,15 @@ extension KoreanTexts {
             스택 %@을(를) %@이(가) %@에 시작한 배포 이전 상태로 되돌립니다:
         Stack %@ returns to its state before the last deployment, which skep did not record:
             스택 %@을(를) skep이 기록하지 않은 마지막 배포 이전 상태로 되돌립니다:
+        its services have no earlier good release
+            서비스에 이전 정상 릴리스가 없습니다
+        it has no unfinished deployment
+            완료되지 않은 배포가 없습니다
+        no earlier release of %@ is known to be good
+            %@의 이전 릴리스 중 정상으로 확인된 것이 없습니다
+        Swarm may have forgotten the last good release of %@
+            Swarm이 %@의 마지막 정상 릴리스를 잊었을 수 있습니다
+        it has no earlier good deployment. Run skep rollout history %@, and choose one with --to.
+            이전 정상 배포가 없습니다. skep rollout history %@ 명령을 실행한 뒤 --to로 선택하세요.
         """#
 }
