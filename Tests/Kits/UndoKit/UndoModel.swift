@@ -59,9 +59,13 @@ package struct UndoModel: Sendable {
     package func predictUndo(of live: Stack) -> Prediction {
         let taken = entries.suffix(1) + entries.dropLast().reversed().prefix(while: \.hasFailed)
         var stack = live
-        for entry in taken {
-            let removesServices = entry.isRecorded && entries.last?.isRecorded == true
-            Self.revert(entry, in: &stack, removesServices: removesServices)
+        for entry in taken { Self.revert(entry, in: &stack) }
+        // Undoing another client's entry never removes a service.
+        for (name, service) in live where stack[name] == nil {
+            let creator = taken.first { $0.before[name] == nil }
+            if creator?.isRecorded == false || taken.first?.isRecorded == false {
+                stack[name] = service
+            }
         }
         for (name, service) in stack where service.tag == "crash" && live[name]?.tag != "crash" {
             let earlier = entries.dropLast(taken.count).compactMap { $0.before[name]?.tag }
@@ -78,7 +82,7 @@ package struct UndoModel: Sendable {
     package mutating func undo(as prediction: Prediction) { entries.removeLast(prediction.count) }
 
     /// Restores each value that is still what the entry sent.
-    private static func revert(_ entry: Entry, in stack: inout Stack, removesServices: Bool) {
+    private static func revert(_ entry: Entry, in stack: inout Stack) {
         for (name, before) in entry.before {
             guard let sent = entry.sent[name] else {
                 stack[name] = stack[name] ?? before
@@ -87,7 +91,7 @@ package struct UndoModel: Sendable {
             if stack[name]?.tag == sent.tag { stack[name]?.tag = before.tag }
             if stack[name]?.replicas == sent.replicas { stack[name]?.replicas = before.replicas }
         }
-        for (name, sent) in entry.sent where entry.before[name] == nil && removesServices {
+        for (name, sent) in entry.sent where entry.before[name] == nil {
             if stack[name]?.tag == sent.tag { stack[name] = nil }
         }
     }
