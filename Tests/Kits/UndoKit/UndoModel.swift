@@ -56,10 +56,23 @@ package struct UndoModel: Sendable {
     }
 
     /// An undo takes the newest entry, and the failed entries directly before it.
+    ///
+    /// An entry has also failed if it ran with a crashing release that the undo must skip.
     package func predictUndo(of live: Stack) -> Prediction {
-        let taken = entries.suffix(1) + entries.dropLast().reversed().prefix(while: \.hasFailed)
+        var taken: [Entry] = []
         var stack = live
-        for entry in taken { Self.revert(entry, in: &stack) }
+        var skipped: [String] = []
+        for entry in entries.reversed() {
+            guard taken.isEmpty || entry.hasFailed || skipped.contains(where: hasWorked) else {
+                break
+            }
+            taken.append(entry)
+            Self.revert(entry, in: &stack)
+            skipped = stack.keys.filter { stack[$0]?.tag == "crash" && live[$0]?.tag != "crash" }
+        }
+        guard skipped.isEmpty else {
+            return Prediction(stack: live, involvesOtherClient: false, count: 0)
+        }
         // Undoing another client's entry never removes a service.
         for (name, service) in live where stack[name] == nil {
             let creator = taken.first { $0.before[name] == nil }
@@ -67,19 +80,16 @@ package struct UndoModel: Sendable {
                 stack[name] = service
             }
         }
-        for (name, service) in stack where service.tag == "crash" && live[name]?.tag != "crash" {
-            let earlier = entries.dropLast(taken.count).compactMap { $0.before[name]?.tag }
-            guard let lastGood = earlier.last(where: { $0 != "crash" }) else {
-                return Prediction(stack: live, involvesOtherClient: false, count: 0)
-            }
-            stack[name]?.tag = lastGood
-        }
         let needsOtherClient =
             taken.contains { !$0.isRecorded } || entries.contains { !$0.isRecorded && $0.hasFailed }
         return Prediction(stack: stack, involvesOtherClient: needsOtherClient, count: taken.count)
     }
 
     package mutating func undo(as prediction: Prediction) { entries.removeLast(prediction.count) }
+
+    private func hasWorked(_ name: String) -> Bool {
+        entries.compactMap { $0.before[name]?.tag }.contains { $0 != "crash" }
+    }
 
     /// Restores each value that is still what the entry sent.
     private static func revert(_ entry: Entry, in stack: inout Stack) {

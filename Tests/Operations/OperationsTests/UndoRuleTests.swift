@@ -21,6 +21,26 @@ struct UndoRuleTests {
         try History().check(first, depth: 2)
     }
 
+    /// In each, a crash loop hides a release, or the same crash is deployed twice.
+    private static let repeatedCrashes: [[Action]] = [
+        [.crash, .crash, .deploy],
+        [.crash, .docker, .dockerCrash, .docker],
+        [.crash, .docker, .dockerCrash, .rejected],
+        [.crash, .undo, .dockerCrash, .deploy],
+        [.deploy, .rejected, .dockerCrash, .dockerCrash],
+        [.docker, .dockerCrash, .undo],
+        [.dockerCrash, .deploy, .crash, .undo],
+        [.dockerCrash, .deploy, .docker, .dockerCrash],
+        [.dockerCrash, .deploy, .dockerCrash, .dockerCrash],
+    ]
+
+    @Test(arguments: repeatedCrashes)
+    func `an undo never mixes releases after a crash loop`(actions: [Action]) throws {
+        var history = try History()
+        for action in actions { try history.play(action) }
+        try history.undo()
+    }
+
     struct Long {
         @Test(arguments: Action.allCases)
         func `an undo follows the rule after up to four actions`(first: Action) throws {
@@ -57,10 +77,16 @@ struct UndoRuleTests {
             var history = self
             try history.play(action)
             guard depth > 1 else { return try history.undo() }
-            for next in Action.allCases { try history.check(next, depth: depth - 1) }
+            for next in Action.allCases {
+                do {
+                    try history.check(next, depth: depth - 1)
+                } catch is ExpectationFailedError {
+                    // The failure is recorded, and the other histories still run.
+                }
+            }
         }
 
-        private mutating func play(_ action: Action) throws {
+        mutating func play(_ action: Action) throws {
             actions.append(action)
             switch action {
             case .scale:
@@ -106,7 +132,7 @@ struct UndoRuleTests {
             model.deploy(from: before, to: file, isRecorded: isRecorded, isComplete: isComplete)
         }
 
-        private mutating func undo() throws {
+        mutating func undo() throws {
             let prediction = model.predictUndo(of: live)
             guard let undo = try? cluster.undo() else {
                 // A crash loop erases what docker did, and skep then asks (G2).

@@ -35,7 +35,7 @@ struct ReleaseTimeline {
         var runs = taskRuns()
         var start = runs.last?.spec == current ? runs.popLast()?.start : nil
         let isUnchanged =
-            runs.isEmpty && record?.next?.outcome != .succeeded
+            runs.isEmpty && record?.next?.outcome != .succeeded && !hasUpdatedSinceRecord
             && releases.last?.spec.isSameRelease(as: current) == true
         // If the release is still the recorded one, the previous spec can be older than the record.
         let newPrevious = previous.flatMap { !isUnchanged || isRecordedUpdate($0) ? $0 : nil }
@@ -94,6 +94,12 @@ struct ReleaseTimeline {
                 releases[index].isStartLost = true
             }
         }
+    }
+
+    /// An election rewrites a service's timestamps, but not the start of its update.
+    private var hasUpdatedSinceRecord: Bool {
+        guard let record, let start = service.updateStatus?.startedAt else { return false }
+        return start > record.writtenAt
     }
 
     /// Whether a spec can only come from the update that skep recorded last, so that it was applied.

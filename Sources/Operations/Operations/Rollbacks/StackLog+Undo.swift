@@ -86,14 +86,13 @@ extension StackLog {
     private func revertFailedEntries(_ undo: inout Undo) throws(Rejection) {
         // Each round goes back by at least one entry or release, of which there are few.
         for _ in 0..<(Self.length + ReleaseRecord.maximumReleases) {
-            if let other = UnrecordedDeployment(
-                in: undo.state,
-                after: undo.remaining.last,
-                of: self
-            ) {
-                guard other.hasFailed else { return }
+            let entry = undo.remaining.last
+            if let other = UnrecordedDeployment(in: undo.state, after: entry, of: self) {
+                guard other.hasFailed else { return try requireGoodState(after: other, undo) }
                 try revert(other, &undo)
-            } else if let entry = undo.remaining.last, hasFailed(entry) {
+            } else if let entry,
+                hasFailed(entry) || !servicesFailing(at: entry.createdAt, in: undo.state).isEmpty
+            {
                 // The first deployment of a stack is better than no stack.
                 if entry.specsBefore.isEmpty, !entry.isPartial || !undo.removesServices { return }
                 undo.revertLastEntry()
@@ -101,6 +100,33 @@ extension StackLog {
                 return
             }
         }
+    }
+
+    /// A crash loop erases its own history, so another client can have repaired it in between.
+    private func requireGoodState(after other: UnrecordedDeployment, _ undo: Undo) throws(Rejection)
+    {
+        let failing = servicesFailing(at: other.latestEnd, in: undo.state)
+        guard !failing.isEmpty else { return }
+        throw question(
+            "Swarm may have forgotten the last good release of \(Amount.list(failing))",
+            undo
+        )
+    }
+
+    /// The services that had a failed release at that time, which the undo replaces with a good one.
+    ///
+    /// What was deployed then has never run together with that good release.
+    private func servicesFailing(at time: Moment, in state: StackState) -> [String] {
+        let failing = services.filter { service in
+            guard let good = state.reverted[service.name]?.lastGood,
+                let history = histories[service.name],
+                let release = state.release(of: service.name, in: history),
+                let start = release.startedAt, start < time
+            else { return false }
+            return release.outcome == .failed && !release.spec.isSameRelease(as: good)
+                && !Workload(of: service, in: store, now: now).exits
+        }
+        return failing.map(\.name)
     }
 
     private func revert(_ other: UnrecordedDeployment, _ undo: inout Undo) throws(Rejection) {

@@ -29,6 +29,8 @@ struct UnrecordedDeployment {
 
     private(set) var changes: [ServiceChange] = []
     private(set) var hasFailed = false
+    /// An update up to this time can still be part of the deployment.
+    private(set) var latestEnd = Moment.zero
     /// The other services that may be part of the deployment.
     private(set) var possibleMembers: [String] = []
 
@@ -55,6 +57,7 @@ struct UnrecordedDeployment {
         }
         updates.sort { $0.time > $1.time }
         guard let newest = updates.first else { return nil }
+        latestEnd = newest.time + Self.longestGap
         chooseMembers(among: updates, newest: newest)
     }
 
@@ -65,7 +68,9 @@ struct UnrecordedDeployment {
             let release = state.release(of: service.name, in: history)
         else { return nil }
         let recorded = last?.specs?[service.name]
-        if recorded?.isSameRelease(as: release.spec) == true { return nil }
+        if recorded?.isSameRelease(as: release.spec) == true, !isRepeatedFailure(release) {
+            return nil
+        }
 
         let origin = history.origin(of: release)
         var time = history.start(of: origin, of: service)
@@ -73,9 +78,10 @@ struct UnrecordedDeployment {
         let isHistoryLost =
             origin.number == 1 && recorded != nil && last?.isOlder(than: service) == false
         if let last, time <= last.createdAt || isHistoryLost {
-            guard recorded != nil, release == history.current, release.restores == nil else {
-                return nil
-            }
+            guard let recorded, release == history.current else { return nil }
+            let mayFollowEntry =
+                origin.startedAt == nil && history.release(of: recorded, at: last.createdAt) == nil
+            guard release.restores == nil || mayFollowEntry else { return nil }
             // Swarm has removed the tasks that showed when the release began.
             time = service.lastUpdate
         }
@@ -94,6 +100,15 @@ struct UnrecordedDeployment {
         return update
     }
 
+    /// Whether another client has replaced the last entry's failed release, and then sent it again.
+    private func isRepeatedFailure(_ release: Release) -> Bool {
+        guard let last, let start = release.startedAt, release.isStartLost != true else {
+            return false
+        }
+        return release.outcome == .failed && release.author == nil && release.number > 1
+            && start - last.createdAt > Self.longestGap
+    }
+
     /// Whether an undo has left the release in place, as it does for a job.
     private func isLeftOver(_ release: Release, since time: Moment) -> Bool {
         log.abandoned.contains { entry in
@@ -103,6 +118,7 @@ struct UnrecordedDeployment {
                 return false
             }
             let change = entry.changes.first { $0.name == release.spec.name }
+            if let sent = change?.release, release.number < sent { return false }
             return change?.isRelease == true
                 && change?.sent?.isSameRelease(as: release.spec) == true
         }
@@ -125,17 +141,26 @@ struct UnrecordedDeployment {
             return change
         }
         // The entry can have a release that has left the service's own history.
-        let isAfterEntry =
-            replaced?.startedAt.map { $0 > last.createdAt }
-            ?? (replaced?.number == 1 || replaced?.followsGap == true)
         let isKnown =
-            last.changes.first { $0.name == service.name }.map { $0.release != nil } ?? true
-        if replaced == nil || (!isKnown && !isAfterEntry) {
+            last.changes.first { $0.name == service.name }.map { $0.release != nil }
+            ?? history.releases.contains { $0.spec.isSameRelease(as: recorded) }
+        if replaced == nil || (!isKnown && !follows(last, replaced, before: release)) {
+            let wasGood = log.inEffect.contains { entry in
+                entry.outcome.isGood
+                    && entry.specs?[service.name]?.isSameRelease(as: recorded) == true
+            }
             change.before = (change.before ?? sent).withRelease(of: recorded)
-            change.lastGood = last.outcome.isGood ? recorded : nil
+            change.lastGood = wasGood ? recorded : nil
             change.isUncertain = true
         }
         return change
+    }
+
+    /// Whether a release began after an entry, judging by the next release if its own start is lost.
+    private func follows(_ entry: StackEntry, _ release: Release?, before next: Release) -> Bool {
+        if let start = release?.startedAt { return start > entry.createdAt }
+        if let end = next.startedAt, end <= entry.createdAt { return false }
+        return release?.number == 1 || release?.followsGap == true
     }
 
     /// A release that Swarm has rolled back still shows when the last deployment was.
