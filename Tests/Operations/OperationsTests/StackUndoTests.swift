@@ -89,6 +89,24 @@ struct StackUndoTests {
         #expect(tags == ["1", "1"])
     }
 
+    @Test mutating func `a release is good although its first tasks were rejected`() throws {
+        for node in cluster.store.nodes {
+            try cluster.docker(
+                .fault(.rejectTasks(TaskFault(node: node.id, error: "invalid pool request")))
+            )
+        }
+        try cluster.complete(cluster.deployment(of: cluster.request([Self.service("web", "1")])))
+        cluster.run(.seconds(8))
+        try cluster.docker(.fault(.heal))
+        cluster.run(.seconds(30))
+        try #require(
+            cluster.store.allTasks.count { $0.state == .rejected } > 1 && cluster.tags() == "1"
+        )
+        try cluster.deploy(Self.service("web", "crash"))
+        try cluster.undoStack()
+        #expect(cluster.tags() == "1")
+    }
+
     @Test mutating func `a service that has never worked does not prevent an undo`() throws {
         for tag in ["1", "2", "3"] { try deploy(web: tag, api: "crash") }
         try cluster.undoStack()

@@ -36,7 +36,7 @@ struct EarlierRuns {
                     release.runsSameContainers(as: lastRelease) || lifetime > lastRun
                 else { continue }
                 // Swarm also shuts down a task that only waits for its restart delay.
-                let failures = slot.count { $0.hasError && $0.spec == task.spec }
+                let failures = slot.count { $0.state == .failed && $0.spec == task.spec }
                 let crashLifetime = ReleaseHealth.stableUptime + (release.restart?.delay ?? .zero)
                 if failures == 0 ? task.status.container != nil : lifetime >= crashLifetime {
                     return true

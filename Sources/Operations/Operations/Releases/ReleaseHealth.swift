@@ -84,9 +84,11 @@ struct ReleaseHealth {
 
     private mutating func count(_ tasks: [SwarmTask], monitor: Duration, now: Moment) {
         let failures = tasks.count(where: isFailure)
+        // A rejected task has never started, so it is no sign of a crash loop.
+        let crashes = failures - tasks.count { $0.state == .rejected }
         slots += 1
         hasRunningTask = hasRunningTask || tasks.contains { $0.state == .running }
-        if tasks.contains(where: { isStable($0, failures, monitor: monitor, now: now) }) {
+        if tasks.contains(where: { isStable($0, crashes, monitor: monitor, now: now) }) {
             stableSlots += 1
         } else if failures > 0 {
             failingSlots += 1
@@ -99,7 +101,7 @@ struct ReleaseHealth {
 
     private func isStable(
         _ task: SwarmTask,
-        _ failures: Int,
+        _ crashes: Int,
         monitor: Duration,
         now: Moment
     ) -> Bool {
@@ -107,13 +109,13 @@ struct ReleaseHealth {
         if task.state == .complete, !isFailure(task) { return true }
         let end = task.isDead ? store.endTime(of: task) : now
         guard task.milestones.running != nil else {
-            let isClean = task.state == .shutdown && failures == 0
+            let isClean = task.state == .shutdown && crashes == 0
             return task.isDead
                 && end - task.meta.createdAt >= (isClean ? monitor : Self.stableLifetime)
         }
         let start = task.startTime
-        if task.state == .shutdown, failures == 0, end - start >= .seconds(1) { return true }
-        let isSuspect = isFailure(task) || failures > 1
+        if task.state == .shutdown, crashes == 0, end - start >= .seconds(1) { return true }
+        let isSuspect = isFailure(task) || crashes > 1
         return end - start >= (isSuspect ? max(monitor, Self.stableUptime) : monitor)
     }
 }
