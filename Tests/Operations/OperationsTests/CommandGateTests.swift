@@ -1,5 +1,6 @@
 import Basics
 import SwarmModel
+import SwarmStore
 import Testing
 
 @testable import Operations
@@ -21,6 +22,15 @@ import Testing
         #expect(gate.lastError == "no leader")
         gate.receive(.success(CommandOutcome()), now: .zero)
         #expect(gate.lastError == nil)
+    }
+
+    @Test func `the wait to see a change begins with its response`() throws {
+        let store = try TestCluster().store
+        var gate = CommandGate()
+        _ = gate.send([.createConfig(ConfigSpec(name: "a", data: [1]))], now: .zero)
+        gate.receive(.success(CommandOutcome()), now: .zero + .seconds(8))
+        #expect(!gate.isOpen(store, now: .zero + .seconds(9)))
+        #expect(gate.isOpen(store, now: .zero + .seconds(13)))
     }
 
     @Test func `a version conflict is retried without an error`() {

@@ -17,7 +17,11 @@ struct CommandGate: Sendable {
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
         inFlight = max(0, inFlight - 1)
         if inFlight == 0, !hasFailed { lastError = nil }
-        guard case .failure(let error) = result else { return }
+        guard case .failure(let error) = result else {
+            // A slow response must not use up the wait, or the operation would repeat its command.
+            if !hasFailed { blockedUntil = now + Self.visibilityTimeout }
+            return
+        }
         // The next step reads the object again, which resolves a conflict or a removal by another client.
         let isResolved = error == .outOfSequence || error.status == 404
         lastError =
