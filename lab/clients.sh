@@ -40,11 +40,11 @@ command_clients() { # NODE
   in_background requests "$HERE/lab.sh" send-requests "$1"
 }
 
-command_missing() { # PORT [NODE]: returns 1 if an acknowledged write is missing, and 2 if Redis does not respond
+command_missing() { # PORT [NODE [COUNT]]: returns 1 if an acknowledged write is missing, and 2 if Redis does not respond
   local acknowledged node rows count
   [ -e "$STATE/writes-$1.log" ] || { say "no client writes to port $1. Start the clients with: lab.sh clients NODE"; return 2; }
   # Read the log first, so that a write in progress does not count as missing.
-  acknowledged=$(sort "$STATE/writes-$1.log")
+  acknowledged=$(head -n "${3:--0}" "$STATE/writes-$1.log" | sort)
   for node in ${2:-${NODES[@]}}; do
     # PING ends the response, so an error or a timeout cannot look like missing rows.
     rows=$(printf 'SMEMBERS rows\nPING\n' | redis "$node" "$1")

@@ -9,6 +9,7 @@
 #   lab.sh up --apps           also start a registry with nginx, Redis and Traefik, for shop/stack.yml
 #   lab.sh clients NODE        start clients of that stack, whose proxy runs on NODE
 #   lab.sh missing PORT [NODE] count the acknowledged writes that the Redis on PORT has lost
+#                              (a third argument checks only that many of the first writes)
 #   lab.sh registry start|stop start or stop the registry
 #   lab.sh run CMD...          run a command on the lab's network, outside the nodes
 #   lab.sh images              build the images on every node (`up` also does this)
@@ -480,7 +481,7 @@ case ${1:-} in
   clients) need; command_clients "${2:?node name required}" ;;
   write-rows) write_rows "$2" ;;
   send-requests) send_requests "$2" ;;
-  missing) command_missing "${2:?port required}" "${3:-}" ;;
+  missing) command_missing "${2:?port required}" "${3:-}" "${4:-}" ;;
   registry) need; case ${2:-} in start) registry_up ;; stop) finish KILL "$STATE/registry.pid" 50 ;; *) usage 2 ;; esac ;;
   run) shift; exec nsenter --net="/run/netns/$NAME-switch" "$@" ;;
   ssh) need; command_ssh "${2:?node name required}" ;;

@@ -148,6 +148,7 @@ final class RoundPlayer {
         aim(keepingNode: false)
         if [round.first.operation, round.second?.operation].contains("volume-restore") {
             judge.conditions.restoresVolume = true
+            testbed.ignoreLaterWrites(to: round.subject)
             try runner.run(setting.backUpVolume())
         }
     }
@@ -206,6 +207,6 @@ final class RoundPlayer {
     /// Whether the next round can use this cluster.
     var isReusable: Bool {
         runner.violations.isEmpty && runner.isWatching && judge.conditions.lostNode == nil
-            && judge.isHealthy
+            && judge.isHealthy && !judge.conditions.restoresVolume
     }
 }

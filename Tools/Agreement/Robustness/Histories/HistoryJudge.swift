@@ -45,6 +45,8 @@ struct HistoryJudge {
     private var forgotten = 0
     /// Has the deployments since the last canary, removal or loss of records, which it does not cover.
     private var model = UndoModel()
+    /// Whether a rollback has timed out, so that the next undo only has to complete it (G6).
+    private var isRollbackOpen = false
 
     mutating func noteLostRecords() {
         forgotten = action
@@ -213,7 +215,7 @@ struct HistoryJudge {
             )
         }
         guard step.command.contains("rollout undo") else { return }
-        if seen.code == 0,
+        if seen.code == 0, !isRollbackOpen,
             seen.before.services.map(\.version) == seen.after.services.map(\.version),
             seen.before.isWorking
         {
@@ -275,6 +277,9 @@ struct HistoryJudge {
             }
         }
         updateModel(seen)
+        if step.reverts != .nothing || step.isDeployment {
+            isRollbackOpen = step.reverts != .nothing && seen.code == 124
+        }
         if step.reverts == .lastDeployment, before.tags != after.tags {
             undone.formUnion(reverted.max().map { [$0] } ?? [])
         }

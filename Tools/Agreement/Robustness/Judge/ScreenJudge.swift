@@ -97,7 +97,10 @@ final class ScreenJudge {
         }
         guard service.isServer else { return nil }
         if let replicas = service.replicas, !cluster.isCrashLooping(service) {
-            let running = cluster.tasks(of: service).count { $0.state == "running" }
+            // Swarm keeps the last reported state of the tasks on a node that is down.
+            let running = cluster.tasks(of: service).count { task in
+                task.state == "running" && cluster.node(of: task)?.isReady == true
+            }
             let forms = [
                 " \(running)/\(replicas)", " \(replicas)/\(replicas) +\(running - replicas)",
             ]

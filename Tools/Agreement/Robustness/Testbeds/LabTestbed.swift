@@ -11,6 +11,7 @@ final class LabTestbed: Testbed {
     let variables: [String: String]
     let launcher = "nsenter --net=/run/netns/skr-switch"
     let registryOutage = (start: "lab.sh registry stop", end: "lab.sh registry start")
+    private var expectedWrites: [ShopService: Int] = [:]
 
     init(nodeCount: Int) throws {
         let nodes = Array(["m1", "m2", "m3", "w1", "w2"].prefix(nodeCount))
@@ -45,8 +46,13 @@ final class LabTestbed: Testbed {
         try cluster.poll("a write to \(database.name)") { lines(of: log).count > count ? () : nil }
     }
 
+    func ignoreLaterWrites(to database: ShopService) {
+        expectedWrites[database] = lines(of: "writes-\(Self.port(of: database))").count
+    }
+
     func missingWrites(of database: ShopService, on node: String) -> WriteCheck {
-        guard let result = try? lab(["missing", Self.port(of: database), node]) else {
+        let limit = expectedWrites[database].map { ["\($0)"] } ?? []
+        guard let result = try? lab(["missing", Self.port(of: database), node] + limit) else {
             return .unknown
         }
         switch result.code {

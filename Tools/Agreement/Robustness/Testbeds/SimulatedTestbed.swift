@@ -52,6 +52,9 @@ final class SimulatedTestbed: Testbed {
         rowCounts[database] = row
     }
 
+    /// Only the judge writes here.
+    func ignoreLaterWrites(to database: ShopService) {}
+
     func missingWrites(of database: ShopService, on node: String) -> WriteCheck {
         guard let archive = try? send("GET", toVolumeOf: database, on: node) else {
             return .unknown

@@ -15,6 +15,8 @@ protocol Testbed: AnyObject {
 
     /// Adds data to a database that runs on the node, unless a client does that all the time.
     func write(to database: ShopService, on node: String) throws
+    /// Stops expecting a client's further writes, because a restore will discard them.
+    func ignoreLaterWrites(to database: ShopService)
     /// Describes the acknowledged writes that the database on the node lacks.
     func missingWrites(of database: ShopService, on node: String) -> WriteCheck
     /// Returns the releases that serve the next requests, or `nil` if no proxy runs.
