@@ -47,8 +47,11 @@ final class TransferProgress: Sendable {
         guard isDue else { return }
         let total = size.map { max($0, bytes, 1) }
         let share = total.map { " of \(Amount.bytes($0))" } ?? ""
+        // The first bytes come from buffers, and say nothing about the speed.
+        let hasRate = state.withLock { .now - $0.startedAt >= .seconds(1) }
+        let speed = hasRate ? ", \(rate)" : ""
         progress.show(
-            "\(stage): \(Amount.bytes(bytes))\(share), \(rate)",
+            "\(stage): \(Amount.bytes(bytes))\(share)\(speed)",
             fraction: total.map { Double(bytes) / Double($0) }
         )
     }

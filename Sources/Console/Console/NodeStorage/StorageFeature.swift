@@ -270,8 +270,12 @@ extension ConsoleModel {
                 failures.first.map { .failed($0.safe) } ?? .done("")
             _ = operations.finish(operation, state, at: now)
         }
-        if prune.plan?.singleVolume != nil, let failure = failures.first {
-            toast(failure.safe, .failure)
+        if let volume = prune.plan?.singleVolume {
+            if let failure = failures.first {
+                toast(failure.safe, .failure)
+            } else {
+                toast("volume \(volume) removed: \(freed) freed", .success)
+            }
             return []
         }
         toast(

@@ -12,6 +12,8 @@ extension KoreanTexts {
             %@{을} 풀하지 못한 노드가 있습니다
         Prune
             정리
+        volume %@ removed: %@ freed
+            볼륨 %@ 삭제 완료: %@ 확보
         pruned: %@ freed on %@
             정리 완료: %@ 확보, %@
         ? free space is unknown: neither the engine nor a container reported it
