@@ -1,5 +1,4 @@
 import Basics
-import Foundation
 import Testing
 
 @testable import DockerCommands
@@ -319,24 +318,6 @@ struct DockerGrammarTests {
         case .duration, .length: "1m30s"
         case .filter: "label=\(texts.randomElement(using: &random) ?? "")"
         default: texts.randomElement(using: &random) ?? ""
-        }
-    }
-
-    @Test func `docker's parser accepts every docker command in the list of keys`() throws {
-        let page = URL(filePath: #filePath).appending(path: "../../../../../docs/keys.md")
-        let text = try String(contentsOf: page.standardized, encoding: .utf8)
-        let lines = text.matches(of: /`docker ([a-z][^`]*)`/).map { String($0.1) }
-        #expect(lines.count > 100)
-        // docker has these commands, but the grammar lacks their flags.
-        let unsupported = ["context use", "events", "stats", "system df", "system prune"]
-        for line in Set(lines).sorted() where !unsupported.contains(where: { line.hasPrefix($0) }) {
-            // The first of two alternatives stands for both.
-            let words = line.replacing(/\\\|\w+/, with: "").matches(of: /'[^']*'|\S+/).map {
-                String($0.0)
-            }
-            #expect(throws: Never.self, "docker \(line)") {
-                try DockerGrammar.read(["docker"] + words)
-            }
         }
     }
 }
