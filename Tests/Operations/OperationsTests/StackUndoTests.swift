@@ -241,6 +241,26 @@ struct StackUndoTests {
         #expect(cluster.undoRejection == "its services have no earlier good release")
     }
 
+    @Test mutating func `skips a docker deployment that Swarm has rolled back in part`() throws {
+        for (web, api) in [("1", "1"), ("crash", "2"), ("1", "3")] {
+            try deployWithDocker(web: web, api: api, "update_config: {failure_action: rollback}")
+            cluster.run(.seconds(120))
+        }
+        try cluster.undoStack()
+        #expect(tags == ["1", "1"])
+    }
+
+    @Test mutating func `docker's list of platforms for the same image is no release`() throws {
+        for tag in ["1", "2"] { try deploy(web: tag, api: tag) }
+        let platform = try cluster.home(of: "s_web").description.platform
+        try cluster.docker(
+            cluster.update("s_web") { $0.task.placement.platforms = [platform, platform] }
+        )
+        cluster.run(.seconds(60))
+        try cluster.undoStack()
+        #expect(tags == ["1", "1"])
+    }
+
     @Test mutating func `keeps a service that docker added`() throws {
         try cluster.deployWithDocker(Self.service("web", "1"))
         try deployWithDocker(web: "2", api: "1")

@@ -131,6 +131,8 @@ extension ServiceSpec {
         expected.task = other.task
         expected.endpoint = other.endpoint
         expected.task.forceUpdate = task.forceUpdate
+        // The platforms follow from the image, but each client lists them in its own way.
+        expected.task.placement.platforms = task.placement.platforms
         let hasSamePorts = (endpoint ?? EndpointSpec()) == (other.endpoint ?? EndpointSpec())
         if hasSamePorts, task.equals(expected.task) { return true }
         return isSameSpec(as: expected)

@@ -184,7 +184,8 @@ struct UnrecordedDeployment {
     /// Other labels or update settings count if they arrived together with the rest of the stack.
     private func settingsChange(of service: Service) -> Update? {
         let spec = service.spec
-        guard var earlier = service.previousSpec, earlier != spec, earlier.task == spec.task,
+        guard var earlier = service.comparablePreviousSpec, earlier != spec,
+            earlier.task == spec.task,
             earlier.endpoint == spec.endpoint, earlier.marker == nil, spec.marker == nil,
             isAfterLog(service.lastUpdate),
             log.entries.last?.specs?[service.name]?.isSameSpec(as: spec) != true
@@ -202,7 +203,7 @@ struct UnrecordedDeployment {
         // The time is lost. A later deployment would have overwritten every previous spec.
         let mayBeDeployment =
             log.services.contains(where: \.wasResent)
-            && log.services.allSatisfy { $0.previousSpec?.task == $0.spec.task }
+            && log.services.allSatisfy { $0.comparablePreviousSpec?.task == $0.spec.task }
         guard mayBeDeployment else { return nil }
         update.change = ServiceChange(service.name, from: spec, to: spec)
         return update
@@ -226,7 +227,7 @@ struct UnrecordedDeployment {
             $0.time >= start || (!isLatest && newest.hasFailed && $0.hasFailed)
         }
         changes = members.map(\.change)
-        hasFailed = members.contains(where: \.hasFailed)
+        hasFailed = members.contains(where: \.hasFailed) || hasAutomaticRollback(since: start)
 
         let earliest = members.compactMap(\.earliestTime).min() ?? start
         let doubtful = related.filter { update in
@@ -237,6 +238,16 @@ struct UnrecordedDeployment {
             doubtful.map(\.service) + (isLatest ? failingServices(after: newest.time) : [])
         let names = Set(changes.map(\.name))
         possibleMembers = candidates.map(\.name).filter { !names.contains($0) }.uniqued()
+    }
+
+    /// A release that Swarm has rolled back leaves no difference, but its deployment has failed.
+    private func hasAutomaticRollback(since start: Moment) -> Bool {
+        log.histories.values.flatMap(\.releases).contains { release in
+            guard release.outcome == .failed, release.spec.update?.failureAction == .rollback,
+                release.author == nil, let time = release.startedAt
+            else { return false }
+            return start - time <= Self.longestGap && time <= latestEnd
+        }
     }
 
     /// The user probably means a service that fails.
@@ -261,5 +272,12 @@ struct UnrecordedDeployment {
 
 extension Service {
     /// Whether the last update changed nothing.
-    fileprivate var wasResent: Bool { previousSpec == spec }
+    fileprivate var wasResent: Bool { comparablePreviousSpec == spec }
+
+    /// docker replaces the platforms that skep has sent, even if the image is the same.
+    fileprivate var comparablePreviousSpec: ServiceSpec? {
+        var previous = previousSpec
+        previous?.task.placement.platforms = spec.task.placement.platforms
+        return previous
+    }
 }
