@@ -77,6 +77,8 @@ struct SuggestedSkepCommandTests {
         #expect(operation.wait() == 128 + SIGKILL)
         #expect(try await swarm.skep("scale", "shop_gate=1", "--wait").code == 0)
 
+        // The operation is only a note until its lease expires.
+        try await swarm.wait(for: "the lease to expire") { try await !advice(check).isEmpty }
         try await follow(choice, of: check)
         #expect(try await swarm.skep("wait", "shop").code == 0)
         #expect(try await advice("marker") == "")

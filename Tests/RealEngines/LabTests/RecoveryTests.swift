@@ -55,10 +55,16 @@ extension LabTests {
         for node in ["w1", "w2"] { #expect(try inVolume("big", on: node, listing) == files) }
     }
 
-    @Test func `a volume move names a file that Docker does not copy exactly`() throws {
+    @Test func `a volume move keeps the setuid bit, or names the file that loses it`() throws {
         try inVolume("setuid", on: "w1", "echo >program; ln program second; chmod 4755 program")
         try createDatabase("setuid")
         defer { cleanUp(["setuid"]) }
+        // Docker 20.10 drops the bit of a hard link, and Docker 28.5 keeps it.
+        if Lab.Engine.chosen == .current {
+            try lab.skepOverTLS("volume", "move", "setuid", "--to", "w2", "--force")
+            #expect(try inVolume("setuid", on: "w2", "stat -c '%a %h' program") == "4755 2\n")
+            return
+        }
         let report = try lab.skepOverTLS(
             "volume",
             "move",
