@@ -70,7 +70,7 @@ package enum Program {
             }
         } catch  where !(error is ExitCode) && Skep.exitCode(for: error) == .failure {
             // ArgumentParser would print Swift's dump of the error.
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 }

@@ -45,7 +45,7 @@ struct BackupCommand: ScriptCommand {
         let progress = ProgressLine(isQuiet: quiet, in: console)
         let output = StackFiles.expanded(output)
         if keepsExisting, FileManager.default.fileExists(atPath: output) {
-            throw Failure("\(output) exists. Choose another name.")
+            throw CLIError("\(output) exists. Choose another name.")
         }
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
@@ -79,18 +79,18 @@ struct BackupCommand: ScriptCommand {
         async throws -> SwarmBackup
     {
         if let lost = snapshot.lostContact {
-            throw Failure("the cluster is unreachable: \(lost.reason)")
+            throw CLIError("the cluster is unreachable: \(lost.reason)")
         }
         try snapshot.requireAccess(to: ["network", "secret", "config"])
         guard snapshot.unreadable.isEmpty else {
-            throw Failure(
+            throw CLIError(
                 "skep cannot read \(snapshot.unreadable.count) of the swarm's objects. Run skep status to list them."
             )
         }
         var specs: [ServiceID: JSONValue] = [:]
         for service in snapshot.store.services {
             guard let text = await session.json(of: .service(service.id)) else {
-                throw Failure(
+                throw CLIError(
                     "cannot read service \(service.name). If it was just removed, try again."
                 )
             }

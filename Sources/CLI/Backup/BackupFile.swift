@@ -22,19 +22,19 @@ enum BackupFile {
             return try backup(in: try InputFile.read(path, limit: sizeLimit), from: path)
         }
         guard !OutputTerminal.standardInput.isTerminal else {
-            throw Failure("cannot read a backup from a terminal: redirect the input")
+            throw CLIError("cannot read a backup from a terminal: redirect the input")
         }
         return try backup(in: try InputFile.standardInput(limit: sizeLimit), from: "stdin")
     }
 
     private static func backup(in file: [UInt8], from path: String) throws -> SwarmBackup {
         guard let bytes = try? Gunzip.unpacked(file) else {
-            throw Failure(
+            throw CLIError(
                 "\(path): the gzip data is damaged, or larger than \(sizeLimit >> 20) MiB"
             )
         }
         guard !hasTooManyValues(bytes) else {
-            throw Failure(
+            throw CLIError(
                 "\(path) has more than \(valueLimit) JSON values. Use a file that skep backup wrote."
             )
         }
@@ -42,7 +42,7 @@ enum BackupFile {
         let json =
             SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
             ?? (try? Array(TextFile.text(of: bytes).utf8)) ?? bytes
-        do { return try SwarmBackup(json: json) } catch { throw Failure("\(path): \(error)") }
+        do { return try SwarmBackup(json: json) } catch { throw CLIError("\(path): \(error)") }
     }
 
     private static func hasTooManyValues(_ bytes: [UInt8]) -> Bool {
@@ -72,7 +72,7 @@ enum BackupFile {
         }
         try PrivateFile.write(archive, to: path) { draft in
             do { try read(draft).verify(against: store) } catch {
-                throw Failure(
+                throw CLIError(
                     "\(path) was not changed, because the new backup cannot be restored: \(error)"
                 )
             }

@@ -101,12 +101,12 @@ struct RestoreCommand: ScriptCommand {
             let plan = try RestorePlan(backup, options, in: snapshot.store, now: snapshot.now)
             try output.print(Self.report(of: plan, backup), after: progress)
             guard plan.missing.isEmpty else {
-                throw Failure(
+                throw CLIError(
                     "nothing was changed. First create: \(plan.missing.joined(separator: ", "))"
                 )
             }
             for refusal in plan.refusals { progress.warn("skep: \(refusal.message)") }
-            guard plan.refusals.isEmpty else { throw Failure("nothing was changed") }
+            guard plan.refusals.isEmpty else { throw CLIError("nothing was changed") }
             if isDryRun, backup.hasLostServices { return .failed }
             if isDryRun { return plan.hasChanges ? .changes : .done }
             try await session.writeGate.check()
@@ -119,10 +119,10 @@ struct RestoreCommand: ScriptCommand {
                 )
             }
             if let failure = restore.failure {
-                throw Failure("\(failure). Fix the cause, and run the restore again.")
+                throw CLIError("\(failure). Fix the cause, and run the restore again.")
             }
             guard !backup.hasLostServices else {
-                throw Failure(
+                throw CLIError(
                     "the backup is restored without its lost services. Deploy them again, or also restore an earlier backup."
                 )
             }

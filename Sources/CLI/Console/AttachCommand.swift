@@ -102,19 +102,19 @@ struct AttachCommand: AsyncParsableCommand {
     /// The default is the docker CLI's engine.
     static func open(_ choices: [EngineChoice] = [.usual], options: ConsoleOptions) async throws {
         var sessions: [any ClusterSession] = []
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             for choice in choices { sessions.append(try await choice.attachConsole()) }
             try await open(sessions, options: options)
         } catch {
             for session in sessions { await session.close() }
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 
     private static func open(
         _ sessions: [any ClusterSession],
         options: ConsoleOptions
-    ) async throws(AttachFailure) {
+    ) async throws(AttachError) {
         do {
             try await ConsoleRun(options: options).open(sessions)
         } catch {
@@ -140,7 +140,7 @@ enum EngineChoice {
     /// Opens a session on the engine and waits for the cluster's state.
     func attach(
         onDelay: @Sendable (String) -> Void = { _ in }
-    ) async throws(AttachFailure) -> EngineSession {
+    ) async throws(AttachError) -> EngineSession {
         try await EngineSession.attach(
             to: try target(),
             findRoutes: Self.findRoutes,
@@ -149,7 +149,7 @@ enum EngineChoice {
     }
 
     /// Opens a session even if the manager cannot report the cluster's state yet.
-    func attachConsole() async throws(AttachFailure) -> EngineSession {
+    func attachConsole() async throws(AttachError) -> EngineSession {
         try await EngineSession.attach(
             to: try target(),
             needsState: false,
@@ -165,7 +165,7 @@ enum EngineChoice {
         )
     }
 
-    private func target() throws(AttachFailure) -> EngineTarget {
+    private func target() throws(AttachError) -> EngineTarget {
         let contexts = DockerContexts(environment: ProcessInfo.processInfo.environment)
         return switch self {
         case .usual: try contexts.target(host: nil, context: nil)

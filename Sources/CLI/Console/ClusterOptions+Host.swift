@@ -16,7 +16,7 @@ extension ClusterOptions {
             let own = try StateDirectory.standard()
             return name.map { StateDirectory(path: own.path + "/" + $0) } ?? own
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 
@@ -44,7 +44,7 @@ extension ClusterOptions {
                 clock: ShiftedClock(system: system, age: age)
             )
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 }

@@ -87,7 +87,7 @@ struct ConsoleRun {
             try await run(host, on: screen, actions: actions, demo: demo)
         } catch {
             screen.close()
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 
@@ -112,7 +112,7 @@ struct ConsoleRun {
             )
         } catch {
             screen.close()
-            throw Failure(error)
+            throw CLIError(error)
         }
         // After a clean exit, the next demo starts from scratch.
         if isDiscarded { directory.discard() }
@@ -139,10 +139,10 @@ struct ConsoleRun {
 
     func loadTheme(for context: String) throws -> Theme {
         let name = options.view.theme ?? user.configuration.settings(for: context).theme ?? "dark"
-        do throws(ThemeFailure) {
+        do throws(ThemeError) {
             return try ThemeLibrary.ofThisProgram.theme(named: name)
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 
@@ -156,7 +156,7 @@ struct ConsoleRun {
             screen.use(user.configuration.signals)
             return screen
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 
@@ -448,16 +448,6 @@ extension ConsoleRun {
             onlookers: onlookers
         )
     }
-}
-
-/// An error with a user-facing message.
-///
-/// The program exits with code 1.
-struct Failure: Error, CustomStringConvertible {
-    let description: String
-
-    init(_ error: any Error) { description = errorText(error) }
-    init(_ description: String) { self.description = description }
 }
 
 /// A clock that starts a new cluster `age` in the past.

@@ -13,8 +13,8 @@ struct PlainRun {
     /// Prints events until stdout is closed, the session ends or a termination signal arrives.
     ///
     /// - Returns: the write error, or `nil` if the run ended for another reason.
-    func run() async -> Failure? {
-        await withTaskGroup(of: Failure?.self) { group in
+    func run() async -> CLIError? {
+        await withTaskGroup(of: CLIError?.self) { group in
             group.addTask { await announce() }
             group.addTask {
                 await Termination.wait()
@@ -30,15 +30,15 @@ struct PlainRun {
         }
     }
 
-    private func announce() async -> Failure? {
+    private func announce() async -> CLIError? {
         // A closed pipe is a normal way to end.
         signal(SIGPIPE, SIG_IGN)
         var lines = EventLines()
         var error = Self.write(lines.read(await session.snapshot(), at: .now))
-        guard error == 0 else { return Failure(writing: error) }
+        guard error == 0 else { return CLIError(writing: error) }
         for await snapshot in await session.snapshots() {
             error = Self.write(lines.read(snapshot, at: .now))
-            guard error == 0 else { return Failure(writing: error) }
+            guard error == 0 else { return CLIError(writing: error) }
         }
         return nil
     }

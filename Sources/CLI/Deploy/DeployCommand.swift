@@ -102,8 +102,8 @@ struct DeployCommand: ScriptCommand {
         try await waiting.run(on: target, progress, probe, isStaged: ready.rollout.isStaged) {
             session,
             wait in
-            let work = StackRunner(wait: wait, waits: self.wait || probe.url != nil)
-            try await work.waitForRemoval(of: stack.name)
+            let runner = StackRunner(wait: wait, waits: self.wait || probe.url != nil)
+            try await runner.waitForRemoval(of: stack.name)
             var request = try await ready.lookedUp(in: session)
             request.allowsNoEligibleNode = wait.allowsNoEligibleNode
             if progress.needsConfirmation {
@@ -114,7 +114,7 @@ struct DeployCommand: ScriptCommand {
                 try request.check(in: await session.snapshot().store)
                 try await PullRunner(session: session, progress: progress).pull(for: request)
             }
-            return try await output.finish(after: progress) { try await work.deploy(request) }
+            return try await output.finish(after: progress) { try await runner.deploy(request) }
         }
     }
 
@@ -179,10 +179,12 @@ extension OutputOptions {
                     progress.warn("may have been applied (no response): \(unanswered)")
                 }
             case .dataChanged(_, _, let next):
-                throw Failure("\(error.message). Use --renew to create \(next) as its replacement.")
+                throw CLIError(
+                    "\(error.message). Use --renew to create \(next) as its replacement."
+                )
             default: break
             }
-            throw Failure(error.message)
+            throw CLIError(error.message)
         }
     }
 

@@ -32,13 +32,13 @@ struct LabelCommand: RequestCommand {
     func validate() throws { _ = try KeyEdit.parse(words.last ?? "") }
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { work, snapshot in
-            let resolver = NameResolver(changing: snapshot, work.progress)
+        try await options.run(in: console) { runner, snapshot in
+            let resolver = NameResolver(changing: snapshot, runner.progress)
             let (subject, edits) = try resolver.labelChange(words)
             if let id = subject.service {
-                return try await work.run("Label", [ServiceRequest(.labels(edits), of: id)])
+                return try await runner.run("Label", [ServiceRequest(.labels(edits), of: id)])
             }
-            return try await work.run(
+            return try await runner.run(
                 "Label",
                 subject.node.map { [NodeRequest(.labels(edits), of: $0)] } ?? []
             ) { _ in .done }

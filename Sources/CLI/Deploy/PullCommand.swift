@@ -59,21 +59,21 @@ struct PullCommand: ScriptCommand {
         try await change.run(in: console) { session, progress in
             let store = await session.snapshot().store
             let desired = try service.map { try ServiceSelection(in: store, progress).one($0) }
-            let order = try ImagePullRequest(
+            let imagePull = try ImagePullRequest(
                 image,
                 for: desired,
                 parallelism: parallel ?? ImagePullRequest.standardParallelism,
                 in: store
             )
-            guard !order.nodes.isEmpty else {
-                throw Failure("no available node can run a task that uses \(order.image)")
+            guard !imagePull.nodes.isEmpty else {
+                throw CLIError("no available node can run a task that uses \(imagePull.image)")
             }
             if change.isDryRun {
-                let names = order.nodes.compactMap { store.node($0)?.displayName }
-                progress.note("would pull \(order.image) on \(names.joined(separator: ", "))")
+                let names = imagePull.nodes.compactMap { store.node($0)?.displayName }
+                progress.note("would pull \(imagePull.image) on \(names.joined(separator: ", "))")
                 return .done
             }
-            let run = try await PullRunner(session: session, progress: progress).pull(order)
+            let run = try await PullRunner(session: session, progress: progress).pull(imagePull)
             try change.output.print(Self.response(run, in: store), after: progress)
             return run.isComplete ? .done : .failed
         }
@@ -85,8 +85,8 @@ struct PullCommand: ScriptCommand {
             list: "Nodes",
             titles: ["NODE", "IMAGE", ""]
         )
-        response.facts = [.init(key: "Image", value: .string(run.order.image))]
-        response.rows = run.order.nodes.map { id in
+        response.facts = [.init(key: "Image", value: .string(run.imagePull.image))]
+        response.rows = run.imagePull.nodes.map { id in
             let name = store.node(id)?.displayName ?? id.description
             let (state, reason, color): (String, String, ANSIColors.Color?) =
                 switch run.steps[id] {

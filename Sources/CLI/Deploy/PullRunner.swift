@@ -31,7 +31,7 @@ struct PullRunner: Sendable {
             }
             guard failures.isEmpty else {
                 for failure in failures.dropFirst() { progress.warn("\(image) on \(failure)") }
-                throw Failure("deployment canceled: cannot pull \(image) on \(failures[0])")
+                throw CLIError("deployment canceled: cannot pull \(image) on \(failures[0])")
             }
         }
     }
@@ -39,13 +39,13 @@ struct PullRunner: Sendable {
     /// Pulls one image.
     ///
     /// - Throws: an error if the task is canceled or the cluster is read-only.
-    func pull(_ order: ImagePullRequest) async throws -> PullRun {
+    func pull(_ imagePull: ImagePullRequest) async throws -> PullRun {
         // Report one error instead of one for each node.
         try await session.writeGate.check()
         let engines = NodeEngines.ofUser(session)
-        let run = Mutex(PullRun(order))
-        let image = ImageMessages.short(order.image)
-        await engines.ask(.storage(.pull(order))) { [progress] reply in
+        let run = Mutex(PullRun(imagePull))
+        let image = ImageMessages.short(imagePull.image)
+        await engines.ask(.storage(.pull(imagePull))) { [progress] reply in
             guard case .storage(.pull(let node, let step)) = reply else { return }
             let (done, total) = run.withLock { run in
                 run.note(step, of: node)

@@ -35,25 +35,25 @@ struct RolloutPromoteCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console, probing: probe) { work, snapshot in
-            if let silence = work.wait.probe?.silence {
-                throw Failure("cannot promote \(name), because \(silence)")
+        try await options.run(in: console, probing: probe) { runner, snapshot in
+            if let silence = runner.wait.probe?.silence {
+                throw CLIError("cannot promote \(name), because \(silence)")
             }
-            let subject = try ServiceSelection(in: snapshot.store, work.progress).subject(name)
-            return try await work.run(
+            let subject = try ServiceSelection(in: snapshot.store, runner.progress).subject(name)
+            return try await runner.run(
                 "Promote",
                 [CanaryRequest(.promote(isFull: full), of: subject)]
             ) { watch in
-                let store = await work.session.snapshot().store
+                let store = await runner.session.snapshot().store
                 for service in watch.services.compactMap({ snapshot.store.service($0.id) })
                 where Self.hasLostRelease(service, in: store) {
-                    throw Failure(
+                    throw CLIError(
                         "\(service.name): another client has aborted or replaced the canary"
                     )
                 }
                 var watch = watch
                 watch.stopsAtCanaryStep = !full
-                return try await work.output.finish(watch, waits: true, work.wait)
+                return try await runner.output.finish(watch, waits: true, runner.wait)
             }
         }
     }
@@ -90,30 +90,30 @@ struct RolloutAbortCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console, probing: probe) { work, snapshot in
-            var work = work
-            work.wait.sendsRegistryAuth = registryAuth.isSet
-            return try await work.abort(name, in: snapshot)
+        try await options.run(in: console, probing: probe) { runner, snapshot in
+            var runner = runner
+            runner.wait.sendsRegistryAuth = registryAuth.isSet
+            return try await runner.abort(name, in: snapshot)
         }
     }
 }
 
 extension ChangeRunner {
     func abort(_ name: String, in snapshot: ClusterSnapshot) async throws -> SkepExitCode {
-        var work = self
-        work.waits = true
+        var runner = self
+        runner.waits = true
         if UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)?.hasLaterCanary
             == false
         {
-            return try await work.rollBack(stack: name, to: .beforeUnfinished)
+            return try await runner.rollBack(stack: name, to: .beforeUnfinished)
         }
         if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
-        return try await work.run(
+        return try await runner.run(
             "Abort",
             [
                 CanaryRequest(
                     .abort,
-                    of: ServiceSelection(in: snapshot.store, work.progress).subject(name)
+                    of: ServiceSelection(in: snapshot.store, runner.progress).subject(name)
                 )
             ]
         )

@@ -99,13 +99,13 @@ struct RolloutPauseCommand: RequestCommand {
                 where: UpdatePause.canPause
             )
             let requests = services.map { ServiceRequest(.pause, of: $0.id, by: .current()) }
-            let work = ChangeRunner(
+            let runner = ChangeRunner(
                 wait: RolloutWait(session: session, progress: progress),
                 output: options.output,
                 accepted: risks.accept,
                 isDryRun: options.isDryRun
             )
-            return try await work.run("Pause the update of", requests) { _ in .done }
+            return try await runner.run("Pause the update of", requests) { _ in .done }
         }
     }
 }
@@ -130,9 +130,13 @@ struct RolloutResumeCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { work, snapshot in
-            try await work.resume(
-                selection.services(in: snapshot.store, work.progress, where: UpdatePause.isPaused),
+        try await options.run(in: console) { runner, snapshot in
+            try await runner.resume(
+                selection.services(
+                    in: snapshot.store,
+                    runner.progress,
+                    where: UpdatePause.isPaused
+                ),
                 in: snapshot
             )
         }

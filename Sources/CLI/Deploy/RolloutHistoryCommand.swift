@@ -57,7 +57,7 @@ struct RolloutHistoryCommand: ScriptCommand {
                 if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
                 try output.print(Self.response(of: service, in: snapshot), after: progress)
             } else {
-                throw Failure("nothing found in stack: \(name)")
+                throw CLIError("nothing found in stack: \(name)")
             }
             return .done
         }

@@ -29,20 +29,20 @@ struct RestartArguments: ParsableArguments {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { work, snapshot in
+        try await options.run(in: console) { runner, snapshot in
             let store = snapshot.store
-            let known = ServiceSelection(in: store, work.progress)
+            let known = ServiceSelection(in: store, runner.progress)
             let named = selection.names.compactMap {
                 try? known.one($0).id
             }
-            let services = try selection.services(in: store, work.progress).filter { service in
+            let services = try selection.services(in: store, runner.progress).filter { service in
                 guard Workload(of: service, in: store, now: snapshot.now).exits,
                     !named.contains(service.id)
                 else { return true }
-                work.progress.note("skipping \(service.name), which is meant to exit")
+                runner.progress.note("skipping \(service.name), which is meant to exit")
                 return false
             }
-            return try await work.run(
+            return try await runner.run(
                 "Restart",
                 services.map { ServiceRequest(.restart, of: $0.id) }
             )

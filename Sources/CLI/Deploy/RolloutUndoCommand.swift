@@ -66,17 +66,17 @@ struct UndoArguments: ParsableArguments {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { work, snapshot in
-            var work = work
-            work.wait.sendsRegistryAuth = registryAuth.isSet
-            guard let service = try service(in: snapshot, work.progress) else {
-                return try await work.rollBack(
+        try await options.run(in: console) { runner, snapshot in
+            var runner = runner
+            runner.wait.sendsRegistryAuth = registryAuth.isSet
+            guard let service = try service(in: snapshot, runner.progress) else {
+                return try await runner.rollBack(
                     stack: name,
                     to: to.map { .deployment($0) } ?? .previous,
                     allAtOnce: allAtOnce
                 )
             }
-            return try await work.run(
+            return try await runner.run(
                 "Roll back service",
                 [ServiceRequest(.rollback(to: to, allAtOnce: allAtOnce), of: service.id)]
             )
@@ -94,7 +94,7 @@ struct UndoArguments: ParsableArguments {
         if hasHistory, store.service(named: name) == nil { return nil }
         if let service = try? ServiceSelection(in: store, progress).one(name) { return service }
         if store.services.contains(where: { $0.stack == name }) { return nil }
-        throw Failure("no such service or stack: \(name)")
+        throw CLIError("no such service or stack: \(name)")
     }
 }
 
@@ -117,10 +117,10 @@ extension ChangeRunner {
         try await preview(plan, in: snapshot.store)
         if isDryRun { return .done }
         try await progress.confirm("Roll back stack \(stack)?")
-        var work = StackRunner(wait: wait, waits: waits)
-        work.wait.accepted = accepted
+        var runner = StackRunner(wait: wait, waits: waits)
+        runner.wait.accepted = accepted
         return try await output.finish(after: progress) {
-            try await work.undo(plan.rollback, checksImages: false)
+            try await runner.undo(plan.rollback, checksImages: false)
         }
     }
 
@@ -147,7 +147,7 @@ extension ChangeRunner {
         let text = rejection.text(stack: stack).english
         switch rejection {
         case .notAdmitted(let refusal): return refusal
-        case .impossible: return Failure(text)
+        case .impossible: return CLIError(text)
         case .unclear(_, let choices):
             for choice in choices {
                 let option = choice.release.map { " --to \($0)" } ?? ""
@@ -155,7 +155,7 @@ extension ChangeRunner {
                     "skep rollout undo \(choice.name)\(option)  # \(choice.summary), released \(Age.text(now - choice.releasedAt)) ago"
                 )
             }
-            return Failure("\(text). Run the commands above for the services that you mean.")
+            return CLIError("\(text). Run the commands above for the services that you mean.")
         }
     }
 }

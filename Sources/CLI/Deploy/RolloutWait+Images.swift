@@ -16,7 +16,7 @@ extension RolloutWait {
                     accepting: accepted
                 )
             } catch {
-                throw Failure(error.message)
+                throw CLIError(error.message)
             }
         }
         for warning in warnings { progress.warn(warning) }

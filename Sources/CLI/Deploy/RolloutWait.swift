@@ -55,7 +55,7 @@ struct RolloutWait: Sendable {
         // In read-only mode, a wait only observes.
         runner.isReadOnly = await session.writeGate.rejection != nil
         let result = try await follow(&runner, in: loop())
-        if let rejection = runner.rejection { throw Failure(rejection) }
+        if let rejection = runner.rejection { throw CLIError(rejection) }
         return result
     }
 

@@ -22,15 +22,15 @@ struct ScaleCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { work, snapshot in
-            let known = ServiceSelection(in: snapshot.store, work.progress)
+        try await options.run(in: console) { runner, snapshot in
+            let known = ServiceSelection(in: snapshot.store, runner.progress)
             let requests = try arguments.counts.map {
                 ServiceRequest(
                     .scale($0.value),
                     of: try known.one($0.service).id
                 )
             }
-            return try await work.run("Scale", requests)
+            return try await runner.run("Scale", requests)
         }
     }
 }

@@ -20,7 +20,7 @@ struct ServiceSelection {
     /// Returns the matching services in argument order, without duplicates.
     ///
     /// - Throws: an error for the first argument that matches no service or stack.
-    func services(_ arguments: [String]) throws(Failure) -> [Service] {
+    func services(_ arguments: [String]) throws(CLIError) -> [Service] {
         var found: [Service] = []
         for word in arguments {
             for service in try services(word)
@@ -31,14 +31,14 @@ struct ServiceSelection {
         return found
     }
 
-    private func services(_ word: String) throws(Failure) -> [Service] {
+    private func services(_ word: String) throws(CLIError) -> [Service] {
         if let service = service(word) { return [service] }
         let members = store.services.filter { $0.stack == word }
         guard members.isEmpty else { return members }
-        throw Failure("no such service or stack: \(word)")
+        throw CLIError("no such service or stack: \(word)")
     }
 
-    func subject(_ word: String) throws(Failure) -> ObjectReference {
+    func subject(_ word: String) throws(CLIError) -> ObjectReference {
         _ = try services(word)
         return service(word).map { .service($0.id) } ?? .stack(word)
     }
@@ -46,9 +46,9 @@ struct ServiceSelection {
     /// Returns the single service that `word` refers to.
     ///
     /// - Throws: Docker's error message if there is no match.
-    func one(_ word: String) throws(Failure) -> Service {
+    func one(_ word: String) throws(CLIError) -> Service {
         guard let service = service(word) else {
-            throw Failure("no such service: \(word)")
+            throw CLIError("no such service: \(word)")
         }
         return service
     }

@@ -49,33 +49,34 @@ struct SetImageCommand: RequestCommand {
     func validate() throws { try gates.checkURLs() }
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console, probing: probe) { work, snapshot in
-            var work = work
-            work.wait.sendsRegistryAuth = registryAuth.isSet
-            work.wait.gates = gates.gates
-            return try await work.run("Update", requests(work, in: snapshot.store)) {
+        try await options.run(in: console, probing: probe) { runner, snapshot in
+            var runner = runner
+            runner.wait.sendsRegistryAuth = registryAuth.isSet
+            runner.wait.gates = gates.gates
+            return try await runner.run("Update", requests(runner, in: snapshot.store)) {
                 watch in
-                let result = try await work.wait.follow(
+                let result = try await runner.wait.follow(
                     watch.services,
-                    toEnd: work.waits || probe.url != nil
+                    toEnd: runner.waits || probe.url != nil
                 )
-                return try work.output.finish(result, after: work.progress)
+                return try runner.output.finish(result, after: runner.progress)
             }
         }
     }
 
-    private func requests(_ work: ChangeRunner, in store: Store) async throws -> [ServiceRequest] {
+    private func requests(_ runner: ChangeRunner, in store: Store) async throws -> [ServiceRequest]
+    {
         var rollout = arguments.canary.rollout
         rollout.gates = gates.gates
         rollout.hasProbe = probe.maxErrors != nil
         var releases: [(service: Service, image: ResolvedImage, plan: CanaryPlan?)] = []
-        let known = ServiceSelection(in: store, work.progress)
+        let known = ServiceSelection(in: store, runner.progress)
         for request in arguments.images {
             let service = try known.one(request.service)
             guard !releases.contains(where: { $0.service.id == service.id }) else {
-                throw Failure("\(service.name) is listed more than once")
+                throw CLIError("\(service.name) is listed more than once")
             }
-            let image = await resolved(request.value, for: service, work)
+            let image = await resolved(request.value, for: service, runner)
             let isNew = image.reference != service.spec.task.container.image
             releases.append(
                 (service, image, isNew ? try rollout.canaryPlan(labels: service.spec.labels) : nil)
@@ -83,7 +84,7 @@ struct SetImageCommand: RequestCommand {
         }
         let canaries = releases.filter { $0.plan != nil }.map(\.service.name)
         if !gates.gates.isEmpty, canaries.isEmpty {
-            work.progress.warn("no canary is in progress, so the gates do not run")
+            runner.progress.warn("no canary is in progress, so the gates do not run")
         }
         return releases.map {
             ServiceRequest(
@@ -95,15 +96,16 @@ struct SetImageCommand: RequestCommand {
     }
 
     /// Adds the digest first, so that a tag that has not moved is no new release.
-    private func resolved(_ image: String, for service: Service, _ work: ChangeRunner) async
+    private func resolved(_ image: String, for service: Service, _ runner: ChangeRunner) async
         -> ResolvedImage
     {
         let unresolved = ResolvedImage(reference: image)
         if noResolveImage { return unresolved }
         do {
-            return try await work.session.resolveImage(image, options: work.options) ?? unresolved
+            return try await runner.session.resolveImage(image, options: runner.options)
+                ?? unresolved
         } catch {
-            work.progress.warn("\(service.name): \(error.message)")
+            runner.progress.warn("\(service.name): \(error.message)")
             // A node that pulled an image by digest has no tag for it.
             let running = service.spec.task.container.image
             return running.hasPrefix((ImageReference(image)?.familiar ?? image) + "@")

@@ -26,9 +26,9 @@ struct SetEnvCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { work, snapshot in
-            let id = try ServiceSelection(in: snapshot.store, work.progress).one(service).id
-            return try await work.run("Update", [ServiceRequest(.environment(variables), of: id)])
+        try await options.run(in: console) { runner, snapshot in
+            let id = try ServiceSelection(in: snapshot.store, runner.progress).one(service).id
+            return try await runner.run("Update", [ServiceRequest(.environment(variables), of: id)])
         }
     }
 }

@@ -18,7 +18,7 @@ extension StackDeployOptions {
             request.rollout.owner = .current()
             return request
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 }

@@ -83,7 +83,7 @@ struct ChildCommand: Sendable {
             }
             if let limit, ContinuousClock.now - start > limit {
                 await process.stopWithChildren(within: Self.gracePeriod)
-                throw Failure("\(arguments[0]) timed out after \(GoDuration.format(limit))")
+                throw CLIError("\(arguments[0]) timed out after \(GoDuration.format(limit))")
             }
         }
     }
@@ -104,7 +104,7 @@ struct ChildCommand: Sendable {
     private static func file(holding bytes: [UInt8]) throws -> UnsafeMutablePointer<FILE> {
         guard let file = tmpfile(), fwrite(bytes, 1, bytes.count, file) == bytes.count,
             fflush(file) == 0, lseek(fileno(file), 0, SEEK_SET) == 0
-        else { throw Failure("cannot write: \(String(cString: strerror(errno)))") }
+        else { throw CLIError("cannot write: \(String(cString: strerror(errno)))") }
         return file
     }
 }

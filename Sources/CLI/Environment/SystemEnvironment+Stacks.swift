@@ -60,16 +60,16 @@ extension SystemEnvironment {
                 EngineError(status: 409, message: "the plan has expired: run the command again")
             )
         }
-        let work = StackRunner(
+        let runner = StackRunner(
             wait: RolloutWait(
                 session: session,
                 progress: .forwarding(to: report),
                 isStopped: isStopped
             )
         )
-        return await Self.end(reporting: work.wait.progress) {
-            try await work.waitForRemoval(of: request.name.text)
-            return try await work.deploy(request)
+        return await Self.end(reporting: runner.wait.progress) {
+            try await runner.waitForRemoval(of: request.name.text)
+            return try await runner.deploy(request)
         }
     }
 

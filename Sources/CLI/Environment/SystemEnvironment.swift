@@ -60,7 +60,7 @@ final class SystemEnvironment: ConsoleEnvironment {
     var themeName: String { activeTheme.withLock { $0 } }
 
     func useTheme(_ name: String) -> SafeText? {
-        do throws(ThemeFailure) {
+        do throws(ThemeError) {
             screen?.use(theme: try ThemeLibrary.ofThisProgram.theme(named: name))
             activeTheme.withLock { $0 = name }
             return nil

@@ -23,7 +23,7 @@ enum MovedStack {
                 wrote \(file), but secrets cannot be exported. Create them in this cluster with \
                 \(lines)
                 """
-            throw Failure(([message] + export.warnings).joined(separator: "; "))
+            throw CLIError(([message] + export.warnings).joined(separator: "; "))
         }
         return ["wrote \(file); the stack keeps running in the source cluster"]
             + export.warnings
@@ -45,7 +45,7 @@ enum MovedStack {
         let files = export.files.map { (path: String(parent) + $0.path, data: Data($0.bytes)) }
         for (path, data) in files
         where manager.fileExists(atPath: path) && manager.contents(atPath: path) != data {
-            throw Failure(
+            throw CLIError(
                 "\(path) already exists with different contents: specify another directory"
             )
         }

@@ -11,10 +11,10 @@ final class PrivateFile: Sendable {
     let draft: String
     private let path: String
 
-    init(for path: String) throws(Failure) {
+    init(for path: String) throws(CLIError) {
         var existing = stat()
         guard stat(path, &existing) != 0 || existing.st_mode & S_IFMT == S_IFREG else {
-            throw Failure("cannot write \(path): it is not a regular file")
+            throw CLIError("cannot write \(path): it is not a regular file")
         }
         var template = Array((path + ".partial-XXXXXX").utf8CString)
         let descriptor = mkstemp(&template)
@@ -42,19 +42,19 @@ final class PrivateFile: Sendable {
         try file.commit()
     }
 
-    func append(_ bytes: [UInt8]) throws(Failure) {
+    func append(_ bytes: [UInt8]) throws(CLIError) {
         if let code = OutputFile.write(bytes, to: descriptor) {
             throw Self.failure(code, writing: path)
         }
     }
 
-    func commit() throws(Failure) {
+    func commit() throws(CLIError) {
         guard fsync(descriptor) == 0, rename(draft, path) == 0 else {
             throw Self.failure(errno, writing: path)
         }
     }
 
-    private static func failure(_ code: Int32, writing path: String) -> Failure {
-        Failure("cannot write \(path): \(String(cString: strerror(code)))")
+    private static func failure(_ code: Int32, writing path: String) -> CLIError {
+        CLIError("cannot write \(path): \(String(cString: strerror(code)))")
     }
 }

@@ -107,10 +107,10 @@ struct ExecCommand: AsyncParsableCommand {
         do throws(EngineError) {
             keys = try DetachKeys(detachKeys)
         } catch {
-            throw Failure("invalid detach keys (\(detachKeys))")
+            throw CLIError("invalid detach keys (\(detachKeys))")
         }
         if interactive, tty, !detach, isatty(STDIN_FILENO) == 0 {
-            throw Failure(
+            throw CLIError(
                 "cannot attach stdin to a TTY-enabled container because stdin is not a terminal"
             )
         }
@@ -148,25 +148,25 @@ struct ExecCommand: AsyncParsableCommand {
         if code != 0 { throw ExitCode(code) }
     }
 
-    private func options() throws(Failure) -> ExecOptions {
+    private func options() throws(CLIError) -> ExecOptions {
         // Environment variables do not depend on the cluster.
         var generator = SeededGenerator(seed: 0)
         let store = Store(cluster: Cluster(id: ClusterID(using: &generator)))
         let environment = ProcessInfo.processInfo.environment
-        let caller = CallerEnvironment(store: store) { path throws(CommandFailure) in
-            do throws(InputFile.Problem) {
+        let caller = CallerEnvironment(store: store) { path throws(DockerCommandError) in
+            do throws(InputFile.ReadError) {
                 return try InputFile.read(path, limit: InputFile.textLimit)
             } catch {
-                throw CommandFailure(error.description)
+                throw DockerCommandError(error.description)
             }
         } variable: {
             environment[$0]
         }
         var options = ExecOptions(command)
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             options.environment = try caller.variables(files: envFiles, given: env)
         } catch {
-            throw Failure(error.message)
+            throw CLIError(error.message)
         }
         options.user = user
         options.directory = workdir

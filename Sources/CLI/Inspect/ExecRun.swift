@@ -30,7 +30,7 @@ struct ExecRun: Sendable {
                     keys: keys
                 )
                 let end = await Self.blocking { relay.run() }
-                guard end == .ended else { throw Failure("read escape sequence") }
+                guard end == .ended else { throw CLIError("read escape sequence") }
                 return try await process.exitCode()
             }
         }

@@ -45,7 +45,7 @@ struct ForwardCommand: ScriptCommand {
     func validate() throws {
         if ports.isEmpty { throw ValidationError("at least one port is required") }
         for port in ports {
-            do throws(CommandRejection) {
+            do throws(PromptError) {
                 _ = try PortPair(port)
             } catch {
                 throw ValidationError(error.message)
@@ -65,7 +65,7 @@ struct ForwardCommand: ScriptCommand {
                 NameResolver(cluster: ClusterState(snapshot, receivedAt: .now))
             )
             let engines = NodeEngines.ofUser(session)
-            let outcome = await withTaskGroup(of: Failure?.self) { group in
+            let outcome = await withTaskGroup(of: CLIError?.self) { group in
                 for pair in pairs {
                     group.addTask { await follow(pair, of: task, engines, progress) }
                 }
@@ -86,7 +86,7 @@ struct ForwardCommand: ScriptCommand {
         of task: TaskChoice,
         _ engines: NodeEngines,
         _ progress: ProgressLine
-    ) async -> Failure? {
+    ) async -> CLIError? {
         let forward = PortForward(task: task.id, port: pair.port, localPort: pair.localPort)
         let (states, events) = AsyncStream<Result<ForwardedPort, EngineError>>.makeStream()
         let work = Task {
@@ -106,7 +106,7 @@ struct ForwardCommand: ScriptCommand {
                 }
                 last = port
             } catch {
-                return Failure("\(task.name):\(forward.port): \(error)")
+                return CLIError("\(task.name):\(forward.port): \(error)")
             }
         }
         return nil

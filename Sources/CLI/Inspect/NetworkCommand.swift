@@ -62,7 +62,7 @@ struct NetworkCheckCommand: ScriptCommand {
                         $0.name == network || [$0.id.description, $0.id.short].contains(network)
                     })
                 else {
-                    throw Failure(
+                    throw CLIError(
                         "no such overlay network: \(network). Run docker network ls to list the networks."
                     )
                 }

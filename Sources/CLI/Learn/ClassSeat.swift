@@ -60,10 +60,10 @@ struct ClassSeat: Sendable {
 
     /// Polls for the trainer's requests to send all learners to a step.
     func follow(_ post: @escaping ConsoleLoop.Post) async {
-        var last = directory.summons()?.call
+        var last = directory.stepChange()?.call
         while (try? await Task.sleep(for: .seconds(1))) != nil {
             if isLast, let event = link?.event() { post(notice(of: event)) }
-            guard let next = directory.summons(), next.call != last else { continue }
+            guard let next = directory.stepChange(), next.call != last else { continue }
             last = next.call
             // Every open lesson polls, but only one of them should open a tab.
             guard isLast else { continue }

@@ -18,7 +18,7 @@ extension ConsoleRun {
         do {
             try directory.open()
         } catch {
-            throw Failure("cannot create the class: \(errorText(error))")
+            throw CLIError("cannot create the class: \(errorText(error))")
         }
         var board = ClassBoard()
         let path =
@@ -38,7 +38,7 @@ extension ConsoleRun {
                 board.isRemote = true
                 board.lessonFile = isFile ? name : nil
             } catch {
-                throw Failure(error)
+                throw CLIError(error)
             }
         }
         do {

@@ -45,7 +45,7 @@ extension ConsoleRun {
             await run.run([try await run.start(lesson, step: step, on: screen)], on: screen)
         } catch {
             screen.close()
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 

@@ -149,7 +149,7 @@ struct LearnCommand: AsyncParsableCommand {
         if let invitation = try invitation() {
             // This directory's contents are shared with the trainer over the network.
             guard let path = PrivateDirectory.make(for: "class") else {
-                throw Failure("cannot create a temporary directory for the class")
+                throw CLIError("cannot create a temporary directory for the class")
             }
             defer { try? FileManager.default.removeItem(atPath: path) }
             let directory = ClassDirectory(path: path)
@@ -161,10 +161,10 @@ struct LearnCommand: AsyncParsableCommand {
         }
         let directory = Self.directory(join)
         guard FileManager.default.fileExists(atPath: directory.path) else {
-            throw Failure("no class found at \(join): the trainer must start it with --class")
+            throw CLIError("no class found at \(join): the trainer must start it with --class")
         }
         guard !directory.isTaken(name) else {
-            throw Failure(
+            throw CLIError(
                 "the name \(name) is already used in this class: choose another with --as"
             )
         }

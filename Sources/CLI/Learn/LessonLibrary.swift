@@ -36,7 +36,7 @@ struct LessonLibrary {
                 self.init([lesson])
                 return
             }
-            throw Failure(
+            throw CLIError(
                 "no such lesson, file or directory: \(path). Run `skep learn` to list the lessons."
             )
         }
@@ -46,7 +46,7 @@ struct LessonLibrary {
             files = names.filter { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") }
                 .map { path + "/" + $0 }
             if files.isEmpty {
-                throw Failure("no lessons found in \(path): lesson files must end in .yml")
+                throw CLIError("no lessons found in \(path): lesson files must end in .yml")
             }
         }
         var lessons: [Lesson] = []
@@ -57,7 +57,7 @@ struct LessonLibrary {
             problems += wrong
         }
         guard problems.isEmpty else {
-            throw Failure(problems.map(\.description).joined(separator: "\n"))
+            throw CLIError(problems.map(\.description).joined(separator: "\n"))
         }
         self.init(lessons)
     }
@@ -114,7 +114,7 @@ struct LessonLibrary {
         do {
             let bytes = try InputFile.read(StackFiles.expanded(path), limit: InputFile.textLimit)
             return try TextFile.text(of: bytes)
-        } catch let error as InputFile.Problem {
+        } catch let error as InputFile.ReadError {
             throw UnreadableLessonFile(reason: error.description)
         } catch {
             throw UnreadableLessonFile(reason: "\(path): \(error)")

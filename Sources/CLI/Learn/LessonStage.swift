@@ -125,7 +125,7 @@ final class LessonStage: Sendable {
     func run(_ lines: [LessonLine]) async throws {
         for line in lines {
             guard let (text, problem) = await problem(with: line) else { continue }
-            throw Failure("\(text): \(problem)")
+            throw CLIError("\(text): \(problem)")
         }
     }
 

@@ -14,7 +14,7 @@ struct LessonWriter {
 
     func write(to path: String) throws {
         guard !FileManager.default.fileExists(atPath: path) else {
-            throw Failure(
+            throw CLIError(
                 "\(path) already exists: choose another name with :lesson from here OTHER.yml"
             )
         }

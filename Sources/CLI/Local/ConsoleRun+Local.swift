@@ -12,7 +12,7 @@ extension ConsoleRun {
         if !options.serving.tlsverify, let address = options.serving.listen,
             case .tcp = try ServeAddress.parse(address)
         {
-            throw Failure(
+            throw CLIError(
                 """
                 any client of \(address) could run programs as your user: use --listen \
                 unix:///PATH or --tlsverify
@@ -47,7 +47,7 @@ extension ConsoleRun {
             await run([start], on: screen)
         } catch {
             screen.close()
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 

@@ -63,7 +63,7 @@ struct LocalCluster: Sendable {
         } catch {
             await host.close()
             if host.isNew { try? await directory.remove {} }
-            throw Failure(error)
+            throw CLIError(error)
         }
         return Opened(host: host, ports: ports, problems: problems)
     }
@@ -71,7 +71,7 @@ struct LocalCluster: Sendable {
     /// Stops and removes only the resources that this cluster created.
     func remove() async throws {
         guard FileManager.default.fileExists(atPath: RuntimeChoice.file(in: directory)) else {
-            throw Failure(
+            throw CLIError(
                 """
                 \(directory.path) was not removed, because it does not contain a `skep local` \
                 cluster
@@ -84,7 +84,7 @@ struct LocalCluster: Sendable {
                 try FileManager.default.removeItem(atPath: RuntimeChoice.file(in: directory))
             }
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 }

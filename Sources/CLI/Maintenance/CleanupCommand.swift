@@ -92,7 +92,7 @@ struct CleanupCommand: ScriptCommand {
             for command in commands where !change.isDryRun {
                 do throws(EngineError) { try await session.submit(command) } catch {
                     guard error.status == 404 else {
-                        throw Failure("cannot delete \(subject): \(error.message)")
+                        throw CLIError("cannot delete \(subject): \(error.message)")
                     }
                 }
             }

@@ -49,32 +49,32 @@ struct DrainCommand: ScriptCommand {
                 parallelism: drainOptions.parallel,
                 accepted: drainOptions.accept
             )
-            let work = DrainRunner(nodes: nodes, options: options)
-            if change.isDryRun { return try await report(of: node, work, progress) }
+            let runner = DrainRunner(nodes: nodes, options: options)
+            if change.isDryRun { return try await report(of: node, runner, progress) }
             try await session.writeGate.check()
             guard node.spec.availability != .drain || node.marker != nil else {
-                if safe || wait { try await work.waitUntilEmpty(node) }
+                if safe || wait { try await runner.waitUntilEmpty(node) }
                 progress.note("\(node.displayName) is already drained")
                 return .done
             }
             guard safe else {
-                try await work.drainPlainly(node, waits: wait)
+                try await runner.drainPlainly(node, waits: wait)
                 progress.note(
                     wait ? "\(node.displayName) is drained" : "\(node.displayName) is draining"
                 )
                 return .done
             }
-            return try await Self.drain(node, work)
+            return try await Self.drain(node, runner)
         }
     }
 
     /// Drains a node safely, unless there is a risk that the user has not accepted.
-    static func drain(_ node: Node, _ work: DrainRunner, isDryRun: Bool = false) async throws
+    static func drain(_ node: Node, _ runner: DrainRunner, isDryRun: Bool = false) async throws
         -> SkepExitCode
     {
-        let progress = work.nodes.progress
-        let risks = try await work.risks(of: node).risks
-        let refused = work.refused(risks, on: node)
+        let progress = runner.nodes.progress
+        let risks = try await runner.risks(of: node).risks
+        let refused = runner.refused(risks, on: node)
         guard refused.isEmpty else {
             progress.warn("skep: cannot drain \(node.displayName) safely:")
             for risk in refused { progress.warn("  \(risk.text)") }
@@ -85,7 +85,7 @@ struct DrainCommand: ScriptCommand {
         }
         for risk in risks where risk.kind == .downtime { progress.warn(risk.text) }
         if isDryRun { return .done }
-        let drain = try await work.drainSafely(node)
+        let drain = try await runner.drainSafely(node)
         for warning in drain.warnings { progress.warn(warning) }
         switch drain.phase {
         case .done:
@@ -109,19 +109,20 @@ struct DrainCommand: ScriptCommand {
 
     private func report(
         of node: Node,
-        _ work: DrainRunner,
+        _ runner: DrainRunner,
         _ progress: ProgressLine
     ) async throws -> SkepExitCode {
         // Only a safe drain has these options, so they imply --safe in a dry run.
         let safe = safe || drainOptions.impliesSafeDrain
-        let (risks, expected) = try await safe ? work.risks(of: node) : work.plainRisks(of: node)
+        let (risks, expected) =
+            try await safe ? runner.risks(of: node) : runner.plainRisks(of: node)
         var response = CommandReport(
             schema: "skep.drain/1",
             list: "Risks",
             titles: risks.isEmpty ? [] : ["", "RISK", "IMPACT"]
         )
         // Only another operation stops Docker's drain.
-        let refused = work.refused(risks, on: node).filter { safe || $0.kind == .operation }
+        let refused = runner.refused(risks, on: node).filter { safe || $0.kind == .operation }
         let question = "\(safe ? "Safe drain of" : "Drain") node \(node.displayName)"
         response.facts = [
             .init(key: "Node", value: .string(node.displayName)),
@@ -169,7 +170,7 @@ extension DrainOptions {
         let store = await session.snapshot().store
         let names = store.services.map(\.name) + store.nodes.map(\.displayName)
         for acceptance in accept where acceptance.name.map(names.contains) == false {
-            throw Failure("--accept \(acceptance): no service or node has that name")
+            throw CLIError("--accept \(acceptance): no service or node has that name")
         }
     }
 }

@@ -99,12 +99,12 @@ struct DrainRunner: Sendable {
         try await nodes.wait { snapshot in
             guard snapshot.lostContact == nil else { return false }
             guard let now = snapshot.store.node(node.id) else {
-                throw Failure("\(node.displayName) no longer exists")
+                throw CLIError("\(node.displayName) no longer exists")
             }
             guard now.spec.availability == .drain else {
                 // Until the drain has been observed, the engine's node list may be stale.
                 if isDraining {
-                    throw Failure("another client canceled the drain of \(node.displayName)")
+                    throw CLIError("another client canceled the drain of \(node.displayName)")
                 }
                 return false
             }

@@ -48,10 +48,10 @@ struct MaintenanceCheck {
         }
         var options = SafeDrain.Options(parallelism: plan.drainOptions.parallelism)
         options.accepted = plan.acceptances
-        let work = DrainRunner(nodes: nodes, options: options)
+        let runner = DrainRunner(nodes: nodes, options: options)
         var risks = DrainRisk.quorum(without: node, snapshot.managers)
         if plan.drainOptions.parallelism > 0, node.spec.availability != .drain {
-            risks = try await work.risks(of: node, for: .maintenance).risks
+            risks = try await runner.risks(of: node, for: .maintenance).risks
         } else {
             risks += DrainRisk.operations(on: node, in: snapshot, for: .maintenance)
             risks += DrainRisk.abandonedData(on: node, in: store)
@@ -69,7 +69,7 @@ struct MaintenanceCheck {
         if let blocker = plan.blocker(of: node, in: snapshot) {
             warnings.append("the maintenance waits for \(blocker) to end")
         }
-        rejected = work.refused(risks, on: node)
+        rejected = runner.refused(risks, on: node)
         warnings += risks.filter { $0.kind == .downtime }.map(\.text)
     }
 

@@ -179,23 +179,23 @@ struct MaintenanceCommand: ScriptCommand {
                     isDryRun: true
                 )
             }
-            let work = try await MaintenanceRunner(locking: nodes)
-            let left = work.interrupted
+            let runner = try await MaintenanceRunner(locking: nodes)
+            let left = runner.interrupted
             if forget {
                 try await session.discardMaintenance()
-                work.file.remove()
+                runner.file.remove()
                 progress.note(
                     left.map { "discarded the interrupted maintenance: \($0.remainder)" }
                         ?? "no interrupted maintenance found"
                 )
                 return .done
             }
-            var plan = try await resume ? resumed(work, nodes) : begin(nodes, besides: left)
+            var plan = try await resume ? resumed(runner, nodes) : begin(nodes, besides: left)
             if let expectedVersion { plan.drainOptions.expectedVersion = "\(expectedVersion)" }
             if let timeLimit { plan.drainOptions.nodeTimeout = timeLimit.duration }
             if let steadiness { plan.drainOptions.steadiness = steadiness.duration }
             if skipsDiscovery { plan.drainOptions.skipsDiscovery = true }
-            return try await work.run(plan)
+            return try await runner.run(plan)
         }
     }
 
@@ -208,10 +208,10 @@ struct MaintenanceCommand: ScriptCommand {
         }
     }
 
-    private func resumed(_ work: MaintenanceRunner, _ nodes: NodeRunner) async throws
+    private func resumed(_ runner: MaintenanceRunner, _ nodes: NodeRunner) async throws
         -> MaintenancePlan
     {
-        var plan = try await work.interruptedPlan(command: parts.command)
+        var plan = try await runner.interruptedPlan(command: parts.command)
         if skipsNode { plan.skipNode() } else { plan.resume(isCommandDone: skipsCommand) }
         // Merge in options such as `--accept`, which the error from the previous attempt may have
         // suggested.
@@ -227,7 +227,7 @@ struct MaintenanceCommand: ScriptCommand {
         besides left: MaintenancePlan?
     ) async throws -> MaintenancePlan {
         if let left, left.hasStarted {
-            throw Failure(
+            throw CLIError(
                 "a maintenance of this cluster was interrupted: \(left.remainder). Use "
                     + "--resume to continue it or --forget to discard it."
             )
@@ -237,7 +237,7 @@ struct MaintenanceCommand: ScriptCommand {
         for name in names {
             let node = try await nodes.node(called: name)
             guard !found.contains(where: { $0.id == node.id }) else {
-                throw Failure("\(node.displayName) is listed more than once")
+                throw CLIError("\(node.displayName) is listed more than once")
             }
             found.append(node)
         }

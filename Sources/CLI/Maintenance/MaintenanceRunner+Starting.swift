@@ -27,7 +27,7 @@ extension MaintenanceRunner {
 
     func interruptedPlan(command: [String]) async throws -> MaintenancePlan {
         guard var plan = interrupted else {
-            throw Failure(
+            throw CLIError(
                 """
                 this cluster has no interrupted maintenance. Start one with skep maintenance \
                 NODE… -- COMMAND.
@@ -38,7 +38,7 @@ extension MaintenanceRunner {
         guard !plan.command.isEmpty || progress.console != nil else {
             let store = await nodes.session.snapshot().store
             let names = plan.stops.map { NodeID($0.id).flatMap(store.node)?.displayName ?? $0.name }
-            throw Failure(
+            throw CLIError(
                 "this machine has no command for the maintenance of \(names.joined(separator: ", ")). "
                     + "Run skep maintenance --resume -- COMMAND."
             )
@@ -55,7 +55,7 @@ extension MaintenanceRunner {
         guard record?.isActive(at: snapshot.now) == true,
             let claim = Claim(ofMaintenanceIn: snapshot.store, now: snapshot.now)
         else { return }
-        throw Failure(
+        throw CLIError(
             "another skep is running a maintenance: \(claim.progress). It is \(claim.description). \(claim.remedy) "
                 + "If that skep has crashed, try again after \(GoDuration.format(Lease.timeout))."
         )

@@ -127,7 +127,7 @@ struct MaintenanceRunner: Sendable {
 
     private func runCommand(of plan: MaintenancePlan, on id: NodeID) async throws -> Int32 {
         let store = await nodes.session.snapshot().store
-        guard let node = store.node(id) else { throw Failure("the node no longer exists") }
+        guard let node = store.node(id) else { throw CLIError("the node no longer exists") }
         if let console = progress.console, plan.command.isEmpty {
             try await NodeWorkWithoutCommand(node: node, nodes: nodes, channel: console.channel)
                 .run()
@@ -137,7 +137,7 @@ struct MaintenanceRunner: Sendable {
         do {
             line = try NodeCommandLine(plan.command, for: node, in: store)
         } catch {
-            throw Failure("\(node.displayName): \(error.message)")
+            throw CLIError("\(node.displayName): \(error.message)")
         }
         progress.note("\(node.displayName): \(line.text)")
         progress.end()

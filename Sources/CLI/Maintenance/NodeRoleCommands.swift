@@ -189,7 +189,7 @@ struct RoleOptions: ParsableArguments {
         nodes.progress.show("\(name): becoming a \(role.rawValue)")
         try await nodes.wait { snapshot in
             guard let now = snapshot.store.node(node.id) else {
-                throw Failure("\(name) no longer exists")
+                throw CLIError("\(name) no longer exists")
             }
             // skep may be connected to the demoted node, whose engine no longer reports the
             // cluster's state.

@@ -57,8 +57,8 @@ struct PruneCommand: ScriptCommand {
         try await change.run(in: console) { session, progress in
             // Fail before the user is asked to confirm.
             if !change.isDryRun { try await session.writeGate.check() }
-            let work = PruneRunner(session: session, progress: progress)
-            let (found, silent) = try await work.plan(volumes: volumes)
+            let runner = PruneRunner(session: session, progress: progress)
+            let (found, silent) = try await runner.plan(volumes: volumes)
             var plan = found
             if let parallel { plan.parallelism = parallel }
             let store = await session.snapshot().store
@@ -78,7 +78,7 @@ struct PruneCommand: ScriptCommand {
                 progress.note("nothing was removed")
                 return .failed
             }
-            return try await work.execute(plan, in: store) ? end : .failed
+            return try await runner.execute(plan, in: store) ? end : .failed
         }
     }
 

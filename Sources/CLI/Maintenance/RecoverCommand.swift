@@ -159,10 +159,10 @@ struct RecoverCommand: ScriptCommand {
         let matches = plan.managers.filter { $0.name == name || $0.id.description == name }
         guard let manager = matches.first, matches.count == 1 else {
             let known = plan.managers.map { "\($0.name) (\($0.id))" }.joined(separator: ", ")
-            throw Failure("\(name) does not identify one manager. The managers are \(known).")
+            throw CLIError("\(name) does not identify one manager. The managers are \(known).")
         }
         if let rejection = text.rejection(ofForcing: manager) {
-            throw Failure("cannot force a new cluster on \(name). \(rejection.english)")
+            throw CLIError("cannot force a new cluster on \(name). \(rejection.english)")
         }
         let others = plan.managers.filter { $0.id != manager.id }.map(\.name).joined(
             separator: ", "
@@ -185,7 +185,7 @@ struct RecoverCommand: ScriptCommand {
                 )
             }
         guard typed == name else {
-            throw Failure("the confirmation does not match \(name), so nothing was changed")
+            throw CLIError("the confirmation does not match \(name), so nothing was changed")
         }
         return manager
     }

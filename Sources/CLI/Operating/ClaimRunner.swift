@@ -17,13 +17,13 @@ struct ClaimRunner: Sendable {
     let claim: Claim
     let snapshot: ClusterSnapshot
     let options: ChangeOptions
-    var work: ChangeRunner
+    var runner: ChangeRunner
 
-    private var nodes: NodeRunner { NodeRunner(session: work.session, progress: progress) }
+    private var nodes: NodeRunner { NodeRunner(session: runner.session, progress: progress) }
 
-    private var isDryRun: Bool { work.isDryRun }
+    private var isDryRun: Bool { runner.isDryRun }
     private var store: Store { snapshot.store }
-    private var progress: ProgressLine { work.progress }
+    private var progress: ProgressLine { runner.progress }
     private var service: Service? { claim.service.flatMap { store.service($0) } }
     private var services: [Service] { [service].compactMap(\.self) }
     private var node: Node? { claim.nodes.first.flatMap { store.node($0) } }
@@ -35,7 +35,7 @@ struct ClaimRunner: Sendable {
 
     func resume(gates: [String], command: [String]) async throws -> SkepExitCode {
         guard command.isEmpty || claim.kind == .maintenance else {
-            throw Failure("only a maintenance has a command")
+            throw CLIError("only a maintenance has a command")
         }
         switch claim.kind {
         case .maintenance:
@@ -43,11 +43,11 @@ struct ClaimRunner: Sendable {
             var plan = try await maintenance.interruptedPlan(command: command)
             if isDryRun { return .done }
             plan.resume(isCommandDone: false)
-            plan.drainOptions.accepted += work.accepted.map(\.description)
+            plan.drainOptions.accepted += runner.accepted.map(\.description)
             return try await maintenance.run(plan)
         case .drain:
-            guard let node else { throw Failure("the node no longer exists") }
-            let accepted = (node.marker?.run?.acceptances ?? []) + work.accepted
+            guard let node else { throw CLIError("the node no longer exists") }
+            let accepted = (node.marker?.run?.acceptances ?? []) + runner.accepted
             return try await DrainCommand.drain(
                 node,
                 DrainRunner(
@@ -62,7 +62,7 @@ struct ClaimRunner: Sendable {
         case .volumeMove:
             if let transfer = service?.spec.marker?.transfer {
                 guard transfer.stage == .restored else {
-                    throw Failure(
+                    throw CLIError(
                         "the file of \(claim.name) is not stored in the swarm. Run its skep volume \(transfer.verb) command again, or skep operations cancel \(claim.name)."
                     )
                 }
@@ -70,7 +70,7 @@ struct ClaimRunner: Sendable {
             }
             guard let id = service?.spec.marker?.destination ?? node?.id,
                 let target = store.node(id)
-            else { throw Failure("the node no longer exists") }
+            else { throw CLIError("the node no longer exists") }
             return try await withVolume {
                 try await $0.move(
                     VolumeMovePlan(volume: $0.volume, to: target, in: store),
@@ -81,18 +81,18 @@ struct ClaimRunner: Sendable {
         case .deployment: return try await resumeDeployment(gates: gates)
         case .canary:
             guard claim.state != .paused else {
-                throw Failure("\(claim.name) waits for a promotion. \(claim.remedy)")
+                throw CLIError("\(claim.name) waits for a promotion. \(claim.remedy)")
             }
             let conditions =
                 service.flatMap { Canary(of: $0, in: store, now: snapshot.now) }?.conditions ?? []
             guard !conditions.contains(.probe) else {
-                throw Failure(
+                throw CLIError(
                     "\(claim.name) has a probe, which is not stored in the swarm. Continue it with skep wait \(claim.subject) --probe URL --max-errors COUNT."
                 )
             }
             try requireGates(gates, isNeeded: conditions.contains(.gates))
             return try await waitForUpdate(gates: gates)
-        case .pause: return try await work.resume(services, in: snapshot)
+        case .pause: return try await runner.resume(services, in: snapshot)
         case .rollout: return try await waitForUpdate(gates: gates)
         case .pin: return try await unpin(services)
         }
@@ -110,14 +110,14 @@ struct ClaimRunner: Sendable {
             return .done
         case .volumeMove: return try await withVolume { try await $0.abort() }
         case .deployment, .canary:
-            return try await work.abort(deployment?.record.stack ?? claim.subject, in: snapshot)
+            return try await runner.abort(deployment?.record.stack ?? claim.subject, in: snapshot)
         // A rollback is already the way back, so canceling it can only complete it.
         case .rollout where service?.spec.marker?.kind == .rollback:
             return try await waitForUpdate(gates: [])
         case .pause, .rollout:
-            var work = work
-            work.waits = true
-            return try await work.run(
+            var runner = runner
+            runner.waits = true
+            return try await runner.run(
                 "Roll back service",
                 services.map { ServiceRequest(.rollback(to: nil), of: $0.id) }
             )
@@ -132,42 +132,45 @@ struct ClaimRunner: Sendable {
         guard let service, let node = claim.nodes.first,
             let volume = service.spec.marker?.transfer?.volume
                 ?? DataUse.namedLocalVolumes(of: service.spec, on: node, in: store).first
-        else { throw Failure("\(claim.subject) no longer has a local volume") }
-        return try await NodeEngines.using(work.session) {
+        else { throw CLIError("\(claim.subject) no longer has a local volume") }
+        return try await NodeEngines.using(runner.session) {
             try await body(
-                VolumeRunner(nodes: nodes, engines: $0, volume: volume, accepted: work.accepted)
+                VolumeRunner(nodes: nodes, engines: $0, volume: volume, accepted: runner.accepted)
             )
         }
     }
 
     private func waitForUpdate(gates: [String]) async throws -> SkepExitCode {
         if isDryRun { return .done }
-        var wait = work.wait
+        var wait = runner.wait
         wait.gates = gates
-        return try work.output.finish(try await wait.wait(forUpdatesOf: services), after: progress)
+        return try runner.output.finish(
+            try await wait.wait(forUpdatesOf: services),
+            after: progress
+        )
     }
 
     private func requireGates(_ gates: [String], isNeeded: Bool) throws {
         guard isNeeded, gates.isEmpty else { return }
-        throw Failure(
+        throw CLIError(
             "\(claim.name) has gates, which are not stored in the swarm. Pass them again with --gate."
         )
     }
 
     private func resumeDeployment(gates: [String]) async throws -> SkepExitCode {
-        guard let deployment else { throw Failure("\(claim.name) has ended") }
+        guard let deployment else { throw CLIError("\(claim.name) has ended") }
         let record = deployment.record
         guard claim.state != .running else {
-            throw Failure(
+            throw CLIError(
                 "\(claim.description) is still running. \(claim.remedy) "
                     + "If that skep has crashed, try again after \(GoDuration.format(Lease.timeout))."
             )
         }
         if record.progress.isUndoing == true {
-            return try await work.abort(record.stack, in: snapshot)
+            return try await runner.abort(record.stack, in: snapshot)
         }
         guard let plan = deployment.plan else {
-            throw Failure(
+            throw CLIError(
                 "the specs of \(claim.name) are not stored in the swarm. Run its skep deploy command again."
             )
         }
@@ -176,7 +179,7 @@ struct ClaimRunner: Sendable {
             progress.note("Keeping service \(name), which was changed after this deployment")
         }
         if isDryRun { return .done }
-        var wait = work.wait
+        var wait = runner.wait
         wait.gates = gates
         let result = try await StackRunner(wait: wait).resume(plan, of: record.stack).result
         for line in result.reasons + result.notes { progress.warn(line) }
@@ -187,7 +190,7 @@ struct ClaimRunner: Sendable {
     /// Discards the record, and returns the current node to service if it is ready.
     private func cancelMaintenance() async throws -> SkepExitCode {
         guard let record = MaintenanceRecord(in: store) else { return .done }
-        try await work.session.discardMaintenance()
+        try await runner.session.discardMaintenance()
         // The lock is held if the maintenance is running on this machine, and that skep now stops.
         try? MaintenanceRunner.file(of: store).remove()
         progress.note("canceled the maintenance: \(record.plan.remainder)")

@@ -8,7 +8,7 @@ extension ChangePlan {
     /// Throws if the change is impossible, or has a risk that the user has not accepted.
     @discardableResult
     func checked() throws -> ChangePlan {
-        if let rejection = draft.rejection { throw Failure("\(draft.subject): \(rejection)") }
+        if let rejection = draft.rejection { throw CLIError("\(draft.subject): \(rejection)") }
         if let refusal = refusals.first { throw refusal }
         return self
     }
@@ -49,7 +49,7 @@ extension ClusterSession {
                     // Another skep has removed the service.
                     if case .removeService = admitted.command, error.status == 404 { continue }
                     guard error.message.contains("out of sequence") else {
-                        throw Failure("\(name): \(error.message)")
+                        throw CLIError("\(name): \(error.message)")
                     }
                     conflicts.append(admitted.command)
                 }
@@ -66,6 +66,6 @@ extension ClusterSession {
             if resolution == .outdated { break }
             plan = request.plan(in: snapshot, accepting: accepted, lists: lists)
         }
-        throw Failure("\(name): another client is changing it. Check skep status, and try again.")
+        throw CLIError("\(name): another client is changing it. Check skep status, and try again.")
     }
 }

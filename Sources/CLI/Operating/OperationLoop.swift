@@ -36,7 +36,7 @@ struct OperationLoop<Work: ClusterOperation> {
         var runner = OperationRunner(operation, accepted: accepted)
         try await run(&runner)
         // These operations end early only if the cluster rejects a command.
-        if let error = runner.rejection { throw Failure(error) }
+        if let error = runner.rejection { throw CLIError(error) }
         return runner.operation
     }
 

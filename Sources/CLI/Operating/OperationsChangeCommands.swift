@@ -56,7 +56,7 @@ struct OperationsCancelCommand: ScriptCommand {
     func run(in console: HostingConsole?) async throws {
         try await operation.run("cancel", in: console) { claim in
             var claim = claim
-            claim.work.wait.sendsRegistryAuth = registryAuth.isSet
+            claim.runner.wait.sendsRegistryAuth = registryAuth.isSet
             return try await claim.cancel()
         }
     }
@@ -88,7 +88,7 @@ struct OperationSelection: ParsableArguments {
             guard let claim = claims.first(where: { $0.name == name }) else {
                 try snapshot.requireAccess(to: ["config"])
                 let names = claims.map(\.name).joined(separator: ", ")
-                throw Failure(
+                throw CLIError(
                     "no such operation: \(name). "
                         + (claims.isEmpty
                             ? "The swarm has no unfinished operations."
@@ -98,7 +98,7 @@ struct OperationSelection: ParsableArguments {
             if change.isDryRun {
                 progress.note("would \(verb) \(claim.description): \(claim.progress)")
             }
-            let work = ChangeRunner(
+            let runner = ChangeRunner(
                 wait: RolloutWait(session: session, progress: progress),
                 output: change.output,
                 accepted: risks.accept,
@@ -106,7 +106,7 @@ struct OperationSelection: ParsableArguments {
                 waits: change.wait
             )
             return try await body(
-                ClaimRunner(claim: claim, snapshot: snapshot, options: change, work: work)
+                ClaimRunner(claim: claim, snapshot: snapshot, options: change, runner: runner)
             )
         }
     }

@@ -133,7 +133,7 @@ struct OperationsWaitCommand: ScriptCommand {
                     .filter { $0.name == (name ?? $0.name) }
                 if let stopped = claims.first(where: { [.interrupted, .paused].contains($0.state) })
                 {
-                    throw Failure(
+                    throw CLIError(
                         "\(stopped.description) needs an operator. \(stopped.remedy)"
                     )
                 }

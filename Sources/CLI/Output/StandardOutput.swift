@@ -21,9 +21,9 @@ enum StandardOutput {
     /// - Returns: false if the reader has closed the pipe.
     /// - Throws: a write error, such as a full disk. A closed pipe is not an error.
     @discardableResult
-    static func write(_ text: TerminalText) throws(Failure) -> Bool {
+    static func write(_ text: TerminalText) throws(CLIError) -> Bool {
         let error = send(text)
-        if let failure = Failure(writing: error) { throw failure }
+        if let failure = CLIError(writing: error) { throw failure }
         return error == 0
     }
 
@@ -36,13 +36,13 @@ enum StandardOutput {
     }
 
     /// Writes an archive, which cannot be escaped and must therefore never reach a terminal.
-    static func write(archive bytes: [UInt8]) throws(Failure) {
+    static func write(archive bytes: [UInt8]) throws(CLIError) {
         guard isatty(STDOUT_FILENO) == 0 else {
-            throw Failure("cannot write an archive to a terminal: redirect the output")
+            throw CLIError("cannot write an archive to a terminal: redirect the output")
         }
         let error = send(bytes, to: STDOUT_FILENO)
         guard error == 0 else {
-            throw Failure("cannot write the archive: \(String(cString: strerror(error)))")
+            throw CLIError("cannot write the archive: \(String(cString: strerror(error)))")
         }
     }
 
@@ -85,7 +85,7 @@ enum StandardOutput {
     static var currentDirectory: String { FileManager.default.currentDirectoryPath }
 }
 
-extension Failure {
+extension CLIError {
     /// Creates a failure for a write error, such as a full disk.
     ///
     /// Returns `nil` for 0 and `EPIPE`.

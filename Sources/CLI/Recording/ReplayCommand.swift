@@ -121,7 +121,7 @@ struct ReplayCommand: AsyncParsableCommand {
             options.view.readOnly.isSet = true
             try await ConsoleRun(options: options).open(sessions, notes: flaws)
         } catch {
-            throw error is ExitCode ? error : Failure(error)
+            throw error is ExitCode ? error : CLIError(error)
         }
     }
 
@@ -133,8 +133,8 @@ struct ReplayCommand: AsyncParsableCommand {
             return try ReplaySession(bytes, name: name) { snapshot, reference in
                 ObjectJSON(snapshot).text(of: reference)
             }
-        } catch let failure as RecordingFailure {
-            throw Failure("\(path): \(failure)")
+        } catch let failure as RecordingError {
+            throw CLIError("\(path): \(failure)")
         }
     }
 
@@ -152,8 +152,8 @@ struct ReplayCommand: AsyncParsableCommand {
     private func readIndex() throws -> RecordingIndex {
         do {
             return try RecordingIndex(FileBytes(path: file))
-        } catch let failure as RecordingFailure {
-            throw Failure("\(file): \(failure)")
+        } catch let failure as RecordingError {
+            throw CLIError("\(file): \(failure)")
         }
     }
 
@@ -177,7 +177,7 @@ struct ReplayCommand: AsyncParsableCommand {
         guard let cast else { return }
         // Never overwrite a file, since a typo could name the recording itself.
         guard !FileManager.default.fileExists(atPath: cast) else {
-            throw Failure("\(cast): File exists")
+            throw CLIError("\(cast): File exists")
         }
         let index = try readIndex()
         let drawing = RecordingDrawing(
@@ -195,7 +195,7 @@ struct ReplayCommand: AsyncParsableCommand {
         )
         let error = SystemEnvironment.create(cast, text)
         guard error == 0 else {
-            throw Failure("cannot write \(cast): \(String(cString: strerror(error)))")
+            throw CLIError("cannot write \(cast): \(String(cString: strerror(error)))")
         }
         try reportDamage(of: index)
     }

@@ -38,7 +38,7 @@ final class RunRecorder: ConsoleWatcher {
                 return try BackgroundWriter(path: path, scribe: encoder)
             }
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 

@@ -81,7 +81,7 @@ struct CommandReport {
             do throws(TemplateError) {
                 lines = try template.texts(of: rows.map { .object($0.json) })
             } catch {
-                throw Failure(error)
+                throw CLIError(error)
             }
         }
         if isShown {

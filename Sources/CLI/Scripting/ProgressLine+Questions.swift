@@ -30,7 +30,7 @@ extension ProgressLine {
             return try await console.response(to: question)
         }
         guard OutputTerminal.standardInput.isTerminal else {
-            throw Failure(
+            throw CLIError(
                 "cannot prompt for confirmation because stdin is not a terminal: use \(flag)"
             )
         }

@@ -39,7 +39,7 @@ final class ProgressLine: Sendable {
 
     /// Writes a command's result, and returns false if the reader has closed the pipe.
     @discardableResult
-    func write(_ text: TerminalText) throws(Failure) -> Bool {
+    func write(_ text: TerminalText) throws(CLIError) -> Bool {
         guard let console else { return try StandardOutput.write(text) }
         console.print(text.string)
         return true

@@ -89,9 +89,9 @@ struct ScriptRun {
         let session: any ClusterSession
         do {
             session = try await target.open(progress, needsState: needsState)
-        } catch AttachFailure.locked where reportsLock {
+        } catch AttachError.locked where reportsLock {
             session = try await target.open(progress, needsState: false)
-        } catch AttachFailure.noLeader(let report) {
+        } catch AttachError.noLeader(let report) {
             if let withoutLeader { return try await withoutLeader(report) }
             report.warn(progress)
             // Only this format has a schema, by which a script can tell the report from a result.

@@ -54,7 +54,7 @@ struct TargetOptions: ParsableArguments {
     /// - Throws: an error if an option is set, which a console would have to ignore.
     func requireNone() throws {
         guard (host ?? context ?? cluster.statePath) != nil || readOnly.isSet else { return }
-        throw Failure(
+        throw CLIError(
             "a command in the console applies to its tab's cluster. Remove --host, --context, --state and --read-only."
         )
     }
@@ -79,7 +79,7 @@ struct TargetOptions: ParsableArguments {
     private func openDirectory() async throws -> any ClusterSession {
         let directory = try cluster.stateDirectory(below: nil)
         guard directory.holdsCluster else {
-            throw Failure(
+            throw CLIError(
                 """
                 no cluster found in \(directory.path): create one with `skep serve --state \
                 \(directory.path)`

@@ -89,7 +89,7 @@ struct ServeCommand: AsyncParsableCommand {
             await served.stop()
         } catch {
             await session.close()
-            throw error is ExitCode ? error : Failure(error)
+            throw error is ExitCode ? error : CLIError(error)
         }
         await session.close()
     }
@@ -125,7 +125,7 @@ struct Serving {
         let roster = MachineDirectory(session: session, fresh: fresh)
         let machines = await roster.names()
         if let node = options.node, !machines.contains(node) {
-            throw Failure(UnknownMachine(name: node, known: machines))
+            throw CLIError(UnknownMachine(name: node, known: machines))
         }
         let machine = options.node ?? (fresh.isEmpty ? nil : fresh.first)
         var listeners = addresses.map { EngineServer.Listener($0, machine: machine) }
@@ -158,7 +158,7 @@ struct Serving {
                 isSecured: options.tls != nil
             )
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 

@@ -90,7 +90,7 @@ enum ServeAddress {
             }
             return try ListenAddress(text, isSecured: isSecured)
         } catch {
-            throw Failure(error)
+            throw CLIError(error)
         }
     }
 }

@@ -67,25 +67,26 @@ struct VolumeBackupCommand: ScriptCommand {
     func run(in console: HostingConsole?) async throws {
         let path = StackFiles.expanded(output)
         if keepsExisting, access(path, F_OK) == 0 {
-            throw Failure("\(path) exists. Choose another name.")
+            throw CLIError("\(path) exists. Choose another name.")
         }
-        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { work in
-            try await backUp(to: VolumeOutput(path), work)
+        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { runner in
+            try await backUp(to: VolumeOutput(path), runner)
         }
     }
 
-    private func backUp(to file: VolumeOutput, _ work: VolumeRunner) async throws -> SkepExitCode {
-        let progress = work.progress
-        let source = try await work.open(on: node.name)
-        let store = await work.nodes.session.snapshot().store
+    private func backUp(to file: VolumeOutput, _ runner: VolumeRunner) async throws -> SkepExitCode
+    {
+        let progress = runner.progress
+        let source = try await runner.open(on: node.name)
+        let store = await runner.nodes.session.snapshot().store
         if VolumeRecord(of: volume, in: store)?.isPartial(on: source.node.id) == true {
-            throw Failure(
+            throw CLIError(
                 "volume \(volume) on \(source.node.displayName) is incomplete. Finish its restore or move first."
             )
         }
-        let plan = live ? nil : try await work.plan(.backup, on: source.node)
+        let plan = live ? nil : try await runner.plan(.backup, on: source.node)
         if !live { try await source.requireNoWriter(besides: plan?.service.id) }
-        let size = try await source.sizeForBackup(acceptsUnreadable: work.acceptsDataLoss)
+        let size = try await source.sizeForBackup(acceptsUnreadable: runner.acceptsDataLoss)
 
         progress.note(
             "back up \(volume) (\(size.map { Amount.bytes($0) } ?? "size unknown")) on \(source.node.displayName)"
@@ -110,7 +111,7 @@ struct VolumeBackupCommand: ScriptCommand {
             progress.note("no service was stopped")
             return .done
         }
-        let (move, downtime) = try await work.transfer(plan, copy: copy)
+        let (move, downtime) = try await runner.transfer(plan, copy: copy)
         // Writing the file to disk can take long, so the service starts first.
         if move.hasCopied { try await commit(file, progress) }
         guard move.hasCopied, move.home != nil else {

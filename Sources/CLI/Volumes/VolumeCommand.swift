@@ -85,18 +85,18 @@ struct VolumeMoveCommand: ScriptCommand {
     }
 
     func run(in console: HostingConsole?) async throws {
-        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { work in
-            guard let to else { return try await work.abort() }
+        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { runner in
+            guard let to else { return try await runner.abort() }
             var source: Node?
-            if let from { source = try await work.nodes.node(called: from) }
+            if let from { source = try await runner.nodes.node(called: from) }
             let plan = try VolumeMovePlan(
                 volume: volume,
-                to: try await work.nodes.node(called: to),
+                to: try await runner.nodes.node(called: to),
                 from: source,
                 ignoresBinds: ignoresBinds,
-                in: await work.nodes.session.snapshot().store
+                in: await runner.nodes.session.snapshot().store
             )
-            return try await work.move(plan, isDryRun: change.isDryRun, asks: !isConfirmed)
+            return try await runner.move(plan, isDryRun: change.isDryRun, asks: !isConfirmed)
         }
     }
 }

@@ -78,7 +78,7 @@ final class VolumeInput: Sendable {
         guard source >= 0 else { throw Self.failure(reading: title) }
         defer { close(source) }
         guard isatty(source) == 0 else {
-            throw Failure("cannot read a backup from a terminal: redirect the input")
+            throw CLIError("cannot read a backup from a terminal: redirect the input")
         }
 
         var copy: PrivateFile?
@@ -98,7 +98,7 @@ final class VolumeInput: Sendable {
             }
             try archive.finish()
         } catch let error as VolumeArchive.Invalid {
-            throw Failure("cannot restore from \(title): \(error). Nothing was changed.")
+            throw CLIError("cannot restore from \(title): \(error). Nothing was changed.")
         }
         self.title = title
         summary = ArchiveSummary(archive)
@@ -122,8 +122,8 @@ final class VolumeInput: Sendable {
         return piece.isEmpty ? nil : piece
     }
 
-    private static func failure(reading title: String) -> Failure {
-        Failure("cannot read \(title): \(String(cString: strerror(errno)))")
+    private static func failure(reading title: String) -> CLIError {
+        CLIError("cannot read \(title): \(String(cString: strerror(errno)))")
     }
 }
 

@@ -42,54 +42,54 @@ struct VolumeRestoreCommand: ScriptCommand {
     var asksFirst: Bool { true }
 
     func run(in console: HostingConsole?) async throws {
-        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { work in
-            let target = try await work.open(on: node.name)
-            let record = await VolumeRecord(of: volume, in: work.nodes.session.snapshot().store)
+        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { runner in
+            let target = try await runner.open(on: node.name)
+            let record = await VolumeRecord(of: volume, in: runner.nodes.session.snapshot().store)
             let mayReplace = replace || record?.isPartial(on: target.node.id) == true
             try await target.removableContainers(
-                besides: work.plan(.restore, on: target.node)?.service.id
+                besides: runner.plan(.restore, on: target.node)?.service.id
             )
             let hasFiles = try await target.hasFiles()
             if hasFiles, !mayReplace { throw existingData(on: target) }
 
-            let input = try await verifiedInput(work)
+            let input = try await verifiedInput(runner)
             try await target.requireSpace(for: input.summary.size)
             // The cluster can have changed while a large archive was read.
-            let plan = try await work.plan(.restore, on: target.node)
-            describe(plan, on: target.node.displayName, hasFiles: hasFiles, work.progress)
+            let plan = try await runner.plan(.restore, on: target.node)
+            describe(plan, on: target.node.displayName, hasFiles: hasFiles, runner.progress)
             if change.isDryRun { return .done }
-            try await work.progress.confirm("Restore volume \(volume)?")
+            try await runner.progress.confirm("Restore volume \(volume)?")
             do {
-                try await restore(input, to: target, mayReplace: mayReplace, plan, work)
+                try await restore(input, to: target, mayReplace: mayReplace, plan, runner)
             } catch {
-                await work.warnOfPartialRestore()
+                await runner.warnOfPartialRestore()
                 throw error
             }
             return .done
         }
     }
 
-    private func existingData(on target: NodeVolume) -> Failure {
-        Failure(
+    private func existingData(on target: NodeVolume) -> CLIError {
+        CLIError(
             "volume \(volume) on \(target.node.displayName) has files, and a restore never merges. To delete them, add --replace."
         )
     }
 
-    private func verifiedInput(_ work: VolumeRunner) async throws -> VolumeInput {
-        let transfer = TransferProgress(work.progress)
+    private func verifiedInput(_ runner: VolumeRunner) async throws -> VolumeInput {
+        let transfer = TransferProgress(runner.progress)
         let input = try await VolumeInput(verifying: StackFiles.expanded(file)) {
             transfer.show("verifying", $0, of: nil)
         }
         let summary = input.summary
         // skep's own backup has such a link only if the volume had it.
-        if let link = summary.outsideLink, !summary.hasChecksum, !work.acceptsDataLoss {
-            throw Failure(
+        if let link = summary.outsideLink, !summary.hasChecksum, !runner.acceptsDataLoss {
+            throw CLIError(
                 "the archive's symbolic link \(link) points outside the volume. If you trust the archive, add --accept data."
             )
         }
-        work.progress.note("verified the archive: \(summary.text)")
+        runner.progress.note("verified the archive: \(summary.text)")
         if !summary.hasChecksum {
-            work.progress.note(
+            runner.progress.note(
                 "The archive has no checksum from skep, so only its structure was verified."
             )
         }
@@ -117,7 +117,7 @@ struct VolumeRestoreCommand: ScriptCommand {
         to target: NodeVolume,
         mayReplace: Bool,
         _ plan: VolumeMovePlan?,
-        _ work: VolumeRunner
+        _ runner: VolumeRunner
     ) async throws {
         let copy: @Sendable (TransferProgress) async throws -> Void = { transfer in
             // The service can have written its first file before it stopped.
@@ -125,7 +125,7 @@ struct VolumeRestoreCommand: ScriptCommand {
             var bytes: Int64 = 0
             try await target.replace {
                 transfer.noteChangeOfVolume()
-                if plan == nil { try await record(on: target.node, isComplete: false, work) }
+                if plan == nil { try await record(on: target.node, isComplete: false, runner) }
             } with: {
                 let piece = try await input.next()
                 bytes += Int64(piece?.count ?? 0)
@@ -135,23 +135,25 @@ struct VolumeRestoreCommand: ScriptCommand {
         }
         let result = "restored \(volume) on \(target.node.displayName)"
         guard let plan else {
-            try await copy(TransferProgress(work.progress))
-            try await record(on: target.node, isComplete: true, work)
-            return work.progress.note(result)
+            try await copy(TransferProgress(runner.progress))
+            try await record(on: target.node, isComplete: true, runner)
+            return runner.progress.note(result)
         }
-        let (move, downtime) = try await work.transfer(plan, copy: copy)
+        let (move, downtime) = try await runner.transfer(plan, copy: copy)
         guard move.failure == nil, move.home == target.node.id else {
-            throw Failure("\(move.hasCopied ? result : "the volume was not restored"). \(downtime)")
+            throw CLIError(
+                "\(move.hasCopied ? result : "the volume was not restored"). \(downtime)"
+            )
         }
-        work.progress.note(result)
-        work.progress.note(downtime)
+        runner.progress.note(result)
+        runner.progress.note(downtime)
     }
 
     /// Without a service to mark, the volume's record keeps a later one away from partial data.
-    private func record(on node: Node, isComplete: Bool, _ work: VolumeRunner) async throws {
-        let lists = isComplete ? await work.engines.volumeLists() : [:]
+    private func record(on node: Node, isComplete: Bool, _ runner: VolumeRunner) async throws {
+        let lists = isComplete ? await runner.engines.volumeLists() : [:]
         let others = lists.filter { id, names in id != node.id && names.contains(volume) }
-        let session = work.nodes.session
+        let session = runner.nodes.session
         let store = await session.snapshot().store
         guard
             let command = VolumeRecord.restoring(
@@ -164,12 +166,12 @@ struct VolumeRestoreCommand: ScriptCommand {
         else { return }
         let version = VolumeRecord(of: volume, in: store)?.config.meta.version
         try await session.submit(command)
-        try await work.nodes.wait {
+        try await runner.nodes.wait {
             VolumeRecord(of: volume, in: $0.store)?.config.meta.version != version
         }
         guard !others.isEmpty else { return }
         let names = others.keys.compactMap { store.node($0)?.displayName }.sorted()
-        work.progress.warn(
+        runner.progress.warn(
             "Volume \(volume) also exists on \(Amount.list(names)). Give its service a constraint for the nodes whose data it needs."
         )
     }

@@ -13,7 +13,7 @@ extension VolumeRunner {
     /// Connects to the named node, or to the one that has the volume's data.
     func open(on name: String?) async throws -> NodeVolume {
         guard volume.wholeMatch(of: #/[a-zA-Z0-9][a-zA-Z0-9_.-]*/#) != nil else {
-            throw Failure(
+            throw CLIError(
                 "\(volume) is not the name of a volume. Only letters, digits, and the characters _ . - are allowed."
             )
         }

@@ -115,7 +115,7 @@ struct VolumeRunner: Sendable {
             in: await nodes.session.snapshot().store
         )
         guard let marker = service.spec.marker, marker.kind == .volume else {
-            throw Failure("volume \(volume) has no interrupted move")
+            throw CLIError("volume \(volume) has no interrupted move")
         }
         let acceptsDataLoss = accepted.accepts(.data, service: service.name, node: volume)
         let abort = VolumeMove(aborting: service, acceptsDataLoss: acceptsDataLoss, owner: owner)
@@ -232,7 +232,7 @@ extension ChangeOptions {
             if !isDryRun { try await session.writeGate.check() }
             try await session.snapshot().requireAccess(to: ["config"])
             guard await !session.snapshot().hasRealReplicas else {
-                throw Failure(
+                throw CLIError(
                     "the nodes of a local cluster have no engines to copy volumes between"
                 )
             }

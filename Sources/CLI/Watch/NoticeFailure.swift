@@ -16,7 +16,7 @@ struct NoticeFailure: Sendable {
 
     init(_ error: any Error) {
         message = "\(error)"
-        guard let failure = error as? Webhook.Failure else {
+        guard let failure = error as? Webhook.RequestError else {
             kind = .unclear
             return
         }

@@ -68,6 +68,6 @@ struct NoticeReceivers: Sendable {
             input: Array((text + "\n").utf8),
             limit: Self.timeout
         ).run()
-        guard status == 0 else { throw Failure("the command exited with code \(status)") }
+        guard status == 0 else { throw CLIError("the command exited with code \(status)") }
     }
 }

@@ -29,15 +29,15 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
                 attributes: [.posixPermissions: 0o700]
             )
         } catch {
-            throw Failure("cannot store state: \(errorText(error))")
+            throw CLIError("cannot store state: \(errorText(error))")
         }
         lock = open("\(parent)/\(name).lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else {
-            throw Failure("cannot store state in \(parent): \(String(cString: strerror(errno)))")
+            throw CLIError("cannot store state in \(parent): \(String(cString: strerror(errno)))")
         }
         guard flock(lock, LOCK_EX | LOCK_NB) == 0 else {
             close(lock)
-            throw Failure("another skep process is already running \(task)")
+            throw CLIError("another skep process is already running \(task)")
         }
     }
 
@@ -52,10 +52,10 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         let bytes = try InputFile.read(path)
         guard let tree = try? JSONValue(bytes: bytes) else {
-            throw Failure("\(path) is corrupt: remove it to start over")
+            throw CLIError("\(path) is corrupt: remove it to start over")
         }
         if case .number(let text)? = tree["version"], let known = Int(text), known > version {
-            throw Failure(
+            throw CLIError(
                 """
                 \(path) was written by a newer version of skep: use that version or remove the \
                 file
@@ -63,7 +63,7 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
             )
         }
         guard let value = try? tree.decoded(Value.self) else {
-            throw Failure("\(path) is corrupt: remove it to start over")
+            throw CLIError("\(path) is corrupt: remove it to start over")
         }
         return value
     }

@@ -54,10 +54,10 @@ struct WatchRunner {
             do {
                 await (try await target.open(notices.progress)).close()
                 return
-            } catch AttachFailure.noLeader(let report) {
+            } catch AttachError.noLeader(let report) {
                 reason = report.description
-            } catch AttachFailure.locked(let address) {
-                reason = AttachFailure.locked(address).description
+            } catch AttachError.locked(let address) {
+                reason = AttachError.locked(address).description
             } catch {
                 if isFirstRun, known.isEmpty { throw error }
                 reason = "\(error)"

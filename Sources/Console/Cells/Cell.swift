@@ -9,12 +9,12 @@ package struct Cell: Hashable, Sendable {
 
     package init(
         _ glyph: Glyph = .space,
-        slot: StyleRole = .text,
+        role: StyleRole = .text,
         attributes: CellAttributes = [],
         colors: TerminalColorStyle = .plain
     ) {
         self.glyph = glyph
-        look = UInt64(slot.rawValue) | UInt64(attributes.rawValue) << 8
+        look = UInt64(role.rawValue) | UInt64(attributes.rawValue) << 8
         foreground = colors.foreground
         background = colors.background
     }
@@ -26,7 +26,7 @@ package struct Cell: Hashable, Sendable {
 
     package var isContinuation: Bool { glyph == .continuation }
 
-    package var slot: StyleRole {
+    package var role: StyleRole {
         get { StyleRole(rawValue: UInt8(truncatingIfNeeded: look)) ?? .text }
         set { look = look & ~0xFF | UInt64(newValue.rawValue) }
     }

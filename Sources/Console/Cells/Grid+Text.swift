@@ -12,17 +12,17 @@ extension Grid {
         _ text: SafeText,
         row: Int,
         column: Int = 0,
-        slot: StyleRole = .text,
+        role: StyleRole = .text,
         attributes: CellAttributes = [],
         in clip: Rect? = nil
     ) -> Int {
         var stroke = Stroke(row: row, column: column, part: (clip ?? bounds).intersection(bounds))
-        stroke.style = Cell(slot: slot, attributes: attributes)
+        stroke.style = Cell(role: role, attributes: attributes)
         draw(text, with: &stroke)
         return stroke.column
     }
 
-    /// Writes a line of program output, whose own colors override those of the style role `slot`.
+    /// Writes a line of program output, whose own colors override those of the style role `role`.
     ///
     /// - Returns: The column after the end of the text, even if the text was clipped.
     @discardableResult
@@ -30,14 +30,14 @@ extension Grid {
         _ line: StyledText,
         row: Int,
         column: Int = 0,
-        slot: StyleRole = .text,
+        role: StyleRole = .text,
         attributes: CellAttributes = [],
         in clip: Rect? = nil
     ) -> Int {
         var stroke = Stroke(row: row, column: column, part: (clip ?? bounds).intersection(bounds))
         for piece in line.pieces {
             stroke.style = Cell(
-                slot: slot,
+                role: role,
                 attributes: attributes.union(piece.style.attributes),
                 colors: piece.style
             )

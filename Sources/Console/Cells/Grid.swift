@@ -43,10 +43,10 @@ package struct Grid: Equatable, Sendable {
 
 extension Grid {
     /// Fills a rectangle with one glyph in one style role.
-    package mutating func fill(_ rect: Rect, slot: StyleRole = .text, glyph: Character = " ") {
+    package mutating func fill(_ rect: Rect, role: StyleRole = .text, glyph: Character = " ") {
         let part = rect.intersection(bounds)
         let isNarrow = DisplayWidth.of(glyph) == 1
-        let cell = Cell(isNarrow ? Glyph(glyph) : .space, slot: slot)
+        let cell = Cell(isNarrow ? Glyph(glyph) : .space, role: role)
         for row in part.rowRange {
             splitGlyph(row: row, column: part.column)
             splitGlyph(row: row, column: part.endColumn)
@@ -62,14 +62,14 @@ extension Grid {
     /// added.
     package mutating func restyle(
         _ rect: Rect,
-        slot: StyleRole?,
+        role: StyleRole?,
         attributes: CellAttributes = []
     ) {
         let part = rect.intersection(bounds)
         for row in part.rowRange {
             for column in part.columnRange {
                 var cell = lines[row][column]
-                if let slot { cell = Cell(cell.glyph, slot: slot, attributes: cell.attributes) }
+                if let role { cell = Cell(cell.glyph, role: role, attributes: cell.attributes) }
                 cell.attributes.formUnion(attributes)
                 lines[row][column] = cell
             }

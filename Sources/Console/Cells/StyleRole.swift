@@ -28,8 +28,8 @@ package enum StyleRole: UInt8, CaseIterable, Hashable, Sendable {
     }
 
     package init?(name: String) {
-        guard let slot = StyleRole.allCases.first(where: { $0.name == name }) else { return nil }
-        self = slot
+        guard let role = StyleRole.allCases.first(where: { $0.name == name }) else { return nil }
+        self = role
     }
 
     /// The eight colors that distinguish tasks in a log.

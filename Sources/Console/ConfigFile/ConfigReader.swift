@@ -57,7 +57,7 @@ package struct ConfigReader {
         file: String,
         themes: [String] = []
     ) -> (configuration: UserConfiguration, problems: [ConfigProblem]) {
-        do throws(TextFile.Problem) {
+        do throws(TextFile.EncodingError) {
             return read(try TextFile.settings(of: bytes), file: file, themes: themes)
         } catch {
             let problem = ConfigProblem(file: file, line: error.line, message: "\(error)")
@@ -270,7 +270,7 @@ package struct ConfigReader {
 
     private mutating func address(_ node: YAMLElement, _ name: String) -> String? {
         guard let text = text(node, name) else { return nil }
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             if let host = EngineAddress.bareHost(text) {
                 _ = try SSHDestination(host: host)
             } else {

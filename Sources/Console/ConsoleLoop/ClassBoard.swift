@@ -82,11 +82,11 @@ package struct ClassBoard: Sendable {
     /// Draws the board into a grid of any size.
     package func view(size: Size, at now: WallTime) -> Grid {
         var grid = Grid(size: size)
-        grid.write(LocalizedText("class").safe, row: 0, column: 1, slot: .title)
+        grid.write(LocalizedText("class").safe, row: 0, column: 1, role: .title)
         let first = drawInvitation(on: &grid)
         if learners.isEmpty {
             let message: LocalizedText = "no learners yet: learners connect with --join and --as"
-            grid.write(message.safe, row: first, column: 1, slot: .dim)
+            grid.write(message.safe, row: first, column: 1, role: .dim)
         }
         let names = learners.map { SafeText(sanitizing: $0.name) }
         let width = names.map(\.width).max() ?? 0
@@ -95,19 +95,19 @@ package struct ClassBoard: Sendable {
         for (row, learner) in learners.enumerated().dropFirst(top).prefix(height) {
             let time = now - learner.since
             let isStuck = learner.step < learner.steps && time > Self.timeout
-            let slot: StyleRole = row == index ? .cursor : (isStuck ? .warn : .text)
+            let role: StyleRole = row == index ? .cursor : (isStuck ? .warn : .text)
             let line = row - top + first
-            grid.write(names[row], row: line, column: 1, slot: slot)
-            let end = grid.write(Self.bar(of: learner), row: line, column: width + 3, slot: slot)
+            grid.write(names[row], row: line, column: 1, role: role)
+            let end = grid.write(Self.bar(of: learner), row: line, column: width + 3, role: role)
             let minutes = max(0, time.components.seconds / 60)
             let message: LocalizedText =
                 "\(learner.lesson) \(learner.step)/\(learner.steps), for \(minutes) min"
-            grid.write(message.safe, row: line, column: end + 2, slot: slot)
+            grid.write(message.safe, row: line, column: end + 2, role: role)
         }
-        grid.write(SafeText(sanitizing: notice), row: size.rows - 2, column: 1, slot: .accent)
+        grid.write(SafeText(sanitizing: notice), row: size.rows - 2, column: 1, role: .accent)
         let keys: LocalizedText =
             "enter view cluster · s move everyone to this step · q quit"
-        grid.write(keys.safe, row: size.rows - 1, column: 1, slot: .dim)
+        grid.write(keys.safe, row: size.rows - 1, column: 1, role: .dim)
         return grid
     }
 
@@ -119,10 +119,10 @@ package struct ClassBoard: Sendable {
         if let lessonFile {
             message = "to join from any machine, copy \(lessonFile) to it and run:"
         }
-        grid.write(message.safe, row: 1, column: 1, slot: .dim)
+        grid.write(message.safe, row: 1, column: 1, role: .dim)
         var row = 2
         for line in Self.wrap(invitation, width: grid.size.columns - 4) {
-            grid.write(SafeText(sanitizing: line), row: row, column: 1, slot: .accent)
+            grid.write(SafeText(sanitizing: line), row: row, column: 1, role: .accent)
             row += 1
         }
         return row + 1

@@ -78,32 +78,34 @@ private struct ConsoleCaller: DockerCaller {
 
     var directory: String { environment.directory }
 
-    func changeDirectory(to path: String) throws(CommandFailure) {
-        if let error = environment.changeDirectory(to: path) { throw CommandFailure(error.message) }
+    func changeDirectory(to path: String) throws(DockerCommandError) {
+        if let error = environment.changeDirectory(to: path) {
+            throw DockerCommandError(error.message)
+        }
     }
 
     func variable(_ name: String) -> String? { environment.variable(name) }
 
-    func contents(of path: String) throws(CommandFailure) -> [UInt8] {
+    func contents(of path: String) throws(DockerCommandError) -> [UInt8] {
         switch environment.read(path) {
         case .success(let bytes): return bytes
-        case .failure(let error): throw CommandFailure(error.message)
+        case .failure(let error): throw DockerCommandError(error.message)
         }
     }
 
-    func write(_ text: String, to path: String, isAppended: Bool) throws(CommandFailure) {
+    func write(_ text: String, to path: String, isAppended: Bool) throws(DockerCommandError) {
         if let error = environment.write(text, to: path, isAppended: isAppended) {
-            throw CommandFailure(error.message)
+            throw DockerCommandError(error.message)
         }
     }
 
-    func composeConfig(of files: [String]) throws(CommandFailure) -> String {
+    func composeConfig(of files: [String]) throws(DockerCommandError) -> String {
         if files.contains("-") {
-            throw CommandFailure("stdin (-) is not supported here: specify a file")
+            throw DockerCommandError("stdin (-) is not supported here: specify a file")
         }
         switch environment.composeConfig(of: files) {
         case .success(let text): return text
-        case .failure(let error): throw CommandFailure(error.message)
+        case .failure(let error): throw DockerCommandError(error.message)
         }
     }
 
@@ -122,16 +124,16 @@ private struct ConsoleCaller: DockerCaller {
     func deployStack(
         _ line: Invocation,
         input: String?
-    ) async throws(CommandFailure) -> ShellRun.Outcome {
+    ) async throws(DockerCommandError) -> ShellRun.Outcome {
         let call = try StackCall(line, input: input)
         let plan: StackPlanText
         switch await environment.planStack(call, operation: id) {
         case .success(let text): plan = text
-        case .failure(let error): throw CommandFailure(error.message)
+        case .failure(let error): throw DockerCommandError(error.message)
         }
         if !plan.successors.isEmpty {
             let names = plan.successors.joined(separator: ", ")
-            throw CommandFailure(
+            throw DockerCommandError(
                 """
                 configs and secrets cannot be changed: run ':deploy --renew' to create new \
                 versions (\(names))
@@ -145,21 +147,21 @@ private struct ConsoleCaller: DockerCaller {
         }
     }
 
-    func removeStack(_ name: String) async throws(CommandFailure) -> ShellRun.Outcome {
+    func removeStack(_ name: String) async throws(DockerCommandError) -> ShellRun.Outcome {
         try await agree(to: .removeStack(name))
         return try await output { report in
             await environment.removeStack(name, isStopped: { Task.isCancelled }, report: report)
         }
     }
 
-    private func agree(to question: DockerQuestion) async throws(CommandFailure) {
+    private func agree(to question: DockerQuestion) async throws(DockerCommandError) {
         if await response(to: question).isEmpty { throw .notDone }
     }
 
     /// Runs a multi-step operation and collects its progress lines.
     private func output(
         of work: (@escaping @Sendable (SafeText) -> Void) async -> OperationOutcome
-    ) async throws(CommandFailure) -> ShellRun.Outcome {
+    ) async throws(DockerCommandError) -> ShellRun.Outcome {
         let lines = Mutex<[String]>([])
         let end = await work { line in lines.withLock { $0.append(line.string) } }
         let text = lines.withLock { $0 }.map { $0 + "\n" }.joined()
@@ -176,11 +178,11 @@ private struct ConsoleCaller: DockerCaller {
         inbox.post(.dockerOutput(id, [piece], status: nil))
     }
 
-    func openTerminal(in task: TaskID, command: [String]) async throws(CommandFailure) {
+    func openTerminal(in task: TaskID, command: [String]) async throws(DockerCommandError) {
         let isShell = command.count == 1
         let end = isShell ? nil : localized("the command has exited; press any key to return")
         if let error = await environment.openTerminal(in: task, command: command, end: end) {
-            throw CommandFailure(error.message)
+            throw DockerCommandError(error.message)
         }
     }
 }

@@ -56,11 +56,11 @@ package struct LessonPicker: ChoiceScreen {
                     LocalizedText("Troubleshooting challenges").safe,
                     row: strip.row,
                     column: strip.column + 1,
-                    slot: .heading,
+                    role: .heading,
                     in: strip
                 )
             }
-            if row == index { grid.restyle(strip, slot: .cursor) }
+            if row == index { grid.restyle(strip, role: .cursor) }
         }
         let text = lessons.indices.contains(index) ? Self.translated(lessons[index].about) : ""
         for (row, line) in zip(about.rowRange, text.wrapped(toWidth: max(1, about.columns - 2))) {
@@ -70,7 +70,7 @@ package struct LessonPicker: ChoiceScreen {
             LocalizedText("up/down select · enter start · q quit").safe,
             row: keys.row,
             column: 1,
-            slot: .dim
+            role: .dim
         )
         return grid
     }
@@ -85,12 +85,12 @@ package struct LessonPicker: ChoiceScreen {
             SafeText(sanitizing: "\(lesson.reached)/\(lesson.steps)")
             + minutes.safe.padded(toWidth: 8, alignment: .trailing)
         let (name, end) = strip.splitRight(progress.width + 1)
-        let (symbol, slot) = lesson.mark
+        let (symbol, role) = lesson.mark
         grid.write(
             SafeText(sanitizing: symbol),
             row: name.row,
             column: name.column + 1,
-            slot: slot,
+            role: role,
             in: name
         )
         let title = number + "  " + Self.translated(lesson.title)
@@ -100,7 +100,7 @@ package struct LessonPicker: ChoiceScreen {
             column: name.column + 2,
             in: name
         )
-        grid.write(progress, row: end.row, column: end.column, slot: .dim, in: end)
+        grid.write(progress, row: end.row, column: end.column, role: .dim, in: end)
     }
 
     private static func translated(_ text: LessonText) -> SafeText {

@@ -104,18 +104,18 @@ package struct Welcome: ChoiceScreen {
         let area = grid.bounds.centered(rows: 18, columns: 76)
         var row = area.row
         if area.rows >= 12 {
-            grid.write("skep", row: row, column: area.column, slot: .title)
+            grid.write("skep", row: row, column: area.column, role: .title)
             grid.write(
                 LocalizedText("a console for Docker Swarm and simulated clusters").safe,
                 row: row,
                 column: area.column + 6,
-                slot: .dim
+                role: .dim
             )
             grid.write(
                 LocalizedText("You have no cluster on this machine yet. Choose how to start:").safe,
                 row: row + 2,
                 column: area.column,
-                slot: .text
+                role: .text
             )
             row += 4
         }
@@ -123,10 +123,10 @@ package struct Welcome: ChoiceScreen {
             draw(choice, in: &grid, row: row, area: area)
             row += area.rows >= 18 ? 2 : 1
         }
-        if let notice { grid.write(notice.safe, row: row, column: area.column, slot: .warn) }
+        if let notice { grid.write(notice.safe, row: row, column: area.column, role: .warn) }
         let keys: LocalizedText =
             area.columns < 40 ? "up down enter q" : "up/down select · enter start · q quit"
-        grid.write(keys.safe, row: size.rows - 1, column: area.column, slot: .dim)
+        grid.write(keys.safe, row: size.rows - 1, column: area.column, role: .dim)
         return grid
     }
 
@@ -135,25 +135,25 @@ package struct Welcome: ChoiceScreen {
         if isSelected {
             grid.fill(
                 Rect(row: row, column: area.column, rows: 1, columns: area.columns),
-                slot: .cursor
+                role: .cursor
             )
         }
-        let slot: StyleRole = isSelected ? .cursor : .text
-        grid.write(isSelected ? "> " : "  ", row: row, column: area.column, slot: slot)
-        var column = grid.write(choice.title.safe, row: row, column: area.column + 2, slot: slot)
+        let role: StyleRole = isSelected ? .cursor : .text
+        grid.write(isSelected ? "> " : "  ", row: row, column: area.column, role: role)
+        var column = grid.write(choice.title.safe, row: row, column: area.column + 2, role: role)
         if choice == .empty {
-            column = grid.write(LocalizedText(" of ").safe, row: row, column: column, slot: slot)
+            column = grid.write(LocalizedText(" of ").safe, row: row, column: column, role: role)
             let digits = SafeText(sanitizing: nodes)
-            let end = grid.write(digits + "_", row: row, column: column, slot: .input)
+            let end = grid.write(digits + "_", row: row, column: column, role: .input)
             if isSelected { grid.cursor = Position(row: row, column: end - 1) }
-            column = grid.write(LocalizedText(" nodes").safe, row: row, column: end, slot: slot)
+            column = grid.write(LocalizedText(" nodes").safe, row: row, column: end, role: role)
         }
         if area.columns >= 60 {
             grid.write(
                 choice.explanation.safe,
                 row: row,
                 column: max(column + 2, area.column + 30),
-                slot: isSelected ? .cursor : .dim,
+                role: isSelected ? .cursor : .dim,
                 in: area
             )
         }

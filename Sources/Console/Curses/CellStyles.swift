@@ -12,7 +12,7 @@ struct CellStyles {
     }
 
     func style(of cell: Cell) -> ResolvedStyle {
-        var style = styles[Int(cell.slot.rawValue)]
+        var style = styles[Int(cell.role.rawValue)]
         style.attributes.formUnion(cell.attributes)
         if let index = cell.foreground { style.foreground = depth.nearest(to: .palette(index)) }
         if let index = cell.background { style.background = depth.nearest(to: .palette(index)) }

@@ -50,12 +50,12 @@ package struct ThemeLibrary: Sendable {
     /// Loads the named theme and applies its inheritance.
     ///
     /// A name that contains a slash or ends in `.toml` is treated as a file path.
-    package func theme(named name: String) throws(ThemeFailure) -> Theme {
+    package func theme(named name: String) throws(ThemeError) -> Theme {
         try resolve(source(named: name), visited: [Self.plainName(name)])
     }
 
     /// Loads a theme from text, using `file` in error messages.
-    package func theme(text: String, file: String) throws(ThemeFailure) -> Theme {
+    package func theme(text: String, file: String) throws(ThemeError) -> Theme {
         let name = Self.plainName(file)
         return try resolve(ThemeFile(text, file: file), visited: [name])
     }
@@ -76,7 +76,7 @@ package struct ThemeLibrary: Sendable {
 
     /// Returns all problems in a theme, from syntax to contrast; empty for a valid theme.
     package func problems(ofThemeNamed name: String) -> [ThemeProblem] {
-        do throws(ThemeFailure) {
+        do throws(ThemeError) {
             let file = try source(named: name)
             let theme = try resolve(file, visited: [Self.plainName(name)])
             return ThemeCheck.problems(of: theme, file: file.file, lines: file.slotLines)
@@ -93,14 +93,14 @@ package struct ThemeLibrary: Sendable {
 }
 
 extension ThemeLibrary {
-    private func source(named name: String) throws(ThemeFailure) -> ThemeFile {
+    private func source(named name: String) throws(ThemeError) -> ThemeFile {
         for path in paths(ofThemeNamed: name) where FileManager.default.fileExists(atPath: path) {
             return ThemeFile(try text(ofFile: path), file: path)
         }
         if let builtIn = BuiltInThemes.all.first(where: { $0.name == name }) {
             return Self.parsed(builtIn)
         }
-        throw ThemeFailure(problems: [unknownTheme(name, file: "themes", line: nil)])
+        throw ThemeError(problems: [unknownTheme(name, file: "themes", line: nil)])
     }
 
     /// Returns the candidate paths of a theme's file, in search order.
@@ -124,19 +124,19 @@ extension ThemeLibrary {
     /// The size limit of a theme file in bytes, about 100 times the size of a bundled theme.
     private static let sizeLimit = 262_144
 
-    private func text(ofFile path: String) throws(ThemeFailure) -> String {
+    private func text(ofFile path: String) throws(ThemeError) -> String {
         let bytes: [UInt8]
         do { bytes = try InputFile.read(path, limit: Self.sizeLimit) } catch {
             let problem = ThemeProblem(file: path, reason: .unreadable(error.reason))
-            throw ThemeFailure(problems: [problem])
+            throw ThemeError(problems: [problem])
         }
-        do throws(TextFile.Problem) { return try TextFile.settings(of: bytes) } catch {
+        do throws(TextFile.EncodingError) { return try TextFile.settings(of: bytes) } catch {
             let problem = ThemeProblem(
                 file: path,
                 line: error.line,
                 reason: .unreadable("\(error)")
             )
-            throw ThemeFailure(problems: [problem])
+            throw ThemeError(problems: [problem])
         }
     }
 
@@ -153,7 +153,7 @@ extension ThemeLibrary {
     private func resolve(
         _ file: ThemeFile,
         visited: [String]
-    ) throws(ThemeFailure) -> Theme {
+    ) throws(ThemeError) -> Theme {
         let chain = try chain(from: file, visited: visited)
         var styles: [StyleRole: SlotStyle] = [:]
         for file in chain.reversed() {
@@ -163,7 +163,7 @@ extension ThemeLibrary {
         }
         let missing = StyleRole.allCases.filter { styles[$0] == SlotStyle() }
         guard missing.isEmpty else {
-            throw ThemeFailure(
+            throw ThemeError(
                 problems: missing.map { ThemeProblem(file: file.file, reason: .missingSlot($0)) }
             )
         }
@@ -179,8 +179,8 @@ extension ThemeLibrary {
     private func chain(
         from file: ThemeFile,
         visited: [String]
-    ) throws(ThemeFailure) -> [ThemeFile] {
-        guard file.problems.isEmpty else { throw ThemeFailure(problems: file.problems) }
+    ) throws(ThemeError) -> [ThemeFile] {
+        guard file.problems.isEmpty else { throw ThemeError(problems: file.problems) }
         guard let base = file.base else { return [file] }
         guard !visited.contains(base) else {
             let problem = ThemeProblem(
@@ -188,15 +188,15 @@ extension ThemeLibrary {
                 line: file.baseLine,
                 reason: .inheritanceCycle(visited + [base])
             )
-            throw ThemeFailure(problems: [problem])
+            throw ThemeError(problems: [problem])
         }
         let parent: ThemeFile
-        do throws(ThemeFailure) {
+        do throws(ThemeError) {
             parent = try source(named: base)
         } catch {
             if case .unreadable? = error.problems.first?.reason { throw error }
             let problem = unknownTheme(base, file: file.file, line: file.baseLine)
-            throw ThemeFailure(problems: [problem])
+            throw ThemeError(problems: [problem])
         }
         return [file] + (try chain(from: parent, visited: visited + [base]))
     }

@@ -35,7 +35,7 @@ package struct ThemeProblem: Error, Hashable, Sendable {
 }
 
 /// An error in loading a theme, with one or more problems sorted by line.
-package struct ThemeFailure: Error, Hashable, Sendable, CustomStringConvertible {
+package struct ThemeError: Error, Hashable, Sendable, CustomStringConvertible {
     package let problems: [ThemeProblem]
 
     package var description: String {

@@ -138,7 +138,7 @@ extension HealthSettings {
             environment: profile.environment + spec.environment,
             isFirst: false
         )
-        setting.patience = Agents.timeout
+        setting.patience = Agents.stepLimit
         fixedResult = IsolatedRun(
             HealthProbe(check).words,
             setting: setting,

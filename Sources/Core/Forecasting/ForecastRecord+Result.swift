@@ -149,7 +149,8 @@ extension ForecastRecord {
             if let error = errors.last?.status.error, !isAlive {
                 let isJob = last.service(slot.service)?.spec.mode.isJob ?? false
                 // A dead task that is still meant to run is only waiting for its restart.
-                let isFinal = task == nil && all.last?.desiredState ?? .shutdown > .running
+                let desiredState = all.last?.desiredState ?? .shutdown
+                let isFinal = task == nil && desiredState > .running
                 return isFinal && !isJob ? .failed(error) : .failing(error)
             }
         }

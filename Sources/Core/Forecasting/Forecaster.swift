@@ -121,7 +121,7 @@ package struct Forecaster {
     private mutating func finish(basis: Forecast.Basis, mustStop: () -> Bool) -> Forecast {
         var forecast = Forecast(basis: basis, start: world.now, managers: world.managersSummary)
         var untouched = self
-        giveCommands()
+        sendCommands()
         forecast.isCut = !runAhead(mustStop)
         let baseline = forecast.isCut ? nil : untouched.runAlone(beside: self, mustStop)
         var results: [ServiceResult] = []
@@ -184,7 +184,7 @@ package struct Forecaster {
     }
 
     /// Sends the script's next commands, and repeats while they are answered immediately.
-    private mutating func giveCommands() {
+    private mutating func sendCommands() {
         repeat {
             askedAt = world.now
             let commands = script.next(world.store, now: world.now)
@@ -208,7 +208,7 @@ package struct Forecaster {
             advance(to: due)
             let hasChanged = before != (version, responded)
             if !script.isFinished, hasChanged || wakening.map({ $0 <= due }) == true {
-                giveCommands()
+                sendCommands()
             }
             steps += 1
             if steps.isMultiple(of: Self.stepsBetweenQuestions), mustStop() { return false }

@@ -16,11 +16,11 @@ struct DNSExplanation<Context: OverlayState> {
 
     private var store: Store { context.store }
 
-    func whyNot(_ name: String) -> String {
+    func failureReason(_ name: String) -> String {
         if InternetAddress(name) != nil { return "no container on these networks has this address" }
         let bare = name.hasPrefix("tasks.") ? String(name.dropFirst(6)) : name
         let candidates = store.services.filter { $0.hasName(bare) }
-        if let service = candidates.first { return whyNot(service) }
+        if let service = candidates.first { return failureReason(service) }
         if let network = store.networks.first(where: { name.hasSuffix("." + $0.name.lowercased()) })
         {
             return """
@@ -41,7 +41,7 @@ struct DNSExplanation<Context: OverlayState> {
         return "no service, alias or container has this name"
     }
 
-    private func whyNot(_ service: Service) -> String {
+    private func failureReason(_ service: Service) -> String {
         let desired = service.spec.task.networks.map(\.target)
         let common = networks.filter { desired.contains($0.id) }
         if let network = common.first {

@@ -36,7 +36,7 @@ package struct EmbeddedDNS<Context: OverlayState> {
                 return answer
             }
         }
-        let note = DNSExplanation(context, client: client, networks: networks).whyNot(name)
+        let note = DNSExplanation(context, client: client, networks: networks).failureReason(name)
         return NameAnswer(.unknown, searched: searched, note: note)
     }
 

@@ -45,7 +45,7 @@ extension AsyncStream where Element: Sendable {
     ) -> Self {
         let writing = Writing(write)
         return AsyncStream {
-            await writing.handover.next()
+            await writing.channel.next()
         } onCancel: {
             writing.end()
         }
@@ -56,13 +56,13 @@ extension AsyncStream where Element: Sendable {
 ///
 /// It is canceled with the stream, even if the stream is simply discarded.
 private final class Writing<Value: Sendable>: Sendable {
-    let handover = SingleValueChannel<Value>()
+    let channel = SingleValueChannel<Value>()
     private let task: Task<Void, Never>
 
     init(_ write: @escaping @Sendable (SingleValueChannel<Value>) async -> Void) {
-        task = Task { [handover] in
-            await write(handover)
-            await handover.finish()
+        task = Task { [channel] in
+            await write(channel)
+            await channel.finish()
         }
     }
 
@@ -70,6 +70,6 @@ private final class Writing<Value: Sendable>: Sendable {
 
     func end() {
         task.cancel()
-        Task { [handover] in await handover.finish() }
+        Task { [channel] in await channel.finish() }
     }
 }

@@ -17,7 +17,7 @@ package enum ComposeError: Error, Hashable, Sendable {
     // Errors in reading the file.
     case noFiles
     case tooLarge(file: String, bytes: Int, limit: Int)
-    case encoding(TextFile.Problem, at: FileLocation)
+    case encoding(TextFile.EncodingError, at: FileLocation)
 
     // YAML errors.
     case syntax(String, at: FileLocation)

@@ -4,7 +4,7 @@ import NodeCalls
 
 extension FailedConnection {
     /// Creates a failure with the original error message and a suggested fix.
-    init(_ failure: AttachFailure, on target: EngineTarget) {
+    init(_ failure: AttachError, on target: EngineTarget) {
         let reason =
             switch failure {
             case .noShell(_, let why), .unreachable(_, let why), .refusedCertificate(_, let why),

@@ -50,7 +50,7 @@ extension NodeEngines {
             }
         case .inventory(let nodes):
             await nodes.forEachAtOnce(atMost: 8) { node in
-                let inventory = try? await self.answeringEngine(of: node).inventory(of: node)
+                let inventory = try? await self.reachableEngine(of: node).inventory(of: node)
                 if !Task.isCancelled { report(.inventory(node, inventory)) }
             }
         case .managers: report(.managers(await surveyManagers()))

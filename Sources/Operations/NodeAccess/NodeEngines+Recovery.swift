@@ -50,7 +50,7 @@ extension NodeEngines {
             )
         }
         var engine = try await EngineConnection.open(target)
-        engine.give(.seconds(120))
+        engine.setTimeout(.seconds(120))
         let port = manager.address.split(separator: ":").last ?? "2377"
         let everywhere = manager.address.hasPrefix("[") ? "[::]" : "0.0.0.0"
         var listen = listenAddress.isEmpty ? everywhere : listenAddress
@@ -143,12 +143,12 @@ extension NodeEngines {
 
     private static func info(of target: EngineTarget) async -> Result<JSONValue, FailedConnection> {
         var engine: EngineConnection
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             engine = try await EngineConnection.open(target, isQuick: true)
         } catch {
             return .failure(FailedConnection(error, on: target))
         }
-        engine.give(responseTime)
+        engine.setTimeout(responseTime)
         let result: Result<JSONValue, FailedConnection>
         do throws(EngineError) {
             result = .success(try await engine.json(EngineRequest(.get, "/info")))

@@ -40,7 +40,7 @@ package actor NodeEngines {
     private let simulated: SimulatedEngines
     /// The published ports of a cluster that is simulated in this process.
     package nonisolated let sites: PublishedSites
-    private let turns = ConnectionLimiter(atOnce: 10)
+    private let limiter = ConnectionLimiter(atOnce: 10)
     let leftovers = Leftovers()
     private var statuses: [NodeID: Status] = [:]
     /// Connections that had a failed request but are still in use, for example by a shell.
@@ -87,7 +87,7 @@ package actor NodeEngines {
 
     /// Returns the connection after checking that the engine responds, for use before slow
     /// requests.
-    package func answeringEngine(of node: NodeID) async throws(EngineError) -> EngineConnection {
+    package func reachableEngine(of node: NodeID) async throws(EngineError) -> EngineConnection {
         let engine = try await engine(of: node)
         _ = try await engine.send(EngineRequest(.get, "/version"))
         return engine
@@ -198,7 +198,7 @@ extension NodeEngines {
             task = other
             statuses[node.id] = .opening(other, isNeeded: desired + 1)
         } else {
-            task = Task { await turns.take { await self.search(for: node) } }
+            task = Task { await limiter.take { await self.search(for: node) } }
             statuses[node.id] = .opening(task, isNeeded: 1)
             Task { settle(await task.value, of: node, times: times, task) }
         }
@@ -280,7 +280,7 @@ extension NodeEngines {
     }
 
     private func search(for node: Node) async -> Result<NodeLink, UnreachedNode> {
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             var transports = try await transports(to: node)
             // The transport that reached another node is likely to reach this node too.
             if let index = transports.firstIndex(where: { $0.address.kind == lastTransport }) {
@@ -310,7 +310,7 @@ extension NodeEngines {
         )
     }
 
-    func transports(to node: Node) async throws(AttachFailure) -> [EngineTarget] {
+    func transports(to node: Node) async throws(AttachError) -> [EngineTarget] {
         let source = await session.snapshot().source
         if source.isEmbedded { return [try await simulated.target(of: node.description.hostname)] }
         guard let attached = await attached else {

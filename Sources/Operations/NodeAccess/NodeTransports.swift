@@ -11,8 +11,8 @@ struct NodeTransports {
     /// Whether an address belongs to this machine.
     var isOwn: (String) -> Bool = OwnAddresses.contain
 
-    /// - Throws: ``AttachFailure`` if the user's settings are invalid.
-    func transports(to node: Node) throws(AttachFailure) -> [EngineTarget] {
+    /// - Throws: ``AttachError`` if the user's settings are invalid.
+    func transports(to node: Node) throws(AttachError) -> [EngineTarget] {
         var own =
             settings["\(node.id)"] ?? settings[node.description.hostname] ?? NodeSettings()
         own.user = own.user ?? settings[NodeSettings.everyNode]?.user
@@ -49,7 +49,7 @@ struct NodeTransports {
     private func completed(
         _ address: EngineAddress,
         by own: NodeSettings
-    ) throws(AttachFailure) -> EngineAddress {
+    ) throws(AttachError) -> EngineAddress {
         guard case .ssh(var destination) = address else { return address }
         destination.user = destination.user ?? own.user
         destination.jump = own.jump
@@ -61,7 +61,7 @@ struct NodeTransports {
         to node: Node,
         at address: String?,
         _ own: NodeSettings
-    ) throws(AttachFailure) -> EngineAddress {
+    ) throws(AttachError) -> EngineAddress {
         let name = node.description.hostname
         // A host in the user's SSH configuration is reached with that configuration.
         let isKnown = own.address == nil && names.hosts.contains(name)

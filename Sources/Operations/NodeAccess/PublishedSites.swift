@@ -25,22 +25,22 @@ package final class PublishedSites: Sendable {
     package typealias Report = @Sendable (PublishedSite, Event) -> Void
 
     private let session: any ClusterSession
-    private let board: PortRequestTracker
+    private let requestTracker: PortRequestTracker
     private let ports: OpenPorts
 
     package init(session: any ClusterSession) {
         self.session = session
-        let board = PortRequestTracker()
+        let requestTracker = PortRequestTracker()
         let pages = PublishedPages(session: session)
-        self.board = board
+        self.requestTracker = requestTracker
         ports = OpenPorts {
-            board.note($1, at: $0.number)
+            requestTracker.note($1, at: $0.number)
         } receive: { port, channel in
             let client = try ByteChannel(
                 wrappingChannelSynchronously: channel,
                 configuration: .init(isOutboundHalfClosureEnabled: true)
             )
-            Task { await Self.serve(client, at: port.number, pages, board) }
+            Task { await Self.serve(client, at: port.number, pages, requestTracker) }
         }
     }
 
@@ -53,22 +53,22 @@ package final class PublishedSites: Sendable {
             return await Self.untilCanceled()
         }
         let published = Self.published(snapshot.store)
-        let requested = board.add(report)
-        board.want([PublishedSite(port, among: published)], by: requested, ports)
+        let requested = requestTracker.add(report)
+        requestTracker.want([PublishedSite(port, among: published)], by: requested, ports)
         await Self.untilCanceled()
-        board.remove(requested, ports)
+        requestTracker.remove(requested, ports)
     }
 
     /// Opens all current and future published ports until the calling task is canceled.
     package func openAll(report: @escaping Report) async {
         guard await !session.snapshot().hasRealReplicas else { return }
-        let requested = board.add(report)
+        let requested = requestTracker.add(report)
         for await snapshot in await session.snapshots() {
             let published = Self.published(snapshot.store)
             let sites = published.map { PublishedSite($0, among: published) }
-            board.want(Set(sites), by: requested, ports)
+            requestTracker.want(Set(sites), by: requested, ports)
         }
-        board.remove(requested, ports)
+        requestTracker.remove(requested, ports)
     }
 
     private static func untilCanceled() async {
@@ -87,16 +87,21 @@ package final class PublishedSites: Sendable {
         _ client: ByteChannel,
         at port: UInt32,
         _ pages: PublishedPages,
-        _ board: PortRequestTracker
+        _ requestTracker: PortRequestTracker
     ) async {
-        guard let site = board.site(at: port) else { return client.channel.close(promise: nil) }
+        guard let site = requestTracker.site(at: port) else {
+            return client.channel.close(promise: nil)
+        }
         try? await client.executeThenClose { input, _ in
             guard let head = try await SimulatedRequest.head(input) else { return }
             guard let request = SimulatedRequest(head: head) else {
-                return board.report(site, .visit(problem: "simulated containers support only HTTP"))
+                return requestTracker.report(
+                    site,
+                    .visit(problem: "simulated containers support only HTTP")
+                )
             }
             let (page, problem) = await pages.response(request.path, at: site.published)
-            board.report(site, .visit(problem: problem))
+            requestTracker.report(site, .visit(problem: problem))
             try await client.send(page.bytes(isHead: request.isHead))
             await client.endSending()
         }

@@ -12,7 +12,7 @@ actor SimulatedEngines {
     private let version: String
     private var server: EngineServer?
     private var directory: String?
-    private var beginning: Task<Result<String, AttachFailure>, Never>?
+    private var beginning: Task<Result<String, AttachError>, Never>?
 
     init(session: any ClusterSession, version: String) {
         self.session = session
@@ -20,7 +20,7 @@ actor SimulatedEngines {
     }
 
     /// Returns the connection settings for a simulated machine's engine.
-    func target(of machine: String) async throws(AttachFailure) -> EngineTarget {
+    func target(of machine: String) async throws(AttachError) -> EngineTarget {
         let task = beginning ?? Task { await begin() }
         beginning = task
         var target = EngineTarget(
@@ -31,7 +31,7 @@ actor SimulatedEngines {
         return target
     }
 
-    private func begin() async -> Result<String, AttachFailure> {
+    private func begin() async -> Result<String, AttachError> {
         guard let directory = PrivateDirectory.make(for: "nodes") else {
             return .failure(
                 .console("cannot start the simulated engines: cannot create a socket directory")

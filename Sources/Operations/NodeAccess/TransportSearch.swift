@@ -106,7 +106,7 @@ struct TransportSearch: Sendable {
     /// Connects and verifies that the engine belongs to this node.
     private func open(_ target: EngineTarget) async throws(FailedConnection) -> EngineConnection {
         let connection: EngineConnection
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             connection = try await EngineConnection.open(target, isQuick: true)
         } catch {
             throw FailedConnection(error, on: target)

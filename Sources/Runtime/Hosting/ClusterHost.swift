@@ -41,7 +41,7 @@ package actor ClusterHost {
     var sleepers = LogReaders()
     /// The standalone containers and events of the simulated machines' engines, which are not part
     /// of the swarm.
-    nonisolated let board = EngineStateCache()
+    nonisolated let stateCache = EngineStateCache()
     nonisolated let engines: EngineHosts
     var topologyReading = TopologyCache()
     /// Runs the replicas in a cluster with real replicas.
@@ -106,7 +106,7 @@ package actor ClusterHost {
         )
         secrets = SecretSealing(location: opened.keyLocation)
         keeper = JournalCheckpointer(opened, at: clock.now)
-        engines = EngineHosts(configuration.engineFiles, board)
+        engines = EngineHosts(configuration.engineFiles, stateCache)
     }
 
     deinit { alarm?.task.cancel() }

@@ -7,7 +7,7 @@ package enum TextFile {
     }
 
     /// The reason that a file cannot be decoded as text.
-    package struct Problem: Error, Hashable, Sendable, CustomStringConvertible {
+    package struct EncodingError: Error, Hashable, Sendable, CustomStringConvertible {
         package let encoding: Encoding
         /// The 1-based line number.
         package let line: Int
@@ -25,9 +25,9 @@ package enum TextFile {
     }
 
     /// Reads UTF-8 with or without a byte-order mark, and UTF-16 with one.
-    package static func text(of bytes: [UInt8]) throws(Problem) -> String {
+    package static func text(of bytes: [UInt8]) throws(EncodingError) -> String {
         if bytes.starts(with: [0xFF, 0xFE, 0, 0]) || bytes.starts(with: [0, 0, 0xFE, 0xFF]) {
-            throw Problem(encoding: .utf32)
+            throw EncodingError(encoding: .utf32)
         }
         if bytes.starts(with: [0xFF, 0xFE]) { return try utf16(bytes, lowByteFirst: true) }
         if bytes.starts(with: [0xFE, 0xFF]) { return try utf16(bytes, lowByteFirst: false) }
@@ -38,7 +38,7 @@ package enum TextFile {
     ///
     /// Outside of quotes, the special spaces that web pages and some keyboards insert are replaced
     /// with ordinary spaces.
-    package static func settings(of bytes: [UInt8]) throws(Problem) -> String {
+    package static func settings(of bytes: [UInt8]) throws(EncodingError) -> String {
         let text = try text(of: bytes)
         guard text.unicodeScalars.contains(where: oddSpaces.contains) else { return text }
         var plain = String.UnicodeScalarView()
@@ -61,7 +61,7 @@ package enum TextFile {
         "\u{A0}", "\u{2007}", "\u{202F}", "\u{3000}",
     ]
 
-    private static func utf8(_ bytes: ArraySlice<UInt8>) throws(Problem) -> String {
+    private static func utf8(_ bytes: ArraySlice<UInt8>) throws(EncodingError) -> String {
         if let text = String(validating: bytes, as: UTF8.self) { return text }
         var decoder = UTF8()
         var rest = bytes.makeIterator()
@@ -69,20 +69,20 @@ package enum TextFile {
         while case .scalarValue(let scalar) = decoder.decode(&rest) {
             if scalar == "\n" { line += 1 }
         }
-        throw Problem(encoding: .utf8, line: line)
+        throw EncodingError(encoding: .utf8, line: line)
     }
 
     private static func utf16(
         _ bytes: [UInt8],
         lowByteFirst: Bool
-    ) throws(Problem) -> String {
+    ) throws(EncodingError) -> String {
         let units = stride(from: 2, to: bytes.endIndex - 1, by: 2).map { index in
             let (first, second) = (UInt16(bytes[index]), UInt16(bytes[index + 1]))
             return lowByteFirst ? second << 8 | first : first << 8 | second
         }
         guard bytes.count.isMultiple(of: 2),
             let text = String(validating: units, as: UTF16.self)
-        else { throw Problem(encoding: .utf16) }
+        else { throw EncodingError(encoding: .utf16) }
         return text
     }
 }

@@ -34,13 +34,13 @@ package final class TLSContext: Sendable {
     ///   - authority: a file of trusted certificates, or `nil` for the public CAs.
     ///   - certificate: a file with the local certificate and its intermediate certificates.
     ///   - key: the file with the certificate's private key.
-    /// - Throws: ``TLSFailure/badFile(path:reason:)``.
+    /// - Throws: ``TLSError/badFile(path:reason:)``.
     package init(
         _ side: Side,
         authority: String?,
         certificate: String?,
         key: String?
-    ) throws(TLSFailure) {
+    ) throws(TLSError) {
         guard OpenSSL.isReady, let pointer = SSL_CTX_new(TLS_method()) else {
             throw .latest()
         }
@@ -64,7 +64,7 @@ package final class TLSContext: Sendable {
 
     deinit { SSL_CTX_free(pointer) }
 
-    private func trust(_ authority: String?) throws(TLSFailure) {
+    private func trust(_ authority: String?) throws(TLSError) {
         if case .openServer = side { return }
         if let authority {
             try Self.use(authority) { SSL_CTX_load_verify_locations(pointer, $0, nil) }
@@ -93,12 +93,12 @@ package final class TLSContext: Sendable {
         ERR_clear_error()
     }
 
-    private static func use(_ path: String, _ load: (String) -> Int32) throws(TLSFailure) {
+    private static func use(_ path: String, _ load: (String) -> Int32) throws(TLSError) {
         ERR_clear_error()
         guard load(path) != 1 else { return }
         let reason =
             access(path, R_OK) == 0
-            ? TLSFailure.takeReason().message : String(cString: strerror(errno)).lowercased()
+            ? TLSError.takeReason().message : String(cString: strerror(errno)).lowercased()
         throw .badFile(path: path, reason: reason)
     }
 }

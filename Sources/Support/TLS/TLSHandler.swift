@@ -41,12 +41,12 @@ package final class TLSHandler: ChannelDuplexHandler {
     ///   - host: the hostname or address that the peer's certificate must match, or `nil` for any.
     ///   - isKnown: checks the SHA-256 digest of a peer certificate that no authority has signed.
     ///     `nil` accepts any certificate.
-    /// - Throws: ``TLSFailure``.
+    /// - Throws: ``TLSError``.
     package init(
         _ context: TLSContext,
         host: String? = nil,
         isKnown: (@Sendable (_ digest: [UInt8]) -> Bool)? = nil
-    ) throws(TLSFailure) {
+    ) throws(TLSError) {
         guard let connection = SSL_new(context.pointer), let received = BIO_new(BIO_s_mem()),
             let sealed = BIO_new(BIO_s_mem())
         else { throw .latest() }
@@ -103,7 +103,7 @@ package final class TLSHandler: ChannelDuplexHandler {
     }
 
     /// Returns the failure for a result, or `nil` if OpenSSL only needs more data.
-    private func failure(of result: Int32) -> TLSFailure? {
+    private func failure(of result: Int32) -> TLSError? {
         guard result <= 0 else { return nil }
         switch SSL_get_error(connection, result) {
         case SSL_ERROR_WANT_READ, SSL_ERROR_ZERO_RETURN: return nil
@@ -111,7 +111,7 @@ package final class TLSHandler: ChannelDuplexHandler {
         }
     }
 
-    private func fail(_ error: TLSFailure, _ context: ChannelHandlerContext) {
+    private func fail(_ error: TLSError, _ context: ChannelHandlerContext) {
         end(because: error)
         context.fireErrorCaught(error)
         context.close(promise: nil)
@@ -191,7 +191,7 @@ extension TLSHandler {
     package func channelInactive(context: ChannelHandlerContext) {
         let isCut = phase == .greeting || phase == .open && !hasHeardEnd
         end(because: ChannelError.ioOnClosedChannel)
-        if isCut { context.fireErrorCaught(TLSFailure.cutOff) }
+        if isCut { context.fireErrorCaught(TLSError.cutOff) }
         context.fireChannelInactive()
     }
 }

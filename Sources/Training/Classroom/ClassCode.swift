@@ -74,7 +74,7 @@ struct ClassKey {
     private let proof: String
 
     /// Loads the key, creating it if necessary.
-    init(in directory: ClassDirectory) throws(ClassFailure) {
+    init(in directory: ClassDirectory) throws(ClassError) {
         path = directory.path + "/class.pem"
         if !FileManager.default.fileExists(atPath: path) { try Self.make(path) }
         let text = Array(FileManager.default.contents(atPath: path) ?? Data())
@@ -95,7 +95,7 @@ struct ClassKey {
         SHA256.digest(of: Array(proof.utf8)) == SHA256.digest(of: Array(self.proof.utf8))
     }
 
-    private static func make(_ path: String) throws(ClassFailure) {
+    private static func make(_ path: String) throws(ClassError) {
         guard let text = OwnCertificate.make(for: "skep class") else { throw .uselessKey(path) }
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw .unwritable(path, String(cString: strerror(errno))) }
@@ -109,7 +109,7 @@ struct ClassKey {
 }
 
 /// An error that prevents hosting a class on the network.
-package enum ClassFailure: Error, Hashable, CustomStringConvertible {
+package enum ClassError: Error, Hashable, CustomStringConvertible {
     case uselessKey(String)
     case unwritable(String, String)
     case notNetwork(String)

@@ -79,7 +79,7 @@ package struct ClassDirectory: Sendable {
     }
 
     /// Returns the trainer's latest request to move to a step, or `nil` if there is none.
-    package func summons() -> StepChangeRequest? {
+    package func stepChange() -> StepChangeRequest? {
         StepChangeRequest(
             text(of: Self.call).split(whereSeparator: \.isWhitespace).map(String.init)
         )
@@ -137,5 +137,7 @@ package struct ClassDirectory: Sendable {
     }
 
     /// Writes a request received from a remote trainer.
-    func pass(on summons: StepChangeRequest) throws { try write(summons.fields, to: Self.call) }
+    func pass(on stepChange: StepChangeRequest) throws {
+        try write(stepChange.fields, to: Self.call)
+    }
 }

@@ -79,7 +79,7 @@ package actor ClassGate {
     ///
     /// - Returns: the invitation that learners use to join.
     /// - Throws: an error for the trainer if the gate cannot listen.
-    package func start(at address: ListenAddress) async throws(ClassFailure) -> ClassInvitation {
+    package func start(at address: ListenAddress) async throws(ClassError) -> ClassInvitation {
         guard case .tcp(let host, let port) = address else {
             throw .notNetwork(address.description)
         }
@@ -188,7 +188,7 @@ package actor ClassGate {
         wire.send([ClassLine.welcome])
         while let fields = await wire.fields(within: silence), members[name]?.id == id {
             await note(fields, of: name, id)
-            let response = [ClassLine.here] + (directory.summons()?.fields ?? [])
+            let response = [ClassLine.here] + (directory.stepChange()?.fields ?? [])
             guard await wire.send(response, within: silence) else { break }
         }
         if let member = members[name], member.id == id {

@@ -142,7 +142,7 @@ package final class ClassLink: Sendable {
         }
         defer { wire.close() }
         guard let response = await wire.fields(within: Self.timeout) else {
-            if case .distrusted? = wire.failure as? TLSFailure { return .stranger }
+            if case .distrusted? = wire.failure as? TLSError { return .stranger }
             return .unreachable
         }
         guard response == [ClassLine.welcome] else { return Self.rejection(response) }
@@ -180,12 +180,12 @@ package final class ClassLink: Sendable {
     }
 
     /// Applies the trainer's request to move to a step if the request is new.
-    private func follow(_ summons: ClassDirectory.StepChangeRequest?) {
+    private func follow(_ stepChange: ClassDirectory.StepChangeRequest?) {
         let hasChanged = known.withLock { known in
-            defer { known = (false, summons?.call) }
-            return !known.isFirst && known.call != summons?.call
+            defer { known = (false, stepChange?.call) }
+            return !known.isFirst && known.call != stepChange?.call
         }
-        if hasChanged, let summons { try? directory.pass(on: summons) }
+        if hasChanged, let stepChange { try? directory.pass(on: stepChange) }
     }
 
     /// Connects the trainer to one of the learner's clusters.

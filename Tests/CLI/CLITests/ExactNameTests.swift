@@ -15,12 +15,12 @@ struct ExactNameTests {
         let id = try #require(store.service(named: "db-backup")).id.description
         let resolver = NameResolver(changing: swarm.snapshot, ProgressLine())
         for word in ["db", String(id.prefix(2))] {
-            #expect(throws: CommandRejection.self) { try resolver.labelChange([word, "a=1"]) }
-            #expect(throws: Failure.self) {
+            #expect(throws: PromptError.self) { try resolver.labelChange([word, "a=1"]) }
+            #expect(throws: CLIError.self) {
                 try ServiceSelection(in: store, ProgressLine()).one(word)
             }
         }
-        #expect(throws: CommandRejection.self) { try resolver.node("node") }
+        #expect(throws: PromptError.self) { try resolver.node("node") }
         #expect(try resolver.node("node1").displayName == "node1")
         #expect(try resolver.service(String(id.prefix(4))).name == "db-backup")
         #expect(try NameResolver(cluster: resolver.cluster).service("db").name == "db-backup")

@@ -34,7 +34,7 @@ struct RejectedNoticeTests {
                 send: { notice, _ in
                     let code = status(notice.lines[0], second)
                     guard code == 200 else {
-                        return NoticeFailure(Webhook.Failure(description: "", status: code))
+                        return NoticeFailure(Webhook.RequestError(description: "", status: code))
                     }
                     accepted += notice.lines
                     return nil

@@ -20,12 +20,12 @@ struct WebhookTests {
         let server = try await HookServer(responses: [.internalServerError])
         let location = "127.0.0.1:\(server.port)"
         let webhook = try Webhook("http://\(location)/secret")
-        let rejection = await #expect(throws: Webhook.Failure.self) {
+        let rejection = await #expect(throws: Webhook.RequestError.self) {
             try await webhook.post([], type: "text/plain")
         }
         #expect(rejection?.description == "\(location) returned HTTP 500")
         try await server.close()
-        let silence = await #expect(throws: Webhook.Failure.self) {
+        let silence = await #expect(throws: Webhook.RequestError.self) {
             try await webhook.post([], type: "text/plain")
         }
         // The system may still accept the connection and then reset it.
@@ -39,6 +39,6 @@ struct WebhookTests {
         "http://example.org:99999/", "http://example.org/a b", "http://example.org/a\r\nX: y",
     ])
     func `rejects invalid webhook URLs`(_ address: String) {
-        #expect(throws: Webhook.Failure.self) { try Webhook(address) }
+        #expect(throws: Webhook.RequestError.self) { try Webhook(address) }
     }
 }

@@ -150,10 +150,10 @@ struct WhatIfQuestionTests {
     func `rejects an invalid question with an explanation`(_ line: String, _ message: String) throws
     {
         let swarm = try TestSwarm()
-        #expect(throws: CommandRejection.self) {
+        #expect(throws: PromptError.self) {
             _ = try WhatIfQuestion(line, in: swarm.snapshot, at: swarm.now)
         }
-        do throws(CommandRejection) {
+        do throws(PromptError) {
             _ = try WhatIfQuestion(line, in: swarm.snapshot, at: swarm.now)
         } catch {
             #expect(error.message == message)

@@ -23,7 +23,7 @@ import Testing
         var old = Grid(columns: 6, rows: 1)
         old.write("a日b", row: 0)
         var new = old
-        new.restyle(Rect(row: 0, column: 2, rows: 1, columns: 1), slot: .warn)
+        new.restyle(Rect(row: 0, column: 2, rows: 1, columns: 1), role: .warn)
         #expect(GridDiff(from: old, to: new).runs == [.init(row: 0, columns: 1..<3)])
     }
 
@@ -97,17 +97,17 @@ private enum RandomEdit {
             rows: Int.random(in: 0...4, using: &generator),
             columns: Int.random(in: 0...12, using: &generator)
         )
-        let slot = StyleRole.allCases.randomElement(using: &generator) ?? .text
+        let role = StyleRole.allCases.randomElement(using: &generator) ?? .text
         switch Int.random(in: 0..<8, using: &generator) {
-        case 0: grid.fill(rect, slot: slot, glyph: "#")
-        case 1: grid.restyle(rect, slot: slot, attributes: .bold)
+        case 0: grid.fill(rect, role: role, glyph: "#")
+        case 1: grid.restyle(rect, role: role, attributes: .bold)
         case 2: grid.box(rect, title: "日本", focused: true)
-        case 3: grid.write(text(using: &generator), row: row, column: column, slot: slot, in: rect)
+        case 3: grid.write(text(using: &generator), row: row, column: column, role: role, in: rect)
         case 4:
             var other = Grid(columns: 7, rows: 2)
             other.write(text(using: &generator), row: 0)
             grid.draw(other, row: row, column: column)
-        default: grid.write(text(using: &generator), row: row, column: column, slot: slot)
+        default: grid.write(text(using: &generator), row: row, column: column, role: role)
         }
     }
 

@@ -10,10 +10,10 @@ import Testing
 
     @Test func `the rendering shows glyphs and style roles`() {
         var grid = Grid(columns: 14, rows: 3)
-        grid.write("SERVICE  TASKS", row: 0, slot: .heading)
-        grid.write(SafeText(sanitizing: "日本\u{1B}[2J"), row: 1, slot: .warn)
-        grid.write("1/2", row: 1, column: 9, slot: .warn)
-        grid.write("web", row: 2, slot: .cursor)
+        grid.write("SERVICE  TASKS", row: 0, role: .heading)
+        grid.write(SafeText(sanitizing: "日本\u{1B}[2J"), row: 1, role: .warn)
+        grid.write("1/2", row: 1, column: 9, role: .warn)
+        grid.write("web", row: 2, role: .cursor)
         grid.cursor = Position(row: 2, column: 3)
         #expect(
             render(grid) == """
@@ -32,7 +32,7 @@ import Testing
     @Test func `style role letters and names are unique`() {
         #expect(Set(StyleRole.allCases.map(\.letter)).count == StyleRole.allCases.count)
         #expect(Set(StyleRole.allCases.map(\.name)).count == StyleRole.allCases.count)
-        for slot in StyleRole.allCases { #expect(StyleRole(name: slot.name) == slot) }
+        for role in StyleRole.allCases { #expect(StyleRole(name: role.name) == role) }
         #expect(StyleRole(name: "borderFocus") == nil)
     }
 
@@ -81,12 +81,12 @@ import Testing
 
     @Test func `a half-clipped wide glyph leaves a blank cell in its style`() {
         var grid = Grid(columns: 3, rows: 1)
-        grid.write("a日本", row: 0, slot: .warn)
+        grid.write("a日本", row: 0, role: .warn)
         #expect(grid.text == "a日")
         grid = Grid(columns: 4, rows: 1)
-        grid.write("a日本", row: 0, slot: .warn)
+        grid.write("a日本", row: 0, role: .warn)
         #expect(grid.text == "a日")
-        #expect(grid[0, 3].slot == .warn)
+        #expect(grid[0, 3].role == .warn)
         #expect(grid[0, 3].character == " ")
     }
 
@@ -103,30 +103,30 @@ import Testing
 
     @Test func `a program's ANSI colors override the style role`() {
         var grid = Grid(columns: 10, rows: 1)
-        grid.write(StyledText(sanitizing: "a\u{1B}[1;31mb\u{1B}[48;5;7mc"), row: 0, slot: .logA)
+        grid.write(StyledText(sanitizing: "a\u{1B}[1;31mb\u{1B}[48;5;7mc"), row: 0, role: .logA)
         #expect(grid[0, 0].foreground == nil)
         #expect(grid[0, 1].foreground == 1)
         #expect(grid[0, 1].attributes == .bold)
         #expect(grid[0, 2].background == 7)
-        #expect(grid[0, 2].slot == .logA)
-        grid.restyle(grid.bounds, slot: .cursor)
+        #expect(grid[0, 2].role == .logA)
+        grid.restyle(grid.bounds, role: .cursor)
         #expect(grid[0, 1].foreground == nil)
-        #expect(grid[0, 1].slot == .cursor)
+        #expect(grid[0, 1].role == .cursor)
         #expect(grid[0, 1].character == "b")
     }
 
     @Test func `restyling without a style role only adds attributes`() {
         var grid = Grid(columns: 3, rows: 1)
-        grid.write("abc", row: 0, slot: .ok)
-        grid.restyle(Rect(row: 0, column: 1, rows: 1, columns: 9), slot: nil, attributes: .reverse)
+        grid.write("abc", row: 0, role: .ok)
+        grid.restyle(Rect(row: 0, column: 1, rows: 1, columns: 9), role: nil, attributes: .reverse)
         #expect(grid[0, 0].attributes == [])
         #expect(grid[0, 2].attributes == .reverse)
-        #expect(grid[0, 2].slot == .ok)
+        #expect(grid[0, 2].role == .ok)
     }
 
     @Test func `a box draws its border and title and leaves the interior unchanged`() {
         var grid = Grid(columns: 14, rows: 4)
-        grid.fill(grid.bounds, slot: .text, glyph: ".")
+        grid.fill(grid.bounds, role: .text, glyph: ".")
         grid.box(Rect(row: 0, column: 0, rows: 3, columns: 12), title: "Services", focused: true)
         #expect(
             render(grid) == """

@@ -31,7 +31,7 @@ import Testing
         #expect(grid.text.contains("mina  ●··  secrets 1/3, for 2 min"))
         #expect(grid.text.contains("joon  ···  secrets 0/3, for 7 min"))
         // A learner with no recent progress is highlighted.
-        #expect(grid[3, 1].slot == .warn)
+        #expect(grid[3, 1].role == .warn)
         #expect(board.press(.enter) == .open(board.learners[0]))
         #expect(board.press(.down) == nil)
         #expect(board.press(.character("s")) == .sendEverybody(to: board.learners[1]))

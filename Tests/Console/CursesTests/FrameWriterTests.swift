@@ -67,7 +67,7 @@ import Theming
         let slots: [StyleRole] = [.text, .text, .cursor, .dim, .mark, .match, .bad]
         let row = Int.random(in: 0..<grid.rows, using: &random)
         let column = Int.random(in: 0..<grid.columns, using: &random)
-        let slot = slots.randomElement(using: &random) ?? .text
+        let role = slots.randomElement(using: &random) ?? .text
         switch Int.random(in: 0..<12, using: &random) {
         case 0:
             // Scroll a list.
@@ -82,11 +82,11 @@ import Theming
             )
             grid.draw(part, row: 1, column: 0)
         case 2:
-            grid.fill(Rect(row: row, column: column, rows: 2, columns: 9), slot: slot)
+            grid.fill(Rect(row: row, column: column, rows: 2, columns: 9), role: role)
         case 3:
             grid.cursor = Bool.random(using: &random) ? nil : Position(row: row, column: column)
         default:
-            grid.write(randomText(&random), row: row, column: column, slot: slot)
+            grid.write(randomText(&random), row: row, column: column, role: role)
         }
     }
 
@@ -136,7 +136,7 @@ import Theming
         )
         var second = first
         second.write("api", row: 3, column: 0)
-        second.write("db", row: 3, column: 5, slot: .cursor)
+        second.write("db", row: 3, column: 5, role: .cursor)
         // Writing two spaces takes fewer bytes than moving the cursor past them.
         #expect(text(writer.bytes(from: first, to: second)) == "\r\napi  \u{1B}[48;5;24mdb")
         #expect(text(writer.putPenAway()) == "\u{1B}[m")
@@ -176,7 +176,7 @@ import Theming
     @Test func `writes colored spaces if the terminal lacks background color erase`() throws {
         let blank = Grid(columns: 40, rows: 2)
         var new = blank
-        new.fill(Rect(row: 0, column: 0, rows: 1, columns: 40), slot: .cursor)
+        new.fill(Rect(row: 0, column: 0, rows: 1, columns: 40), role: .cursor)
         var knowing = writer(try styles())
         var simple = writer(try styles(), erasesInColor: false)
         #expect(text(knowing.bytes(from: blank, to: new)).hasSuffix("m\u{1B}[K"))

@@ -5,7 +5,7 @@ import Theming
 
 @Suite struct ThemeErrorTests {
     private func problems(_ text: String) -> [String] {
-        do throws(ThemeFailure) {
+        do throws(ThemeError) {
             _ = try ThemeLibrary().theme(text: text, file: "mine.toml")
             return []
         } catch {

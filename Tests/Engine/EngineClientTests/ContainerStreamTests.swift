@@ -17,7 +17,7 @@ import Testing
             }
         }
         var connection = try await EngineConnection.open(engine.target)
-        connection.give(.milliseconds(300))
+        connection.setTimeout(.milliseconds(300))
         let transport = connection
         // A placeholder client that sends no data. The engine's side must start before it is used.
         let client = try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)

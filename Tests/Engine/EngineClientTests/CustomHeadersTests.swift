@@ -19,6 +19,6 @@ struct CustomHeadersTests {
 
     @Test(arguments: ["a", "=1", "a b=1", "a=1\r\nb: 2", "\"a=1"])
     func `an invalid header is an error`(variable: String) {
-        #expect(throws: AttachFailure.self) { try headers(variable) }
+        #expect(throws: AttachError.self) { try headers(variable) }
     }
 }

@@ -9,7 +9,7 @@ import Testing
         let path = directory.path + "/config.json"
         let contexts = DockerContexts(environment: ["DOCKER_CONFIG": directory.path])
         try #"{"currentContext": "pro"#.write(toFile: path, atomically: true, encoding: .utf8)
-        let error = #expect(throws: AttachFailure.self) {
+        let error = #expect(throws: AttachError.self) {
             try contexts.target(host: nil, context: nil)
         }
         #expect(error?.description.contains("\(path): the file is not valid JSON") == true)

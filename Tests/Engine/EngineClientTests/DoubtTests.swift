@@ -199,7 +199,7 @@ import Testing
         await engine.stop()
         // Use up the open connection, which fails with the next request.
         _ = try? await connection.send(EngineRequest(.get, "/info"))
-        let failure = await #expect(throws: DeliveryFailure.self) {
+        let failure = await #expect(throws: DeliveryError.self) {
             try await connection.deliver(EngineRequest(.post, "/services/create", body: [:]))
         }
         #expect(failure?.leavesDoubt == false)

@@ -51,8 +51,8 @@ import Testing
         ),
     ])
     func `rejects an invalid address with docker's error message`(text: String, message: String) {
-        #expect(throws: AttachFailure.badAddress(message)) { try EngineAddress(text) }
-        #expect(AttachFailure.badAddress(message).description.contains("use unix://"))
+        #expect(throws: AttachError.badAddress(message)) { try EngineAddress(text) }
+        #expect(AttachError.badAddress(message).description.contains("use unix://"))
     }
 
     @Test func `parses SSH destinations as the docker command does`() throws {
@@ -72,7 +72,7 @@ import Testing
 
     @Test(arguments: ["ssh://-oProxyCommand=x", "ssh://-l@host", "ssh://%2Dl@host"])
     func `rejects a destination that ssh would treat as an option`(text: String) {
-        #expect(throws: AttachFailure.self) { try EngineAddress(text) }
+        #expect(throws: AttachError.self) { try EngineAddress(text) }
     }
 
     @Test func `quotes the socket path as one word for the remote shell`() throws {
@@ -103,7 +103,7 @@ import Testing
 
     @Test func `reports an unknown context by name`() {
         let contexts = DockerContexts(environment: ["DOCKER_CONFIG": "/nowhere"])
-        #expect(throws: AttachFailure.noSuchContext("prod")) {
+        #expect(throws: AttachError.noSuchContext("prod")) {
             try contexts.target(host: nil, context: "prod")
         }
     }
@@ -164,8 +164,8 @@ import Testing
             let noPort = try contexts.target(host: nil, context: "noport")
             #expect(noPort.address == .tcp(host: "a", port: 80) && noPort.tls == nil)
             #expect(try contexts.target(host: nil, context: "empty").address == .standard)
-            #expect(throws: AttachFailure.self) { try contexts.target(host: nil, context: "none") }
-            #expect(throws: AttachFailure.self) { try contexts.target(host: nil, context: "bare") }
+            #expect(throws: AttachError.self) { try contexts.target(host: nil, context: "none") }
+            #expect(throws: AttachError.self) { try contexts.target(host: nil, context: "bare") }
         }
     }
 
@@ -190,8 +190,8 @@ import Testing
     }
 
     @Test func `the error points out an unexpanded tilde`() {
-        #expect(AttachFailure.noSocket("unix://~/a.sock").description.contains("$HOME"))
-        #expect(!AttachFailure.noSocket("unix:///a.sock").description.contains("$HOME"))
+        #expect(AttachError.noSocket("unix://~/a.sock").description.contains("$HOME"))
+        #expect(!AttachError.noSocket("unix:///a.sock").description.contains("$HOME"))
     }
 
     @Test func `enables TLS when the environment requests it`() throws {
@@ -209,11 +209,11 @@ import Testing
         let contexts = DockerContexts(environment: [
             "DOCKER_TLS_VERIFY": "1", "DOCKER_CERT_PATH": "/nowhere",
         ])
-        #expect(throws: AttachFailure.noAuthority("/nowhere")) {
+        #expect(throws: AttachError.noAuthority("/nowhere")) {
             try contexts.target(host: "tcp://a:2376", context: nil)
         }
         #expect(
-            AttachFailure.noAuthority("/nowhere").description.contains("/nowhere has no ca.pem")
+            AttachError.noAuthority("/nowhere").description.contains("/nowhere has no ca.pem")
         )
         // A local socket needs no certificate authority.
         let own = try contexts.target(host: "unix:///a.sock", context: nil)

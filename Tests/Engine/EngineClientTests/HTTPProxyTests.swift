@@ -31,7 +31,7 @@ struct HTTPProxyTests {
     }
 
     @Test func `rejects another kind of proxy without printing its password`() {
-        let failure = #expect(throws: HTTPProxy.Failure.self) {
+        let failure = #expect(throws: HTTPProxy.ProxyError.self) {
             try HTTPProxy(
                 for: "h",
                 port: 80,

@@ -40,7 +40,7 @@ import Testing
     }
 
     private func report(of target: EngineTarget) async throws -> QuorumReport {
-        let failure = await #expect(throws: AttachFailure.self) {
+        let failure = await #expect(throws: AttachError.self) {
             await (try await EngineSession.attach(to: target)).close()
         }
         guard case .noLeader(let report)? = failure else { throw try #require(failure) }

@@ -93,7 +93,7 @@ import Testing
             name: "far",
             environment: environment
         )
-        let failure = await #expect(throws: AttachFailure.self) {
+        let failure = await #expect(throws: AttachError.self) {
             try await EngineSession.attach(to: target)
         }
         #expect(failure == .noShell("ssh://manager", "Host key verification failed."))

@@ -30,7 +30,7 @@ struct SwarmStateTests {
                     + #""Error":"\#(error)"}}"#
             )
         }
-        let failure = await #expect(throws: AttachFailure.self) {
+        let failure = await #expect(throws: AttachError.self) {
             try await EngineSession.attach(to: engine.target)
         }
         let message = failure?.description ?? ""
@@ -54,7 +54,7 @@ struct SwarmStateTests {
         let engine = try await FakeEngine.start { call in
             call.location == "/info" ? .json(#"{"Swarm":{"LocalNodeState":"locked"}}"#) : nil
         }
-        let failure = await #expect(throws: AttachFailure.self) {
+        let failure = await #expect(throws: AttachError.self) {
             try await EngineSession.attach(to: engine.target)
         }
         #expect(failure?.description.contains("docker swarm unlock") == true)

@@ -11,7 +11,7 @@ package func render(_ grid: Grid) -> String {
     }
     lines.append("-- slots --")
     for row in 0..<grid.rows {
-        lines.append("|" + String(grid.row(row).map(\.slot.letter)) + "|")
+        lines.append("|" + String(grid.row(row).map(\.role.letter)) + "|")
     }
     if let cursor = grid.cursor {
         lines.append("-- cursor \(cursor.row),\(cursor.column) --")

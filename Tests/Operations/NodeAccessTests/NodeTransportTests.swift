@@ -80,7 +80,7 @@ import Testing
         ),
     ])
     func `each ssh error gets its own fix`(message: String, fix: String) {
-        #expect("\(AttachFailure.noShell("ssh://node4", message))".contains(fix))
+        #expect("\(AttachError.noShell("ssh://node4", message))".contains(fix))
     }
 
     @Test func `a node without a route is offered the manager as a jump host`() throws {
@@ -127,7 +127,7 @@ import Testing
         #expect(
             try found(NodeSettings(user: "bob")) == ["ssh://bob@worker1", "tcp://10.0.0.4:2376"]
         )
-        #expect(throws: AttachFailure.self) {
+        #expect(throws: AttachError.self) {
             try found(NodeSettings(context: "nosuch-\(UInt.max)"))
         }
     }

@@ -188,7 +188,7 @@ import Testing
             let order = try ImagePullRequest("docker.io/library/nginx:1.28", in: store)
             #expect(order.nodes.compactMap { store.node($0)?.displayName } == ["node2", "node3"])
             #expect(order.service == store.service(named: "web")?.id)
-            #expect(throws: CommandRejection.self) {
+            #expect(throws: PromptError.self) {
                 _ = try ImagePullRequest("No Image", in: store)
             }
         }

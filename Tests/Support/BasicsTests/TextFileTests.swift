@@ -22,16 +22,16 @@ import Testing
     }
 
     @Test func `reports invalid text with its line number`() {
-        #expect(throws: TextFile.Problem(encoding: .utf8, line: 3)) {
+        #expect(throws: TextFile.EncodingError(encoding: .utf8, line: 3)) {
             try TextFile.text(of: Array("a\nb\n".utf8) + [0xFC])
         }
-        #expect(throws: TextFile.Problem(encoding: .utf16)) {
+        #expect(throws: TextFile.EncodingError(encoding: .utf16)) {
             try TextFile.text(of: [0xFF, 0xFE, 0x41])
         }
-        #expect(throws: TextFile.Problem(encoding: .utf16)) {
+        #expect(throws: TextFile.EncodingError(encoding: .utf16)) {
             try TextFile.text(of: [0xFF, 0xFE, 0x00, 0xD8])
         }
-        #expect(throws: TextFile.Problem(encoding: .utf32)) {
+        #expect(throws: TextFile.EncodingError(encoding: .utf32)) {
             try TextFile.text(of: [0xFF, 0xFE, 0, 0, 0x41, 0, 0, 0])
         }
     }

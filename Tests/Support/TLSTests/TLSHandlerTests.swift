@@ -89,7 +89,7 @@ struct TLSHandlerTests {
         host: String
     ) async throws {
         #expect(try await echo([[1]], host: host) == [1])
-        await #expect(throws: TLSFailure.anotherHost) {
+        await #expect(throws: TLSError.anotherHost) {
             try await echo([[1]], server: "elsewhere", host: host)
         }
         #expect(try await echo([[1]], server: "elsewhere", host: host, verifies: false) == [1])
@@ -102,7 +102,7 @@ struct TLSHandlerTests {
                 1
             ]
         )
-        await #expect(throws: TLSFailure.self) {
+        await #expect(throws: TLSError.self) {
             try await echo([[1]], server: "server", client: "branch", trusting: "intermediate")
         }
     }
@@ -111,13 +111,13 @@ struct TLSHandlerTests {
         await #expect {
             try await echo([[1]], server: "stranger")
         } throws: { error in
-            if case .distrusted = error as? TLSFailure { true } else { false }
+            if case .distrusted = error as? TLSError { true } else { false }
         }
-        await #expect(throws: TLSFailure.outOfDate) { try await echo([[1]], server: "late") }
-        await #expect(throws: TLSFailure.refused) { try await echo([[1]], client: nil) }
-        await #expect(throws: TLSFailure.refused) { try await echo([[1]], client: "stranger") }
-        await #expect(throws: TLSFailure.noTLS) { try await echo([[1]], server: nil) }
-        await #expect(throws: TLSFailure.noTLS) {
+        await #expect(throws: TLSError.outOfDate) { try await echo([[1]], server: "late") }
+        await #expect(throws: TLSError.refused) { try await echo([[1]], client: nil) }
+        await #expect(throws: TLSError.refused) { try await echo([[1]], client: "stranger") }
+        await #expect(throws: TLSError.noTLS) { try await echo([[1]], server: nil) }
+        await #expect(throws: TLSError.noTLS) {
             try await echo([[1]], server: nil, closesFirst: true)
         }
     }
@@ -135,7 +135,7 @@ struct TLSHandlerTests {
                 key: path
             )
         } throws: { error in
-            if case .badFile(path, _) = error as? TLSFailure { true } else { false }
+            if case .badFile(path, _) = error as? TLSError { true } else { false }
         }
     }
 }

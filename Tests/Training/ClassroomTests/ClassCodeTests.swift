@@ -59,7 +59,7 @@ import Testing
         let directory = try ScratchDirectory("class")
         let path = directory.path + "/class.pem"
         try "nothing".write(toFile: path)
-        #expect(throws: ClassFailure.uselessKey(path)) {
+        #expect(throws: ClassError.uselessKey(path)) {
             try ClassKey(in: ClassDirectory(path: directory.path))
         }
     }

@@ -37,16 +37,16 @@ import Testing
         let mina = try TestLearner("mina", in: trainer.invitation)
         try mina.reach(1)
         #expect(await eventually { trainer.learner("mina") != nil })
-        #expect(mina.directory.summons() == nil)
+        #expect(mina.directory.stepChange() == nil)
         try trainer.directory.send(everybodyTo: try #require(trainer.learner("mina")))
-        #expect(await eventually { mina.directory.summons()?.step == 1 })
+        #expect(await eventually { mina.directory.stepChange()?.step == 1 })
         let joon = try TestLearner("joon", in: trainer.invitation)
         try joon.reach(0)
         #expect(await eventually { trainer.learner("joon") != nil })
         // The second message from the trainer does not move the late learner either.
         try joon.reach(2)
         #expect(await eventually { trainer.learner("joon")?.step == 2 })
-        #expect(joon.directory.summons() == nil)
+        #expect(joon.directory.stepChange() == nil)
         await trainer.gate.stop()
     }
 

@@ -17,7 +17,7 @@ struct PictureTests {
         for (text, second) in frames {
             var grid = Grid(columns: 20, rows: 2)
             grid.write("fixed", row: 0)
-            grid.write(SafeText(sanitizing: text), row: 1, slot: .bad)
+            grid.write(SafeText(sanitizing: text), row: 1, role: .bad)
             bytes += try encoder.bytes(for: .init(grid: grid, theme: theme), at: .seconds(second))
         }
         return String(decoding: bytes + (try encoder.ending(at: .seconds(99))), as: UTF8.self)

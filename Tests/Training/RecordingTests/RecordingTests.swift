@@ -150,7 +150,7 @@ struct RecordingTests {
                 #expect(index.flaw == "truncated: showing the part that was saved")
                 lengths.insert(index.times.count)
             } catch {
-                #expect(error as? RecordingFailure == .empty)
+                #expect(error as? RecordingError == .empty)
             }
         }
         #expect(lengths.contains(11) && lengths.contains(1))
@@ -168,18 +168,18 @@ struct RecordingTests {
                 #expect(playback.index.flaw != nil, "seed \(seed)")
                 for time in playback.index.times { _ = try playback.snapshot(at: time) }
             } catch {
-                #expect(error as? RecordingFailure == .empty, "seed \(seed)")
+                #expect(error as? RecordingError == .empty, "seed \(seed)")
             }
         }
     }
 
     @Test func `rejects a file that is not a recording`() {
-        func failure(_ bytes: [UInt8]) -> RecordingFailure? {
+        func failure(_ bytes: [UInt8]) -> RecordingError? {
             do {
                 _ = try RecordingIndex(BytesInMemory(bytes))
                 return nil
             } catch {
-                return error as? RecordingFailure
+                return error as? RecordingError
             }
         }
         #expect(failure([]) == .noRecording)

@@ -88,8 +88,8 @@ final class RoundPlayer {
         guard let first else { return try runner.run(step) }
         let second = try runner.start(step, alongside: first.wasSuspended ? nil : first)
         if first.wasSuspended {
-            let patience = Duration.seconds(setting.speed > 1 ? 12 : 60)
-            let hasEnded = try runner.watch(for: patience) { second.exitCode != nil }
+            let timeout = Duration.seconds(setting.speed > 1 ? 12 : 60)
+            let hasEnded = try runner.watch(for: timeout) { second.exitCode != nil }
             if hasEnded { try runner.finish(second) }
             // The second command may be waiting for the first.
             try runner.release(first, alongside: hasEnded ? nil : second)

@@ -188,15 +188,15 @@ enum ClaimCommands {
     ]
 
     /// Runs `:operations resume NAME` or `:operations cancel NAME`.
-    static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(CommandRejection)
+    static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(PromptError)
         -> [ConsoleEffect]
     {
         if ["list", "ls", "wait"].contains(call.word(0)) { return try model.runSubcommand(call) }
         guard call.arguments.count > 1, ["resume", "cancel"].contains(call.word(0)) else {
-            throw CommandRejection("usage: operations [resume|cancel NAME]")
+            throw PromptError("usage: operations [resume|cancel NAME]")
         }
         guard let claim = model.claims.all.first(where: { $0.name == call.word(1) }) else {
-            throw CommandRejection("no such operation: \(call.word(1))")
+            throw PromptError("no such operation: \(call.word(1))")
         }
 
         return try model.ask(

@@ -49,7 +49,7 @@ extension ConsoleModel {
     }
 
     /// The reason that no operation can be stopped from this page, or `nil` if one can.
-    var whyNotStopped: LocalizedText? {
+    var stopRejection: LocalizedText? {
         if stoppable != nil { return nil }
         guard let plan = shownPlan?.plan else { return "no multi-step operation is in progress" }
         return plan.hasBegun ? "the deployment has finished" : "the deployment has not started"

@@ -26,7 +26,7 @@ extension Describer {
             let wall = cluster.snapshot.wallTime(of: event.moment).nanoseconds
             return [
                 Span(Age.timeOfDay(nanoseconds: wall) + "  ", .dim),
-                Span(event.message, event.slot),
+                Span(event.message, event.role),
             ]
         }
         if dropped > 0 {

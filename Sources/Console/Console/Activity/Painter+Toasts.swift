@@ -26,7 +26,7 @@ extension Painter {
         for index in toasts.indices.reversed() {
             guard let lines = blocks[index] else { continue }
             bottom -= lines.count
-            draw(lines, toasts[index].severity.slot, row: bottom, in: area)
+            draw(lines, toasts[index].severity.role, row: bottom, in: area)
         }
     }
 
@@ -39,8 +39,8 @@ extension Painter {
     ///
     /// A truncated toast points to `:messages` for the full text.
     private func lines(of toast: Toast, width: Int, limit: Int) -> [Line] {
-        let slot = toast.severity.slot
-        let all = Line(toast.severity.symbol + toast.message, slot).wrapped(
+        let role = toast.severity.role
+        let all = Line(toast.severity.symbol + toast.message, role).wrapped(
             toWidth: width,
             indent: 2
         )
@@ -48,14 +48,14 @@ extension Painter {
         guard all.count > limit else { return all }
         let hint: SafeText = " … :messages"
         var last = all[limit - 1]
-        last = Line(last.text.prefix(fittingWidth: max(0, width - hint.width)), slot)
-        last += Span(hint, slot)
+        last = Line(last.text.prefix(fittingWidth: max(0, width - hint.width)), role)
+        last += Span(hint, role)
         return all.prefix(limit - 1) + [last]
     }
 
-    private mutating func draw(_ lines: [Line], _ slot: StyleRole, row: Int, in area: Rect) {
+    private mutating func draw(_ lines: [Line], _ role: StyleRole, row: Int, in area: Rect) {
         let rect = Rect(row: row, column: area.column, rows: lines.count, columns: area.columns)
-        grid.fill(rect.intersection(area), slot: slot)
+        grid.fill(rect.intersection(area), role: role)
         for (offset, line) in lines.enumerated() {
             grid.write(line, row: row + offset, column: rect.column + 1, in: area)
         }

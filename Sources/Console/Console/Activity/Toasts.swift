@@ -93,7 +93,7 @@ enum MessageText {
             let time = Age.timeOfDay(nanoseconds: entry.at.nanoseconds)
             var line: Line = [
                 Span(time + "  ", .dim),
-                Span(entry.severity.symbol + entry.message, entry.severity.slot),
+                Span(entry.severity.symbol + entry.message, entry.severity.role),
             ]
             if entry.count > 1 { line += Span("  ×\(entry.count)".safe, .dim) }
             return line.wrapped(toWidth: max(20, width), indent: indent)
@@ -102,7 +102,7 @@ enum MessageText {
 }
 
 extension Severity {
-    var slot: StyleRole {
+    var role: StyleRole {
         switch self {
         case .information: .accent
         case .success: .ok

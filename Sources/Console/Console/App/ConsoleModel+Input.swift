@@ -73,7 +73,7 @@ extension ConsoleModel {
 
     /// Performs an action, or shows the reason that the action is currently unavailable.
     mutating func perform(_ action: Action, origin: SafeText) -> [ConsoleEffect] {
-        if let reason = action.whyNot(in: situation) {
+        if let reason = action.unavailableReason(in: situation) {
             toast("\(action.hint ?? action.title): \(reason)", .warning)
             return []
         }
@@ -110,7 +110,8 @@ extension ConsoleModel {
     var menuActions: [Action] {
         let situation = situation
         return settings.keymap.actions(on: surface).filter {
-            !$0.contexts.contains(.list) && $0.id != "menu" && $0.whyNot(in: situation) == nil
+            !$0.contexts.contains(.list) && $0.id != "menu"
+                && $0.unavailableReason(in: situation) == nil
         }
     }
 

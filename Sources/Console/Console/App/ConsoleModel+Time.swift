@@ -112,7 +112,7 @@ extension ConsoleModel {
 
     /// Returns the time until the last failed task disappears from the dashboard's replica map.
     private func fadingFailure(in cluster: ClusterState) -> [Duration] {
-        guard let last = events.events.last(where: { $0.slot == .bad }) else { return [] }
+        guard let last = events.events.last(where: { $0.role == .bad }) else { return [] }
         let left = ClusterState.failureStays - (clusterNow - last.moment)
         return left > .zero ? [left] : []
     }

@@ -198,10 +198,10 @@ package struct ConsoleModel: Sendable {
             isRebalancing: rebalances.last?.phase.isOver == false,
             isStorageAtWork: storage.memory.isAtWork,
             event: chosenEvent,
-            whyNotStopped: whyNotStopped,
+            stopRejection: stopRejection,
             claim: selectedClaim,
             subcommand: shownSubcommand?.run,
-            board: shownBoard,
+            maintenanceStatus: shownMaintenance,
             problem: selectedProblem
         )
     }

@@ -151,12 +151,12 @@ extension ConsoleModel {
     /// Opens the view at an address.
     ///
     /// - Throws: An error that names the part of the address that was not found.
-    mutating func open(_ address: ViewAddress) throws(CommandRejection) -> [ConsoleEffect] {
+    mutating func open(_ address: ViewAddress) throws(PromptError) -> [ConsoleEffect] {
         guard let subject = address.subject else {
             let locations = ViewAddress.pages + ViewAddress.kinds.keys.sorted() + ["managers"]
             guard locations.contains(address.location) else {
                 let known = locations.joined(separator: ", ")
-                throw CommandRejection("unknown view \(address.location); use one of \(known)")
+                throw PromptError("unknown view \(address.location); use one of \(known)")
             }
             let effects = try run(line: address.location)
             narrow(to: address.filter)
@@ -165,7 +165,7 @@ extension ConsoleModel {
         let kind = address.location == "managers" ? "node" : ViewAddress.kinds[address.location]
         guard let kind else {
             let known = ViewAddress.kinds.keys.sorted().joined(separator: ", ")
-            throw CommandRejection("unknown kind \(address.location); use one of \(known)")
+            throw PromptError("unknown kind \(address.location); use one of \(known)")
         }
         let reference = try resolver().object(kind, subject.name)
         let effects =
@@ -195,7 +195,7 @@ extension ConsoleModel {
         _ part: ViewAddress.Part,
         of reference: ObjectReference,
         _ address: ViewAddress
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         switch (part, reference) {
         case (.tasks, .service(let id)): return openTable(.tasks(.service(id)))
         case (.tasks, .stack(let name)): return openTable(.tasks(.stack(name)))
@@ -218,7 +218,7 @@ extension ConsoleModel {
         case (.why, .service(let id)): return openText(.why(.next(id)))
         case (.why, .task(let id)): return openText(.why(.task(id)))
         default:
-            throw CommandRejection("\(address.location) have no \(part.rawValue) view")
+            throw PromptError("\(address.location) have no \(part.rawValue) view")
         }
     }
 }
@@ -234,7 +234,7 @@ enum AddressCommands {
             counts: 1...20,
             takesOptions: true,
             readsLine: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             // Use the raw line, because a filter may contain spaces.
             let text = call.line.drop { $0 != " " }.drop { $0 == " " }
             return try model.open(ViewAddress(String(text)))
@@ -245,9 +245,9 @@ enum AddressCommands {
             aliases: ["where"]
         ) {
             model,
-            _ throws(CommandRejection) in
+            _ throws(PromptError) in
             guard let address = model.address else {
-                throw CommandRejection(
+                throw PromptError(
                     "this page has no address because it exists only in this console"
                 )
             }

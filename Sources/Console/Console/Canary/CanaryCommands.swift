@@ -16,7 +16,7 @@ enum CanaryCommands {
             arguments: [.service, .text, .text, .text],
             flags: ServiceFlag.allCases.map(\.rawValue),
             counts: 1...4
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let service = try model.resolver().service(call.word(0))
             var options = RolloutOptions()
             if call.arguments.count > 2 { options.steps = call.word(2) }
@@ -31,7 +31,7 @@ enum CanaryCommands {
     ]
 
     /// Runs `:rollout VERB NAME`.
-    static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(CommandRejection)
+    static func run(_ call: Command.Call, in model: inout ConsoleModel) throws(PromptError)
         -> [ConsoleEffect]
     {
         let subject = try model.resolver().serviceOrStack(call.word(1))
@@ -45,7 +45,7 @@ enum CanaryCommands {
                 call: call
             )
         case "abort": return try model.ask(.abort(subject), call: call)
-        default: throw CommandRejection("usage: rollout [history|undo|promote|abort] SERVICE|STACK")
+        default: throw PromptError("usage: rollout [history|undo|promote|abort] SERVICE|STACK")
         }
     }
 
@@ -97,9 +97,9 @@ enum CanaryCommands {
         ]
     }
 
-    private static func bake(_ text: String) throws(CommandRejection) -> Duration {
+    private static func bake(_ text: String) throws(PromptError) -> Duration {
         guard let bake = GoDuration.parse(text), bake >= .zero else {
-            throw CommandRejection("invalid bake time \(text): use a duration, such as 2m")
+            throw PromptError("invalid bake time \(text): use a duration, such as 2m")
         }
         return bake
     }

@@ -12,7 +12,7 @@ enum CheckCommands {
     static let all: [Command] = [
         Command("checks", "check the swarm for problems, with reasons and fixes") {
             model,
-            _ throws(CommandRejection) in
+            _ throws(PromptError) in
             model.openText(.checks)
         }
     ]

@@ -77,7 +77,7 @@ struct Command: Sendable {
     let readsLine: Bool
     /// Whether an abbreviation that was unique in an earlier release keeps its meaning.
     let yieldsPrefixes: Bool
-    let run: @Sendable (inout ConsoleModel, Call) throws(CommandRejection) -> [ConsoleEffect]
+    let run: @Sendable (inout ConsoleModel, Call) throws(PromptError) -> [ConsoleEffect]
 
     init(
         _ usage: String,
@@ -92,7 +92,7 @@ struct Command: Sendable {
         readsLine: Bool = false,
         yieldsPrefixes: Bool = false,
         run:
-            @escaping @Sendable (inout ConsoleModel, Call) throws(CommandRejection) ->
+            @escaping @Sendable (inout ConsoleModel, Call) throws(PromptError) ->
             [ConsoleEffect]
     ) {
         name = String(usage.prefix { $0 != " " })
@@ -137,11 +137,11 @@ enum CommandRegistry {
     /// Finds a command by name, alias or unique prefix.
     ///
     /// A trailing `!` is accepted if the command supports it.
-    static func command(_ word: String) throws(CommandRejection) -> Command {
+    static func command(_ word: String) throws(PromptError) -> Command {
         guard !word.hasSuffix("!") else {
             let command = try command(String(word.dropLast()))
             guard command.takesForce else {
-                throw CommandRejection("\(command.name) does not support !")
+                throw PromptError("\(command.name) does not support !")
             }
             return command
         }
@@ -153,11 +153,11 @@ enum CommandRegistry {
             found.removeAll(where: \.yieldsPrefixes)
         }
         guard let first = found.first else {
-            throw CommandRejection("unknown command \(word); press ^a to list all commands")
+            throw PromptError("unknown command \(word); press ^a to list all commands")
         }
         guard found.count == 1 else {
             let names = found.map(\.name).joined(separator: ", ")
-            throw CommandRejection("\(word) is ambiguous: \(names)")
+            throw PromptError("\(word) is ambiguous: \(names)")
         }
         return first
     }
@@ -167,15 +167,15 @@ extension ConsoleModel {
     /// Runs a command line.
     ///
     /// - Throws: The reason that the command was rejected.
-    mutating func run(line: String) throws(CommandRejection) -> [ConsoleEffect] {
+    mutating func run(line: String) throws(PromptError) -> [ConsoleEffect] {
         try run(words: CommandArguments.split(line), line: line)
     }
 
-    mutating func run(words: [String]) throws(CommandRejection) -> [ConsoleEffect] {
+    mutating func run(words: [String]) throws(PromptError) -> [ConsoleEffect] {
         try run(words: words, line: CommandArguments.line(of: words))
     }
 
-    private mutating func run(words typed: [String], line: String) throws(CommandRejection)
+    private mutating func run(words typed: [String], line: String) throws(PromptError)
         -> [ConsoleEffect]
     {
         let arguments = SharedName.resolved(typed)
@@ -187,7 +187,7 @@ extension ConsoleModel {
         if CommandArguments.hasUnclosedQuote(line),
             (try? CommandRegistry.command(first))?.readsLine != true
         {
-            throw CommandRejection("unclosed quote; close it, or put a backslash before it")
+            throw PromptError("unclosed quote; close it, or put a backslash before it")
         }
         if Subcommands.withoutScreen.contains(first) {
             return try run(subcommand: typed, line: line)
@@ -209,7 +209,7 @@ extension ConsoleModel {
         }
         guard call.shellWords != nil,
             call.hasOptions || call.arguments.count > command.counts.upperBound
-        else { throw CommandRejection("usage: \(command.syntax)") }
+        else { throw PromptError("usage: \(command.syntax)") }
         return try runSubcommand(call)
     }
 
@@ -229,7 +229,7 @@ extension ConsoleModel {
     private mutating func run(
         line: String,
         of alias: CommandAlias
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         let own = settings.aliases
         defer { settings.aliases = own }
         settings.aliases.removeAll { $0.name == alias.name }
@@ -237,8 +237,8 @@ extension ConsoleModel {
     }
 
     /// Returns a ``NameResolver`` that finds objects by name in the latest snapshot.
-    func resolver() throws(CommandRejection) -> NameResolver {
-        guard let cluster else { throw CommandRejection("the cluster has not responded yet") }
+    func resolver() throws(PromptError) -> NameResolver {
+        guard let cluster else { throw PromptError("the cluster has not responded yet") }
         return NameResolver(cluster: cluster)
     }
 
@@ -248,9 +248,9 @@ extension ConsoleModel {
         _ change: Change,
         input: String? = nil,
         call: Command.Call
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         if let reason = situation.stallReason(needsQuorum: change.needsQuorum) {
-            throw CommandRejection(reason)
+            throw PromptError(reason)
         }
         // `:whatif` can preview a simulation-only change on any cluster, because it applies
         // nothing.
@@ -258,7 +258,7 @@ extension ConsoleModel {
         return ask(change, input: input, origin: (":" + call.line).safe)
     }
 
-    func requireSimulation() throws(CommandRejection) {
-        if let reason = situation.whyNotSimulated { throw CommandRejection(reason) }
+    func requireSimulation() throws(PromptError) {
+        if let reason = situation.faultRejection { throw PromptError(reason) }
     }
 }

@@ -19,7 +19,7 @@ extension ConsoleModel {
             line.hasPrefix(":") ? String(line.dropFirst()) : line
         )
         guard let first = arguments.first else { return "the command is empty" }
-        do throws(CommandRejection) {
+        do throws(PromptError) {
             if !Subcommands.contains(arguments) { _ = try CommandRegistry.command(first) }
             return nil
         } catch {
@@ -34,7 +34,7 @@ extension ConsoleModel {
         guard let kind = tableKinds.first(where: { $0.noun == noun }) else {
             return "unknown table \(noun)"
         }
-        do throws(CommandRejection) {
+        do throws(PromptError) {
             _ = try ColumnChoice(arguments, for: kind, now: [])
             return nil
         } catch {

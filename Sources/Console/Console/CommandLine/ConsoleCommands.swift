@@ -12,7 +12,7 @@ enum ConsoleCommands {
             docker: "docker KIND rm NAME",
             arguments: [.arguments(ViewCommands.kinds), .service],
             counts: 2...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let reference = try model.resolver().object(call.word(0), call.word(1))
             let change: Change =
                 switch reference {
@@ -22,9 +22,9 @@ enum ConsoleCommands {
                 case .stack(let name): .removeStack(name)
                 case .network, .config, .secret, .volume: .removeObject(reference)
                 case .image:
-                    throw CommandRejection("to remove an image, run docker image rm on its node")
+                    throw PromptError("to remove an image, run docker image rm on its node")
                 case .container:
-                    throw CommandRejection(
+                    throw PromptError(
                         "this container is not a swarm task; use docker on its node"
                     )
                 }

@@ -10,7 +10,7 @@ enum ViewCommands {
     static let all: [Command] = [
         Command("dashboard", "show the cluster overview", aliases: ["deck", "home", "overview"]) {
             model,
-            _ throws(CommandRejection) in
+            _ throws(PromptError) in
             model.openDashboard()
         },
         list("nodes", .nodes, "docker node ls", aliases: ["node"]),
@@ -26,7 +26,7 @@ enum ViewCommands {
             docker: "docker volume ls",
             arguments: [.node, .volume, .node],
             counts: 0...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if call.arguments.count > 1 {
                 if ["backup", "restore"].contains(call.word(0)) {
                     let transfer = VolumeTransfer(
@@ -40,7 +40,7 @@ enum ViewCommands {
                     )
                 }
                 guard call.word(0) == "move" else {
-                    throw CommandRejection("usage: volume move VOLUME [NODE]")
+                    throw PromptError("usage: volume move VOLUME [NODE]")
                 }
                 let volume = String(call.word(1).prefix { $0 != "@" })
                 return try model.ask(
@@ -63,7 +63,7 @@ enum ViewCommands {
             docker: "docker service ps SERVICE",
             arguments: [.labelled],
             counts: 0...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let name = call.arguments.first else {
                 return model.openTable(.tasks(.all), fromRoot: true)
             }
@@ -75,7 +75,7 @@ enum ViewCommands {
             if let node = try resolver.nodeIfAny(name) {
                 return model.openTable(.tasks(.node(node.id)))
             }
-            throw CommandRejection("no such service, stack or node: \(name)")
+            throw PromptError("no such service, stack or node: \(name)")
         },
         Command(
             "rollout [history|undo|promote|abort] SERVICE|STACK",
@@ -84,7 +84,7 @@ enum ViewCommands {
             arguments: [.serviceOrStack],
             flags: ["--full"],
             counts: 1...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if !call.flags.isEmpty, call.word(0) != "promote" {
                 return try model.runSubcommand(call)
             }
@@ -94,7 +94,7 @@ enum ViewCommands {
             let verbs =
                 SharedName.words(after: "rollout") + ["history", "promote", "abort", "status"]
             if verbs.contains(call.word(0)), (try? resolver.service(call.word(0))) == nil {
-                throw CommandRejection("usage: \("rollout \(call.word(0)) NAME")")
+                throw PromptError("usage: \("rollout \(call.word(0)) NAME")")
             }
             let service = try resolver.service(call.word(0))
             return model.openRollout(service.id)
@@ -105,7 +105,7 @@ enum ViewCommands {
             docker: "docker service logs -f SERVICE",
             arguments: [.logSource],
             counts: 1...20
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let subjects = try call.arguments.map(try model.resolver().logSource)
             return LogTarget(subjects).map { model.openLogs($0) } ?? []
         },
@@ -115,7 +115,7 @@ enum ViewCommands {
             docker: "docker inspect NAME",
             arguments: [.object, .service],
             counts: 1...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let reference = try model.resolver().object(of: call)
             return model.openText(.describe(reference))
         },
@@ -125,11 +125,11 @@ enum ViewCommands {
             aliases: ["operations", "history"],
             arguments: [.arguments(["cancel", "resume"]), .operation],
             counts: 0...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             call.arguments.isEmpty
                 ? model.openText(.operations) : try ClaimCommands.run(call, in: &model)
         },
-        Command("help", "list all keys and commands") { model, _ throws(CommandRejection) in
+        Command("help", "list all keys and commands") { model, _ throws(PromptError) in
             model.openHelp(.keysFirst)
             return []
         },
@@ -150,7 +150,7 @@ enum ViewCommands {
             "list \(word: name)",
             aliases: aliases,
             docker: docker
-        ) { model, _ throws(CommandRejection) in
+        ) { model, _ throws(PromptError) in
             model.openTable(kind, fromRoot: true)
         }
     }
@@ -163,20 +163,20 @@ extension NameResolver {
     func object(
         of call: Command.Call,
         among kinds: [String] = ViewCommands.kinds
-    ) throws(CommandRejection) -> ObjectReference {
+    ) throws(PromptError) -> ObjectReference {
         guard call.arguments.count == 1 else { return try object(call.word(0), call.word(1)) }
         let name = call.word(0)
         let found = kinds.compactMap { try? object($0, name) }
         let exact = found.first { cluster.name(of: $0).string == name }
         if exact == nil, kinds.contains("node") { try rejectSharedName(name) }
         guard let reference = exact ?? found.first else {
-            throw CommandRejection("no such object: \(name)")
+            throw PromptError("no such object: \(name)")
         }
         return reference
     }
 
     /// Finds an object of the given kind by name.
-    func object(_ kind: String, _ name: String) throws(CommandRejection) -> ObjectReference {
+    func object(_ kind: String, _ name: String) throws(PromptError) -> ObjectReference {
         switch kind {
         case "node": return .node(try node(name).id)
         case "service": return .service(try service(name).id)
@@ -191,7 +191,7 @@ extension NameResolver {
         case "image": return .image(try image(name))
         default:
             let kinds = ViewCommands.kinds.joined(separator: ", ")
-            throw CommandRejection("unknown kind \(kind); use one of \(kinds)")
+            throw PromptError("unknown kind \(kind); use one of \(kinds)")
         }
     }
 }

@@ -91,7 +91,7 @@ extension Painter {
                 localized("no events yet").safe,
                 row: area.row,
                 column: area.column + 1,
-                slot: .dim,
+                role: .dim,
                 in: area
             )
         }
@@ -112,7 +112,7 @@ extension Painter {
     private func lines(of event: ClusterEvent, width: Int, atMost count: Int) -> [Line] {
         let wall = model.cluster?.snapshot.wallTime(of: event.moment).nanoseconds ?? 0
         let time = Span(Age.timeOfDay(nanoseconds: wall) + " ", .dim)
-        let line: Line = [time, Span(event.message, event.slot)]
+        let line: Line = [time, Span(event.message, event.role)]
         guard count > 1 else { return [line.truncated(toWidth: width)] }
         let rows = line.wrapped(toWidth: width, indent: time.text.width)
         guard rows.count > count else { return rows }

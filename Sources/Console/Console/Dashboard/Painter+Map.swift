@@ -90,7 +90,7 @@ extension Painter {
             Self.names(in: cluster, width: names - 1).dropFirst(top),
             body.rowRange
         ) {
-            grid.write(name, row: row, column: body.column, slot: .text, in: body)
+            grid.write(name, row: row, column: body.column, role: .text, in: body)
         }
         for (index, node) in cluster.nodeOrder.enumerated() {
             let column = area.column + names + index * nodeWidth
@@ -107,7 +107,7 @@ extension Painter {
             localized("no node").safe,
             row: heading.row,
             column: waiting.column,
-            slot: .warn,
+            role: .warn,
             in: waiting.intersection(heading)
         )
         drawWaiting(cluster, rowOf, in: waiting.intersection(body))
@@ -139,7 +139,7 @@ extension Painter {
             guard count > 0 else { continue }
             let dots = Self.dot.repeated(min(count, max(0, area.columns - 4)))
             let rest: SafeText = count > dots.count ? "+" + SafeText(count - dots.count) : ""
-            grid.write(dots + rest, row: row, column: area.column, slot: .warn, in: area)
+            grid.write(dots + rest, row: row, column: area.column, role: .warn, in: area)
         }
     }
 
@@ -147,12 +147,12 @@ extension Painter {
         guard let node = cluster.store.node(id), !area.isEmpty else { return }
         let symbol: SafeText =
             node.status.state != .ready ? "✗" : (node.spec.availability == .active ? "" : "-")
-        let slot: StyleRole =
+        let role: StyleRole =
             node.status.state != .ready
             ? .bad : (node.spec.availability == .active ? .heading : .off)
         let room = area.columns - symbol.width
         let name = symbol + cluster.nodeName(id).truncatedFront(toWidth: room)
-        grid.write(name, row: area.row, column: area.column, slot: slot, in: area)
+        grid.write(name, row: area.row, column: area.column, role: role, in: area)
     }
 
     /// Draws a node's tasks in their services' rows.
@@ -195,7 +195,7 @@ extension Painter {
             drawGlyph(task, cluster, row: area.row, column: area.column + offset, in: area)
         }
         if isCut {
-            grid.write(count, row: area.row, column: area.column + shown, slot: .dim, in: area)
+            grid.write(count, row: area.row, column: area.column + shown, role: .dim, in: area)
         }
     }
 
@@ -210,9 +210,9 @@ extension Painter {
         let look = TaskAppearance(task, in: cluster)
         // The last reported state is unreliable while the node is not ready.
         let isKnown = task.nodeID.flatMap { cluster.store.node($0) }?.status.state == .ready
-        var slot = isKnown ? look.slot : .unknown
-        if slot == .ok, cluster.isOutdated(task) { slot = .oldVersion }
-        grid.write(look.symbol, row: row, column: column, slot: slot, in: area)
+        var role = isKnown ? look.role : .unknown
+        if role == .ok, cluster.isOutdated(task) { role = .oldVersion }
+        grid.write(look.symbol, row: row, column: column, role: role, in: area)
     }
 
     // MARK: - One row per node
@@ -235,12 +235,12 @@ extension Painter {
         let room = area.rows * area.columns
         let nodes = zip(cluster.nodeOrder, cluster.nodeHealth).dropFirst(first).prefix(room)
         for (offset, (id, symbol)) in nodes.enumerated() {
-            let (glyph, slot) = Self.look(of: symbol, cluster.store.tally(on: id))
+            let (glyph, role) = Self.look(of: symbol, cluster.store.tally(on: id))
             grid.write(
                 glyph,
                 row: area.row + offset / area.columns,
                 column: area.column + offset % area.columns,
-                slot: slot,
+                role: role,
                 in: area
             )
         }

@@ -44,7 +44,7 @@ struct DiagnosticsFeature: ConsoleFeature {
             arguments: [.network, .text],
             flags: ["--probe"],
             counts: 0...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let resolver = try model.resolver()
             var request = NetworkCall()
             if let name = call.arguments.first { request.network = try resolver.network(name).id }
@@ -60,7 +60,7 @@ struct DiagnosticsFeature: ConsoleFeature {
             arguments: [.arguments(["--force-new-cluster"]), .node],
             counts: 0...8,
             takesOptions: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try call.arguments.isEmpty
                 ? open(.managers, .managers, in: &model)
                 : model.runSubcommand(call, title: "Recover the quorum")
@@ -68,10 +68,10 @@ struct DiagnosticsFeature: ConsoleFeature {
     ]
 
     private static func open(_ topic: Topic, _ call: NodeCall, in model: inout ConsoleModel)
-        throws(CommandRejection) -> [ConsoleEffect]
+        throws(PromptError) -> [ConsoleEffect]
     {
         guard model.replay == nil else {
-            throw CommandRejection("a recording has no engines to connect to")
+            throw PromptError("a recording has no engines to connect to")
         }
         let stop = model.diagnostics.call.map { [ConsoleEffect.stopAsking($0)] } ?? []
         let id = model.takeNodeCallID()

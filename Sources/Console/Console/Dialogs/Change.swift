@@ -238,7 +238,7 @@ enum AlternativeAction: Hashable, Sendable {
         // The plain drain, which this one replaces, would stop those services too.
         case .safeDrain(let id, _):
             .safeDrain(id, parallelism: ConsoleModel.drainParallelism, stopsBoundServices: true)
-        case .pullFirst(let order): .storage(.pull(order))
+        case .pullFirst(let imagePull): .storage(.pull(imagePull))
         case .allAtOnce(let change, _): change
         }
     }
@@ -247,7 +247,7 @@ enum AlternativeAction: Hashable, Sendable {
     var docker: QuotedCommand {
         switch self {
         case .safeDrain(_, let docker), .allAtOnce(_, let docker): docker
-        case .pullFirst(let order): "docker pull \(order.image)"
+        case .pullFirst(let imagePull): "docker pull \(imagePull.image)"
         }
     }
 }
@@ -297,13 +297,13 @@ struct DialogContent: Sendable {
     /// The ways to keep the data that the change would leave behind.
     var offers: [DialogOffer] = []
 
-    mutating func addLine(_ message: LocalizedText, _ slot: StyleRole = .text) {
-        lines.append(Line(message, slot))
+    mutating func addLine(_ message: LocalizedText, _ role: StyleRole = .text) {
+        lines.append(Line(message, role))
     }
 
     @_disfavoredOverload
-    mutating func addLine(_ message: some StringProtocol, _ slot: StyleRole = .text) {
-        lines.append(Line(message, slot))
+    mutating func addLine(_ message: some StringProtocol, _ role: StyleRole = .text) {
+        lines.append(Line(message, role))
     }
 
     mutating func warn(_ message: LocalizedText) {

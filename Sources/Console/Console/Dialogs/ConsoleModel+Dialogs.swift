@@ -130,8 +130,8 @@ extension ConsoleModel {
                 }
                 layer = .dialog(chosen)
                 return []
-            case .pullFirst(let order):
-                return beginPull(order, origin: dialog.origin, then: dialog)
+            case .pullFirst(let imagePull):
+                return beginPull(imagePull, origin: dialog.origin, then: dialog)
             }
         }
     }

@@ -53,7 +53,7 @@ struct DialogText {
     }
 
     private func isDetail(_ line: Line) -> Bool {
-        line.spans.count == 1 && line.spans[0].slot == .dim
+        line.spans.count == 1 && line.spans[0].role == .dim
     }
 
     private static func cut(_ lines: [Line], to rows: Int) -> [Line] {

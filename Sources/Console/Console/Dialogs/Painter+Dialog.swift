@@ -55,17 +55,17 @@ extension Painter {
         let start = grid.write(label, row: row, column: rect.column, in: rect)
         let field = Rect(row: row, column: start, rows: 1, columns: rect.endColumn - start)
         hits.add(field.intersection(rect), .button(.field))
-        grid.fill(field.intersection(rect), slot: .input)
+        grid.fill(field.intersection(rect), role: .input)
         let (text, cursor) = dialog.field.window(width: field.columns)
         let isSelected = dialog.field.isSelected && dialog.focus == .field
-        grid.write(text, row: row, column: start, slot: isSelected ? .cursor : .input, in: field)
+        grid.write(text, row: row, column: start, role: isSelected ? .cursor : .input, in: field)
         let kept = dialog.field.repository.safe.width - (dialog.field.text.safe.width - text.width)
-        if kept > 0 { grid.restyle(field.splitLeft(kept).0, slot: .input) }
+        if kept > 0 { grid.restyle(field.splitLeft(kept).0, role: .input) }
         if dialog.focus == .field {
             placeCursor(row: row, column: min(start + cursor, max(0, rect.endColumn - 1)))
         }
         if let error = dialog.contents.fieldError, rect.rows > 1 {
-            grid.write("✗ " + error.safe, row: row + 1, column: rect.column, slot: .bad, in: rect)
+            grid.write("✗ " + error.safe, row: row + 1, column: rect.column, role: .bad, in: rect)
         }
     }
 
@@ -94,7 +94,7 @@ extension Painter {
         }
         let hint = advice(dialog).safe
         guard column + hint.width <= rect.endColumn else { return }
-        grid.write(hint, row: rect.row, column: rect.endColumn - hint.width, slot: .dim, in: rect)
+        grid.write(hint, row: rect.row, column: rect.endColumn - hint.width, role: .dim, in: rect)
     }
 
     /// No button is green, because a forecast that shows its harm can arrive later.

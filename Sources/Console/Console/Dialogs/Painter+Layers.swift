@@ -23,21 +23,21 @@ extension Painter {
     /// Dims the screen behind an overlay, except for the header and the lesson.
     mutating func dimBackground() {
         for rect in [layout.crumbs, layout.content, layout.timeline] {
-            grid.restyle(rect, slot: .border, attributes: .dim)
+            grid.restyle(rect, role: .border, attributes: .dim)
         }
     }
 
     /// Draws arrows at the frame when there is more text above or below.
     mutating func drawMore(top: Int, count: Int, in text: Rect, of area: Rect) {
         if top > 0 {
-            grid.write("↑", row: text.row, column: area.endColumn - 2, slot: .accent, in: area)
+            grid.write("↑", row: text.row, column: area.endColumn - 2, role: .accent, in: area)
         }
         if top + text.rows < count, text.rows > 0 {
             grid.write(
                 "↓",
                 row: text.endRow - 1,
                 column: area.endColumn - 2,
-                slot: .accent,
+                role: .accent,
                 in: area
             )
         }
@@ -62,7 +62,7 @@ extension Painter {
         let situation = model.situation
         for (offset, action) in actions.dropFirst(top).prefix(inner.rows).enumerated() {
             let row = inner.row + offset
-            let rejection = action.whyNot(in: situation)
+            let rejection = action.unavailableReason(in: situation)
             let keys = (action.keys.first?.description ?? "").safe
             var line: Line = [
                 Span(keys.padded(toWidth: 12), rejection == nil ? .key : .dim),
@@ -77,7 +77,7 @@ extension Painter {
             )
             hits.add(inner.rows(offset..<offset + 1), .menu(top + offset))
             if top + offset == menu.index {
-                grid.restyle(inner.rows(offset..<offset + 1), slot: .cursor)
+                grid.restyle(inner.rows(offset..<offset + 1), role: .cursor)
             }
         }
     }

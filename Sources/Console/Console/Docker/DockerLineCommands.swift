@@ -15,13 +15,13 @@ enum DockerLineCommands {
             counts: 0...500,
             takesOptions: true,
             readsLine: true
-        ) { model, call throws(CommandRejection) in try model.runDocker(call.line) },
+        ) { model, call throws(PromptError) in try model.runDocker(call.line) },
         Command(
             "cd DIRECTORY",
             "change the working directory for file paths",
             aliases: ["pwd"],
             counts: 0...500
-        ) { model, call throws(CommandRejection) in try model.runDocker(call.line) },
+        ) { model, call throws(PromptError) in try model.runDocker(call.line) },
     ]
 }
 
@@ -38,9 +38,9 @@ package struct DockerCall: Hashable, Sendable {
 
 extension ConsoleModel {
     /// Runs a docker command line and shows its output.
-    mutating func runDocker(_ line: String) throws(CommandRejection) -> [ConsoleEffect] {
+    mutating func runDocker(_ line: String) throws(PromptError) -> [ConsoleEffect] {
         guard replay == nil else {
-            throw CommandRejection("docker commands are not available in a recording")
+            throw PromptError("docker commands are not available in a recording")
         }
         let call = Self.onlyCall(of: line)
         if let call, let effects = try askAsCommand(call, line: line) { return effects }
@@ -74,15 +74,15 @@ extension ConsoleModel {
     private mutating func askAsCommand(
         _ call: Invocation,
         line: String
-    ) throws(CommandRejection) -> [ConsoleEffect]? {
+    ) throws(PromptError) -> [ConsoleEffect]? {
         switch call.command {
         case ["stack", "deploy"]:
             // Let the docker command report its own usage error.
             guard let stack = try? StackCall(call, input: nil) else { return nil }
-            if let reason = situation.stallReason { throw CommandRejection(reason) }
+            if let reason = situation.stallReason { throw PromptError(reason) }
             return planStack(stack, line: (":" + line).safe)
         case ["stack", "rm"]:
-            if let reason = situation.stallReason { throw CommandRejection(reason) }
+            if let reason = situation.stallReason { throw PromptError(reason) }
             let resolver = try resolver()
             var changes: [Change] = []
             for name in call.arguments {

@@ -9,22 +9,22 @@ extension StackCall {
     ///   - line: The docker command.
     ///   - input: The stdin contents for the file `-`, or `nil` if there is no piped input.
     /// - Throws: Docker's error for a missing Compose file or an invalid option.
-    package init(_ line: Invocation, input: String?) throws(CommandFailure) {
+    package init(_ line: Invocation, input: String?) throws(DockerCommandError) {
         let files = line.values("compose-file").flatMap { $0.split(separator: ",") }.map(
             String.init
         )
         if files.isEmpty {
-            throw CommandFailure("Please specify a Compose file (with --compose-file)")
+            throw DockerCommandError("Please specify a Compose file (with --compose-file)")
         }
         if files.contains("-"), input == nil {
-            throw CommandFailure("- reads from stdin, but no input is piped to this command")
+            throw DockerCommandError("- reads from stdin, but no input is piped to this command")
         }
         var options = StackOptions()
         options.prune = line.isOn("prune")
         options.sendsRegistryAuth = line.isOn("with-registry-auth")
         if let word = line.value("resolve-image") {
             guard let resolution = ImageResolution(rawValue: word) else {
-                throw CommandFailure("Invalid option \(word) for flag --resolve-image")
+                throw DockerCommandError("Invalid option \(word) for flag --resolve-image")
             }
             options.resolveImage = resolution
         }

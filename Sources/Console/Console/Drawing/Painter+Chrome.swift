@@ -115,7 +115,7 @@ extension Painter {
         guard let cluster = known else { return [] }
         if cluster.isWithoutSwarm { return [Line("not in a swarm yet", .dim)] }
         let managers = cluster.snapshot.managers
-        let slot: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .text) : .bad
+        let role: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .text) : .bad
         let loss: LocalizedText =
             managers.hasQuorum
             ? (managers.tolerance == 0
@@ -126,7 +126,7 @@ extension Painter {
             [
                 Span("managers ", .dim),
                 Span("\(managers.total) · \(managers.reachable) reachable"), Span(" · ", .dim),
-                Span(loss, slot),
+                Span(loss, role),
             ]
         ]
         if let leader = managers.leader {
@@ -143,7 +143,7 @@ extension Painter {
         let nodes: StyleRole = cluster.readyNodes == total ? .text : .bad
         let (running, desired) = (cluster.runningReplicas, cluster.store.taskTally.desired)
         let cause = missing(in: cluster)
-        let isExpected = cause.spans.allSatisfy { $0.slot == .progress }
+        let isExpected = cause.spans.allSatisfy { $0.role == .progress }
         let tasks: StyleRole = running < desired ? (isExpected ? .progress : .warn) : .text
         // Without a quorum, node and task status is not updated.
         let isBlind =
@@ -166,7 +166,7 @@ extension Painter {
         return [
             Span(
                 "\(worst.symbol) \(Amount.count(problems.count, "problem"))".safe,
-                worst.slot,
+                worst.role,
                 .bold
             ),
             Span(" " + (key.isEmpty ? ":status" : key), .key),
@@ -410,25 +410,25 @@ extension Painter {
     }
 
     private mutating func drawPrompt(_ prompt: Prompt, in rect: Rect) {
-        grid.fill(rect, slot: .input)
-        grid.write(prompt.symbol, row: rect.row, column: rect.column, slot: .prompt, in: rect)
+        grid.fill(rect, role: .input)
+        grid.write(prompt.symbol, row: rect.row, column: rect.column, role: .prompt, in: rect)
         let field = rect.splitLeft(prompt.symbol.width).rest
         let (text, cursor) = prompt.editor.window(width: field.columns)
-        let end = grid.write(text, row: rect.row, column: field.column, slot: .input, in: field)
+        let end = grid.write(text, row: rect.row, column: field.column, role: .input, in: field)
         placeCursor(row: rect.row, column: field.column + cursor)
         if let error = prompt.error?.safe {
             if end + 2 + error.width <= rect.endColumn {
-                grid.write("  " + error, row: rect.row, column: end, slot: .bad, in: field)
+                grid.write("  " + error, row: rect.row, column: end, role: .bad, in: field)
             } else {
                 drawAbove(rect, Line(error, .bad).wrapped(toWidth: max(1, rect.columns - 2)))
             }
         } else if !prompt.candidates.isEmpty {
             let message = prompt.candidates.joined(separator: "  ").safe
-            grid.write("   " + message, row: rect.row, column: end, slot: .dim, in: field)
+            grid.write("   " + message, row: rect.row, column: end, role: .dim, in: field)
         } else if prompt.kind == .command, let usage = usage(of: prompt) {
             let room = max(0, rect.endColumn - end - 3)
             let message = usage.truncated(toWidth: room)
-            grid.write("   " + message, row: rect.row, column: end, slot: .dim, in: field)
+            grid.write("   " + message, row: rect.row, column: end, role: .dim, in: field)
         }
     }
 
@@ -438,7 +438,7 @@ extension Painter {
         for (offset, line) in lines.enumerated() {
             let row = rect.row - lines.count + offset
             let area = Rect(row: row, column: rect.column, rows: 1, columns: rect.columns)
-            grid.fill(area, slot: .input)
+            grid.fill(area, role: .input)
             grid.write(line, row: row, column: rect.column + 1, in: area)
         }
     }

@@ -80,8 +80,8 @@ struct Painter {
         }
         let area = rect.centered(rows: lines.count, columns: lines.map(\.width).max() ?? 0)
         for (index, line) in lines.enumerated() {
-            let slot: StyleRole = index == 0 ? .dim : .text
-            grid.write(line, row: area.row + index, column: area.column, slot: slot, in: rect)
+            let role: StyleRole = index == 0 ? .dim : .text
+            grid.write(line, row: area.row + index, column: area.column, role: role, in: rect)
         }
     }
 
@@ -166,7 +166,7 @@ extension Painter {
             let start = text.isASCII ? range.lowerBound : text.utf8Width(upTo: range.lowerBound)
             let end = text.isASCII ? range.upperBound : text.utf8Width(upTo: range.upperBound)
             let area = Rect(row: row, column: column + start, rows: 1, columns: end - start)
-            grid.restyle(area.intersection(clip), slot: .match, attributes: isCurrent ? .bold : [])
+            grid.restyle(area.intersection(clip), role: .match, attributes: isCurrent ? .bold : [])
         }
     }
 }

@@ -22,8 +22,8 @@ enum FaultCommands {
             "inject a simulated machine or link fault; run fault alone for usage",
             arguments: [.fault, .linkEnd, .linkEnd, .text, .arguments(["jitter"]), .text],
             counts: 0...6
-        ) { model, call throws(CommandRejection) in
-            guard !call.arguments.isEmpty else { throw CommandRejection("usage: \(usage)") }
+        ) { model, call throws(PromptError) in
+            guard !call.arguments.isEmpty else { throw PromptError("usage: \(usage)") }
             if !model.isTrial { try model.requireSimulation() }
             let plan = try FaultReader(try model.resolver(), call).plan()
             // Machine faults can be forecast for a live cluster, but link faults cannot.
@@ -35,14 +35,14 @@ enum FaultCommands {
             "restore all links, an isolated node, or the links between A and B",
             arguments: [.linkEnd, .linkEnd],
             counts: 0...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try model.requireSimulation()
             let reader = FaultReader(try model.resolver(), call)
             return try model.ask(.fault(try reader.mending()), call: call)
         },
         Command("zones", "show zones and the links between them", aliases: ["links"]) {
             model,
-            _ throws(CommandRejection) in
+            _ throws(PromptError) in
             model.openText(.zones)
         },
     ]
@@ -58,7 +58,7 @@ private struct FaultReader {
         self.call = call
     }
 
-    func plan() throws(CommandRejection) -> FaultPlan {
+    func plan() throws(PromptError) -> FaultPlan {
         switch call.word(0) {
         case "kill": return .kill(try nodes("kill"))
         case "start": return .start(try nodes("start"))
@@ -79,7 +79,7 @@ private struct FaultReader {
         }
     }
 
-    private func overlay(_ kind: OverlayFault.Kind) throws(CommandRejection) -> FaultPlan {
+    private func overlay(_ kind: OverlayFault.Kind) throws(PromptError) -> FaultPlan {
         // Gossip is relayed by other nodes, so blocking it between two nodes has no effect.
         let (counts, usage) =
             switch kind {
@@ -88,11 +88,11 @@ private struct FaultReader {
             case .vxlan, .mtu, .offload: (2...3, "fault \(kind.rawValue) NODE [NODE]")
             }
         guard counts.contains(call.arguments.count) else {
-            throw CommandRejection("usage: \(usage)")
+            throw PromptError("usage: \(usage)")
         }
         let node = try resolver.node(call.word(1)).id
         let peer = call.arguments.count == 3 ? try resolver.node(call.word(2)).id : nil
-        guard peer != node else { throw CommandRejection("usage: \(usage)") }
+        guard peer != node else { throw PromptError("usage: \(usage)") }
         guard kind == .stale, let peer else {
             return .overlay(OverlayFault(kind, node: node, peer: peer))
         }
@@ -100,17 +100,17 @@ private struct FaultReader {
             $0.state == .running && !$0.spec.value.networks.isEmpty
         }
         guard let task = tasks.map(\.id).max() else {
-            throw CommandRejection("\(call.word(2)) runs no task on an overlay network")
+            throw PromptError("\(call.word(2)) runs no task on an overlay network")
         }
         return .overlay(OverlayFault(kind, node: node, peer: peer, task: task))
     }
 
-    private func rejection() throws(CommandRejection) -> FaultPlan {
+    private func rejection() throws(PromptError) -> FaultPlan {
         guard (3...4).contains(call.arguments.count) else {
-            throw CommandRejection("usage: \("fault reject NODE ERROR [SERVICE]")")
+            throw PromptError("usage: \("fault reject NODE ERROR [SERVICE]")")
         }
         guard let error = KnownTaskError.all.first(where: { $0.name == call.word(2) }) else {
-            throw CommandRejection(
+            throw PromptError(
                 "unknown task error \(call.word(2)); press Tab for the names, such as disk-full"
             )
         }
@@ -125,11 +125,11 @@ private struct FaultReader {
     }
 
     /// Parses the older syntax, `fault NODE on|off`.
-    private func power() throws(CommandRejection) -> FaultPlan {
+    private func power() throws(PromptError) -> FaultPlan {
         let word = call.word(1)
         guard call.arguments.count == 2, ["on", "up", "off", "down"].contains(word) else {
             let known = Amount.list(FaultCommands.verbs)
-            throw CommandRejection(
+            throw PromptError(
                 "unknown fault \(call.word(0)); the choices are \(known), or NODE on|off"
             )
         }
@@ -137,14 +137,14 @@ private struct FaultReader {
         return word == "on" || word == "up" ? .start([node]) : .kill([node])
     }
 
-    func mending() throws(CommandRejection) -> FaultPlan {
+    func mending() throws(PromptError) -> FaultPlan {
         switch call.arguments.count {
         case 0: return .heal
         case 1:
             let ends = try ends(call.word(0))
             for end in ends {
                 guard case .node = end else {
-                    throw CommandRejection(
+                    throw PromptError(
                         "\(call.word(0)) includes a zone, so name the other side: heal \(call.word(0)) B, or heal for all links"
                     )
                 }
@@ -153,7 +153,7 @@ private struct FaultReader {
             if let end = ends.first(where: {
                 !links.isIsolated($0) && !links.hasOverlayFault($0, $0) && !links.rejectsTasks($0)
             }) {
-                throw CommandRejection(
+                throw PromptError(
                     "\(resolver.cluster.name(of: end)) is not isolated; run heal without arguments to restore all links"
                 )
             }
@@ -168,7 +168,7 @@ private struct FaultReader {
                 }
             }
             guard isDegraded else {
-                throw CommandRejection(
+                throw PromptError(
                     "the link between \(call.word(0)) and \(call.word(1)) has no fault; "
                         + "see :zones for the active faults"
                 )
@@ -179,9 +179,9 @@ private struct FaultReader {
 
     // MARK: - Arguments
 
-    private func nodes(_ verb: String) throws(CommandRejection) -> [NodeID] {
+    private func nodes(_ verb: String) throws(PromptError) -> [NodeID] {
         guard call.arguments.count >= 2 else {
-            throw CommandRejection("missing node; usage: fault \(verb) NODE[,NODE …]")
+            throw PromptError("missing node; usage: fault \(verb) NODE[,NODE …]")
         }
         var nodes: [NodeID] = []
         for word in call.arguments.dropFirst().flatMap({ $0.split(separator: ",") }) {
@@ -194,19 +194,19 @@ private struct FaultReader {
     private func sides(
         _ example: String,
         count: Int
-    ) throws(CommandRejection) -> ([LinkEnd], [LinkEnd]) {
+    ) throws(PromptError) -> ([LinkEnd], [LinkEnd]) {
         guard call.arguments.count >= count else {
-            throw CommandRejection("two sides are required, for example: \(example)")
+            throw PromptError("two sides are required, for example: \(example)")
         }
         if call.arguments.count > count, count == 3 {
-            throw CommandRejection("separate the nodes on one side with commas: node1,node2")
+            throw PromptError("separate the nodes on one side with commas: node1,node2")
         }
         let left = try ends(call.word(1))
         let right = try ends(call.word(2))
         let links = LinkStatus(resolver.cluster.snapshot.topology)
         let both = Set(left.flatMap { links.nodes(of: $0) })
         if let shared = right.flatMap({ links.nodes(of: $0) }).first(where: { both.contains($0) }) {
-            throw CommandRejection(
+            throw PromptError(
                 "\(resolver.cluster.nodeName(shared)) is on both sides of \(call.word(1)) and "
                     + "\(call.word(2))"
             )
@@ -214,7 +214,7 @@ private struct FaultReader {
         return (left, right)
     }
 
-    private func ends(_ word: String) throws(CommandRejection) -> [LinkEnd] {
+    private func ends(_ word: String) throws(PromptError) -> [LinkEnd] {
         let zones = resolver.cluster.snapshot.topology.zones.map(\.name)
         var ends: [LinkEnd] = []
         for part in word.split(separator: ",").map(String.init) {
@@ -223,7 +223,7 @@ private struct FaultReader {
             } else if let node = try resolver.nodeIfAny(part) {
                 ends.append(.node(node.id))
             } else {
-                throw CommandRejection(
+                throw PromptError(
                     "no such node or zone: \(part); the zones are \(Amount.list(zones))"
                 )
             }
@@ -231,33 +231,33 @@ private struct FaultReader {
         return ends
     }
 
-    private func latency() throws(CommandRejection) -> FaultPlan {
+    private func latency() throws(PromptError) -> FaultPlan {
         let example = "fault latency dc1 dc2 400ms [jitter 50ms]"
         let (left, right) = try sides(example, count: 4)
         let latency = try time(call.word(3))
         var jitter = Duration.zero
         if call.arguments.count > 4 {
             guard call.word(4) == "jitter", call.arguments.count == 6 else {
-                throw CommandRejection("usage: \(example)")
+                throw PromptError("usage: \(example)")
             }
             jitter = try time(call.word(5))
         }
         return .links(left, right, .latency(latency, jitter: jitter))
     }
 
-    private func time(_ word: String) throws(CommandRejection) -> Duration {
+    private func time(_ word: String) throws(PromptError) -> Duration {
         guard let time = GoDuration.parse(word), time >= .zero, time <= .seconds(600) else {
-            throw CommandRejection("invalid duration \(word); use up to 10m, such as 400ms or 1.5s")
+            throw PromptError("invalid duration \(word); use up to 10m, such as 400ms or 1.5s")
         }
         return time
     }
 
-    private func loss() throws(CommandRejection) -> FaultPlan {
+    private func loss() throws(PromptError) -> FaultPlan {
         let (left, right) = try sides("fault loss dc1 dc2 20%", count: 4)
         let word = call.word(3)
         let number = word.hasSuffix("%") ? Double(word.dropLast()).map { $0 / 100 } : Double(word)
         guard call.arguments.count == 4, let share = number, (0...1).contains(share) else {
-            throw CommandRejection("invalid loss rate \(word); use 0% to 100%")
+            throw PromptError("invalid loss rate \(word); use 0% to 100%")
         }
         return .links(left, right, .loss(share))
     }

@@ -27,7 +27,7 @@ enum ZoneActions {
             hint: "fault",
             keys: [.character("f")],
             in: [.nodes, .zones],
-            rejection: { $0.stallReason(needsQuorum: false) ?? $0.whyNotSimulated },
+            rejection: { $0.stallReason(needsQuorum: false) ?? $0.faultRejection },
             perform: {
                 $0.openPrompt(.command, text: "fault ")
                 return []
@@ -41,7 +41,7 @@ enum ZoneActions {
             in: [.zones],
             rejection: { situation in
                 if let reason = situation.stallReason(needsQuorum: false)
-                    ?? situation.whyNotSimulated
+                    ?? situation.faultRejection
                 {
                     return reason
                 }

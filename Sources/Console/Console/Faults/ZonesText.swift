@@ -111,7 +111,7 @@ struct ZonesText {
         text.line(heading)
         for (zone, row) in zip(zones, cells) {
             var line: Line = [Span("  " + name(of: zone).padded(toWidth: width), .accent)]
-            for cell in row { line += Span(cell.text.padded(toWidth: cellWidth), cell.slot) }
+            for cell in row { line += Span(cell.text.padded(toWidth: cellWidth), cell.role) }
             text.line(line)
         }
         if topology.zones.count > Self.zoneLimit {

@@ -43,40 +43,40 @@ struct DialogSummary {
     /// The worst outcome in one line, or `nil` if the first risk already states it.
     var verdict: Line? {
         guard let forecast = text.entry.forecast, let contents else { return nil }
-        let (message, slot): (LocalizedText, StyleRole)
+        let (message, role): (LocalizedText, StyleRole)
         let risks = warnings.count + contents.dangers.count
         if warnings.contains(where: { [.rejected, .blocked].contains($0.kind) }) {
-            (message, slot) = ("✗ This change does not complete.", .bad)
+            (message, role) = ("✗ This change does not complete.", .bad)
         } else if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
-            (message, slot) = ("▲ This change breaks the quorum.", .bad)
+            (message, role) = ("▲ This change breaks the quorum.", .bad)
         } else if statesOutcome {
             return nil
         } else if contents.isDestructive {
-            (message, slot) = ("▲ This change cannot be undone.", .warn)
+            (message, role) = ("▲ This change cannot be undone.", .warn)
         } else if forecast.isCut {
             return nil
         } else if forecast.services.contains(where: { $0.before > 0 && $0.lowest == 0 }) {
             // A removed service and a stopped job get no warning.
-            (message, slot) = ("▲ This change stops all replicas of a service.", .bad)
+            (message, role) = ("▲ This change stops all replicas of a service.", .bad)
         } else if let down = ForecastResponse.aboutDownServices(forecast) {
-            message = "\(down.slot == .ok ? "✓" : "▲") \(down.text)."
-            slot = down.slot
+            message = "\(down.role == .ok ? "✓" : "▲") \(down.text)."
+            role = down.role
         } else if risks > 0, forecast.replicas.isEmpty {
             guard contents.dangers.isEmpty, warnings.allSatisfy({ $0.kind == .quorum }) else {
                 return nil
             }
-            (message, slot) = ("✓ No tasks are affected.", .ok)
+            (message, role) = ("✓ No tasks are affected.", .ok)
         } else if risks > 0 {
-            (message, slot) = ("▲ No downtime, but \(Amount.count(risks, "warning")):", .warn)
-        } else if text.ending(forecast).spans.first?.slot != .ok {
+            (message, role) = ("▲ No downtime, but \(Amount.count(risks, "warning")):", .warn)
+        } else if text.ending(forecast).spans.first?.role != .ok {
             return unindented(text.ending(forecast))
         } else if forecast.replicas.isEmpty {
-            (message, slot) = ("✓ No tasks are affected.", .ok)
+            (message, role) = ("✓ No tasks are affected.", .ok)
         } else {
-            (message, slot) = ("✓ No downtime.", .ok)
+            (message, role) = ("✓ No downtime.", .ok)
         }
-        var line = Line(message, slot, .bold)
-        if slot == .ok, !forecast.replicas.isEmpty || forecast.endsPaused {
+        var line = Line(message, role, .bold)
+        if role == .ok, !forecast.replicas.isEmpty || forecast.endsPaused {
             line = line + Line(" ".safe) + unindented(text.ending(forecast))
         }
         if forecast.basis == .estimate { line += Span(" (estimate)", .dim) }
@@ -84,7 +84,7 @@ struct DialogSummary {
     }
 
     private func unindented(_ line: Line) -> Line {
-        Line(line.spans.map { Span($0.text.string.drop { $0 == " " }, $0.slot, $0.attributes) })
+        Line(line.spans.map { Span($0.text.string.drop { $0 == " " }, $0.role, $0.attributes) })
     }
 
     /// Beyond this number, the warnings of one kind share a line.
@@ -135,7 +135,7 @@ struct DialogSummary {
                         toWidth: cell.1,
                         alignment: column == 0 ? .leading : .trailing
                     ) + "  ",
-                    cell.0.slot
+                    cell.0.role
                 )
             }
             return Line(padded + row.suffix(1)).truncated(toWidth: text.width)

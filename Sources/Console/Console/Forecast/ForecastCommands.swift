@@ -19,7 +19,7 @@ enum ForecastCommands {
             arguments: [.arguments(verbs), .text],
             counts: 1...20,
             takesOptions: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let printsReport = call.arguments.contains { word in
                 ["--all", "--exit-code", "--format", "--quiet", "-q", "--no-color"].contains {
                     word.hasPrefix($0)
@@ -33,7 +33,7 @@ enum ForecastCommands {
             docker: "docker service ps --no-trunc SERVICE",
             arguments: [.task],
             counts: 1...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let resolver = try model.resolver()
             if let service = try? resolver.service(call.word(0)) {
                 return model.openWhy(resolver.cluster.openQuestion(about: service.id))
@@ -45,7 +45,7 @@ enum ForecastCommands {
             "drain a node, starting replacements first, N per service at a time; or show progress",
             arguments: [.node, .text],
             counts: 1...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try NodeCommands.drain(["--safe"] + call.arguments, call, in: &model)
         },
     ]

@@ -141,14 +141,14 @@ extension ConsoleModel {
     // MARK: - What if
 
     /// Opens the forecast page for a command line without running the command.
-    mutating func openWhatIf(_ call: Command.Call) throws(CommandRejection) -> [ConsoleEffect] {
+    mutating func openWhatIf(_ call: Command.Call) throws(PromptError) -> [ConsoleEffect] {
         if history.past != nil {
-            throw CommandRejection(
+            throw PromptError(
                 "forecasts are not available in the history: press F8 to return to the present"
             )
         }
         guard let cluster, cluster.snapshot.forecasts != nil else {
-            throw CommandRejection("this cluster does not support forecasts")
+            throw PromptError("this cluster does not support forecasts")
         }
         let words = whatIfWords(call.arguments)
         // Run the command in a copy of the console to find out which dialog it opens.
@@ -163,13 +163,13 @@ extension ConsoleModel {
         }
         guard let forecastPlan = dialog.forecastPlan(in: cluster) else {
             let reason = dialog.contents.fieldError ?? dialog.contents.rejection
-            throw CommandRejection(
+            throw PromptError(
                 reason ?? "nothing to forecast: add the missing value to the command"
             )
         }
         let id = forecasts.requests.nextID
         guard let effect = forecastPlan.effect(id) else {
-            if case .without(let reason) = forecastPlan { throw CommandRejection(reason.text) }
+            if case .without(let reason) = forecastPlan { throw PromptError(reason.text) }
             return []
         }
         forecasts.requests.ask(id, at: now, version: cluster.revision)
@@ -193,7 +193,7 @@ extension ConsoleModel {
     private mutating func openOtherwise(
         _ effects: [ConsoleEffect],
         _ words: [String]
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         switch effects.last {
         case .planStack?:
             toast(
@@ -202,11 +202,11 @@ extension ConsoleModel {
             )
             return try run(words: words)
         case .editSpec?:
-            throw CommandRejection(
+            throw PromptError(
                 "use edit without whatif: it shows a forecast before it sends the change"
             )
         default:
-            throw CommandRejection(
+            throw PromptError(
                 "whatif needs a command that makes a change, such as whatif drain NODE"
             )
         }
@@ -253,7 +253,7 @@ extension ConsoleModel {
 
     /// Requests the placement report for the visible page, unless a request is in progress.
     mutating func askPlacement() -> [ConsoleEffect] {
-        guard whyUnanswered == nil, case .text(let page) = pages.top.body,
+        guard unavailableReason == nil, case .text(let page) = pages.top.body,
             case .why(let question) = page.content, forecasts.placements[question]?.isAsked != true
         else { return [] }
         forecasts.placements[question, default: PlacementResponse()].isAsked = true
@@ -261,7 +261,7 @@ extension ConsoleModel {
     }
 
     /// The reason that no placement report is available, or `nil` if one can be requested.
-    var whyUnanswered: LocalizedText? {
+    var unavailableReason: LocalizedText? {
         history.past == nil
             ? nil : "placement is not available in the history: press F8 to return to the present"
     }

@@ -77,7 +77,7 @@ struct ForecastText {
         var text = Description()
         if let forecast = entry.forecast {
             let response = ForecastResponse(forecast, warnings: entry.warnings)
-            text.respond(response.text, response.slot)
+            text.respond(response.text, response.role)
             for line in existingFailures { text.line(line) }
             if !question.lostNodes.isEmpty {
                 write(
@@ -166,7 +166,7 @@ struct ForecastText {
         let head = Line(Array(line.spans.dropLast()))
         let room = max(12, width - 6)
         let rows = last.text.wrapped(toWidth: room)
-        return [head] + rows.map { [Span("      " + $0, last.slot)] }
+        return [head] + rows.map { [Span("      " + $0, last.role)] }
     }
 
     private func rest(_ replicas: ArraySlice<Forecast.Replica>) -> Line {
@@ -273,10 +273,10 @@ struct ForecastText {
             return [[Span("  quorum ", .dim), Span(Self.text(after), .manager)]]
         }
         if before.total != after.total || before.reachable != after.reachable {
-            let slot: StyleRole = after.hasQuorum ? (after.tolerance == 0 ? .warn : .manager) : .bad
+            let role: StyleRole = after.hasQuorum ? (after.tolerance == 0 ? .warn : .manager) : .bad
             lines.append([
                 Span("  quorum ", .dim), Span(Self.text(before), .manager), Span(" → ", .dim),
-                Span(Self.text(after), slot),
+                Span(Self.text(after), role),
             ])
         } else {
             lines.append([

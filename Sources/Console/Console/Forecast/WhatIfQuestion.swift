@@ -32,19 +32,19 @@ package struct WhatIfQuestion: Sendable {
         followedBy words: [String] = [],
         in snapshot: ClusterSnapshot,
         at now: WallTime
-    ) throws(CommandRejection) {
+    ) throws(PromptError) {
         var model = ConsoleModel(settings: ConsoleSettings())
         _ = model.update(.time(now))
         _ = model.update(.snapshot(snapshot))
         guard !CommandArguments.hasUnclosedQuote(line) else {
-            throw CommandRejection("unclosed quote; close it, or put a backslash before it")
+            throw PromptError("unclosed quote; close it, or put a backslash before it")
         }
         let command = Self.command(from: CommandArguments.split(line) + words)
         guard !["deploy", "stack"].contains(command.first) else {
-            throw CommandRejection("what-if does not support deployments; use skep plan instead")
+            throw PromptError("what-if does not support deployments; use skep plan instead")
         }
         var effects: [ConsoleEffect] = []
-        do throws(CommandRejection) {
+        do throws(PromptError) {
             effects = try model.run(words: ["whatif"] + command)
         } catch {
             throw error.forShells
@@ -59,7 +59,7 @@ package struct WhatIfQuestion: Sendable {
             }
         }
         guard let (id, work) = found, let question = model.forecasts.whatIfs[id] else {
-            throw CommandRejection(
+            throw PromptError(
                 "what-if supports only commands that change the cluster, such as drain NODE"
             )
         }
@@ -93,10 +93,10 @@ package struct WhatIfQuestion: Sendable {
     }
 }
 
-extension CommandRejection {
+extension PromptError {
     /// The error with console key hints replaced, because they do not apply in a shell.
-    fileprivate var forShells: CommandRejection {
-        CommandRejection(
+    fileprivate var forShells: PromptError {
+        PromptError(
             message.replacing(
                 "; press ^a to list all commands",
                 with: "; try NODE fails, drain NODE, scale SERVICE N, or image SERVICE IMAGE"

@@ -13,7 +13,7 @@ enum OpenCommands {
             "open a published port in the browser (simulated clusters)",
             arguments: [.publishedPort],
             counts: 1...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try model.requireSimulation()
             return try model.openPublished(try PortPair.number(call.word(0)))
         }

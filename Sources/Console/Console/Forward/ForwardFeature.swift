@@ -24,9 +24,9 @@ extension ConsoleModel {
     mutating func open(
         _ forward: PortForward,
         of task: TaskChoice
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         if history.past != nil {
-            throw CommandRejection(
+            throw PromptError(
                 "cannot forward ports in the history: press F8 to return to the present"
             )
         }
@@ -35,7 +35,7 @@ extension ConsoleModel {
             return (try? entry.state?.get())?.localPort == port
         }
         if let taken, let port = forward.localPort {
-            throw CommandRejection("local port \(port) is already forwarded to \(taken.name)")
+            throw PromptError("local port \(port) is already forwarded to \(taken.name)")
         }
         let id = takeNodeCallID()
         forwards.list.add(
@@ -97,9 +97,9 @@ extension ConsoleModel {
     /// Forwards a published port if it is not forwarded yet, and opens it in the browser.
     mutating func openPublished(
         _ port: Int
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         if history.past != nil {
-            throw CommandRejection(
+            throw PromptError(
                 "cannot forward ports in the history: press F8 to return to the present"
             )
         }
@@ -110,7 +110,7 @@ extension ConsoleModel {
         }
         let published = cluster?.store.publishedPorts ?? []
         guard let service = published.first(where: { $0.port == port })?.service else {
-            throw CommandRejection("no service publishes port \(port)")
+            throw PromptError("no service publishes port \(port)")
         }
         let id = takeNodeCallID()
         forwards.list.add(
@@ -167,11 +167,11 @@ enum ForwardCommands {
             aliases: ["forwards", "port-forward"],
             arguments: [.task, .text, .text],
             counts: 0...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard !call.arguments.isEmpty else { return model.openText(.forwards) }
             let task = try TaskChoice(call.word(0), model.resolver())
             guard call.arguments.count > 1 else {
-                throw CommandRejection("missing port: use forward \(call.word(0)) PORT")
+                throw PromptError("missing port: use forward \(call.word(0)) PORT")
             }
             let pair = try PortPair(call.word(1))
             var local = pair.localPort

@@ -32,13 +32,13 @@ struct ActionContext: Sendable {
     /// The selected event in an event list.
     var event: ClusterEvent?
     /// The reason that no operation can be stopped from this page, or `nil` if one can.
-    var whyNotStopped: LocalizedText?
+    var stopRejection: LocalizedText?
 
     /// The selected operation on the operations page.
     var claim: Claim?
     /// The subcommand whose output is on the current page.
     var subcommand: SubcommandRun?
-    var board: MaintenanceStatus?
+    var maintenanceStatus: MaintenanceStatus?
     var problem: ProblemList.Row?
 
     /// The reason that all changes are currently blocked, or `nil` if changes are allowed.
@@ -69,7 +69,7 @@ struct ActionContext: Sendable {
     }
 
     /// The reason that faults cannot be injected from this console, or `nil` if they can.
-    var whyNotSimulated: LocalizedText? {
+    var faultRejection: LocalizedText? {
         switch cluster?.snapshot.source {
         case .simulated: nil
         case .served: "available only in the skep process that runs this cluster"
@@ -120,7 +120,7 @@ extension Action {
     /// Returns the reason that the action is unavailable, or `nil` if it is available.
     ///
     /// Pass `hasObject` to avoid looking up the selected object again when checking many actions.
-    func whyNot(in situation: ActionContext, hasObject: Bool? = nil) -> LocalizedText? {
+    func unavailableReason(in situation: ActionContext, hasObject: Bool? = nil) -> LocalizedText? {
         if risk != .none, let reason = situation.stallReason { return reason }
         if needsSelection {
             guard let selection = situation.selection else { return "nothing is selected" }

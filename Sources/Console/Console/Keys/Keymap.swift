@@ -94,7 +94,7 @@ package struct Keymap: Sendable {
         let steps = situation.nextSteps
         let isThere = situation.hasSelectedObject
         let available = (withHints[surface] ?? []).filter {
-            $0.whyNot(in: situation, hasObject: isThere) == nil
+            $0.unavailableReason(in: situation, hasObject: isThere) == nil
         }
         let plugins = available.filter { $0.id.hasPrefix(Plugin.idPrefix) }
         let own = available.filter { !$0.id.hasPrefix(Plugin.idPrefix) }

@@ -33,14 +33,14 @@ enum LessonCommands {
             "open a lesson in a new tab by number or name, or list all lessons",
             aliases: ["lessons"],
             counts: 0...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard !call.arguments.isEmpty else { return model.openText(.lessons) + [.listLessons] }
             // The lesson list is not loaded yet, so the code that opens the tab resolves the name.
             guard let lessons = model.settings.lessons else {
                 return [.tab(.attach("lesson:\(call.word(0))"))]
             }
             guard let entry = lessons.lesson(called: call.word(0)) else {
-                throw CommandRejection(
+                throw PromptError(
                     "lesson \(call.word(0)) not found; use :lessons to list the lessons"
                 )
             }
@@ -54,7 +54,7 @@ enum LessonCommands {
                 .arguments(["here"]),
             ],
             counts: 1...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             switch call.arguments.prefix(2).joined(separator: " ") {
             case "hint": return model.showHint()
             case "solution": return model.showSolution()
@@ -66,7 +66,7 @@ enum LessonCommands {
                 let path = call.arguments.count > 2 ? call.word(2) : "lesson.yml"
                 return [.lesson(.write(path))]
             default:
-                throw CommandRejection(
+                throw PromptError(
                     "usage: lesson hint|solution|undo|again|next|skip|from here [FILE]"
                 )
             }
@@ -101,7 +101,7 @@ package struct LessonEntry: Hashable, Sendable {
     }
 
     /// The progress mark, which follows from the counts.
-    package var mark: (symbol: String, slot: StyleRole) {
+    package var mark: (symbol: String, role: StyleRole) {
         reached >= steps ? ("✔", .ok) : reached > 0 ? ("◐", .progress) : ("·", .dim)
     }
 }
@@ -126,10 +126,10 @@ package enum LessonListText {
         if lessons.isEmpty { return [Line("no lessons are available here: run skep learn", .dim)] }
         let firstProblem = lessons.first { $0.isProblem }?.name
         return lessons.flatMap { entry in
-            let (symbol, slot) = entry.mark
+            let (symbol, role) = entry.mark
             let number = entry.number.map { "\($0)" } ?? "-"
             let head: Line = [
-                Span("\(symbol) ", slot),
+                Span("\(symbol) ", role),
                 Span(String(repeating: " ", count: max(0, 2 - number.count)) + number + "  ", .dim),
                 Span(entry.title.text(in: language), .accent),
                 Span("  \(entry.reached)/\(entry.steps)", .dim),

@@ -77,7 +77,7 @@ struct LessonStripText {
     /// Wraps paragraphs and highlights text in backticks.
     private func text(
         _ text: LessonText,
-        _ slot: StyleRole = .text,
+        _ role: StyleRole = .text,
         head: LocalizedText? = nil
     ) -> [Line] {
         let paragraphs = text.text(in: language).split(separator: "\n\n").map { paragraph in
@@ -89,7 +89,7 @@ struct LessonStripText {
             if number == 0, let head { line += Span(localized(head) + ": ", .key) }
             let parts = paragraph.split(separator: "`", omittingEmptySubsequences: false)
             for (index, part) in parts.enumerated() where !part.isEmpty {
-                line += Span(part, index % 2 == 1 ? .accent : slot)
+                line += Span(part, index % 2 == 1 ? .accent : role)
             }
             return line.wrapped(toWidth: width, indent: 0)
         }
@@ -138,7 +138,7 @@ extension Painter {
                 rows: goal.rows,
                 columns: rect.columns
             )
-            grid.restyle(bar, slot: .match, attributes: .bold)
+            grid.restyle(bar, role: .match, attributes: .bold)
         }
         grid.write(
             keys(of: run, room: room, columns: rect.columns - 1),

@@ -81,8 +81,8 @@ extension ConsoleModel {
     /// Selects the JSON fields to show.
     ///
     /// An empty list shows whole objects.
-    mutating func chooseLogFields(_ names: [String]) throws(CommandRejection) {
-        guard case .logs = pages.top.body else { throw CommandRejection("open a log first") }
+    mutating func chooseLogFields(_ names: [String]) throws(PromptError) {
+        guard case .logs = pages.top.body else { throw PromptError("open a log first") }
         logs.show(fields: names)
         _ = changeLogs { _, view in
             view.json = names.isEmpty ? .pretty : .fields(names)

@@ -78,7 +78,7 @@ extension Painter {
                 : model.replay != nil
                     ? "no lines recorded yet: a recording has only the lines that were displayed"
                     : buffer.isEnded ? "no lines; press 1 to load the full log" : "no lines yet"
-            grid.write(message.safe, row: area.row, column: area.column + 1, slot: .dim, in: area)
+            grid.write(message.safe, row: area.row, column: area.column + 1, role: .dim, in: area)
             return
         }
         let window = LogWindow(buffer: buffer, view: view, area: area, prefix: prefix)
@@ -109,7 +109,7 @@ extension Painter {
                     isCurrent: isFound
                 )
                 if !view.wraps, shift + part.row.text.width > body.endColumn {
-                    grid.write("…", row: row, column: body.endColumn - 1, slot: .accent, in: body)
+                    grid.write("…", row: row, column: body.endColumn - 1, role: .accent, in: body)
                 }
                 row += 1
             }
@@ -130,19 +130,19 @@ extension Painter {
         var column = strip.column
         if view.times != .none {
             let time = model.timeText(of: entry.line.moment, view.times).safe
-            grid.write(time, row: strip.row, column: column, slot: .dim, in: strip)
+            grid.write(time, row: strip.row, column: column, role: .dim, in: strip)
             column += view.times.width
         }
         if prefix.nameWidth > 0 {
-            let (name, slot) = taskLabel(entry.line, prefix)
+            let (name, role) = taskLabel(entry.line, prefix)
             let text = name.padded(toWidth: prefix.nameWidth)
-            grid.write(text, row: strip.row, column: column, slot: slot, in: strip)
+            grid.write(text, row: strip.row, column: column, role: role, in: strip)
             column += prefix.nameWidth + 1
         }
         if entry.isLate {
-            grid.write("~", row: strip.row, column: column, slot: .warn, in: strip)
+            grid.write("~", row: strip.row, column: column, role: .warn, in: strip)
         } else if entry.line.stream == .stderr {
-            grid.write("!", row: strip.row, column: column, slot: .bad, in: strip)
+            grid.write("!", row: strip.row, column: column, role: .bad, in: strip)
         }
         return strip.column + width
     }

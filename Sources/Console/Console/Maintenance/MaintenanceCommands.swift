@@ -16,7 +16,7 @@ enum MaintenanceCommands {
         counts: 0...2_000,
         takesOptions: true,
         yieldsPrefixes: true
-    ) { model, call throws(CommandRejection) in
+    ) { model, call throws(PromptError) in
         if call.arguments.isEmpty { return model.openText(.maintenance) }
         let names = call.arguments.prefix { $0 != "--" }
         guard !names.contains(where: { $0.hasPrefix("-") }) else {
@@ -54,11 +54,14 @@ enum MaintenanceCommands {
             keys: [.enter],
             in: [.maintenance],
             rejection: { situation in
-                guard let board = situation.board, board.active?.run.question == nil else {
+                guard let maintenanceStatus = situation.maintenanceStatus,
+                    maintenanceStatus.active?.run.question == nil
+                else {
                     return nil
                 }
                 let hasFailed =
-                    board.isInterrupted && [.running, .broken].contains(board.current?.step)
+                    maintenanceStatus.isInterrupted
+                    && [.running, .broken].contains(maintenanceStatus.current?.step)
                 return hasFailed ? situation.stallReason : "no node is waiting for you"
             },
             perform: { $0.askWhetherNodeIsDone() }
@@ -70,10 +73,13 @@ enum MaintenanceCommands {
             keys: [.character("p")],
             in: [.maintenance],
             rejection: {
-                $0.board?.active == nil ? "this console is not running a maintenance" : nil
+                $0.maintenanceStatus?.active == nil
+                    ? "this console is not running a maintenance" : nil
             },
             perform: { model in
-                model.shownBoard?.active.map { model.send(.pause(!$0.run.isPaused), to: $0.id) }
+                model.shownMaintenance?.active.map {
+                    model.send(.pause(!$0.run.isPaused), to: $0.id)
+                }
                     ?? []
             }
         ),
@@ -83,13 +89,13 @@ enum MaintenanceCommands {
             "skip",
             "s",
             "skep maintenance --resume --skip-node",
-            rejection: { $0.whyNotSkipped }
-        ) { board in
+            rejection: { $0.skipRejection }
+        ) { maintenanceStatus in
             var call = SubcommandCall(
                 ["maintenance", "--resume", "--skip-node"],
-                title: "Skip node \(board.current?.name ?? "")"
+                title: "Skip node \(maintenanceStatus.current?.name ?? "")"
             )
-            call.replaces = board.active?.id
+            call.replaces = maintenanceStatus.active?.id
             return .subcommand(
                 call,
                 lines: [
@@ -103,12 +109,12 @@ enum MaintenanceCommands {
             "retry",
             "r",
             "skep maintenance --resume",
-            rejection: { $0.whyNotRetried }
-        ) { board in
+            rejection: { $0.retryRejection }
+        ) { maintenanceStatus in
             .subcommand(
                 SubcommandCall(
                     ["maintenance", "--resume"],
-                    title: "Retry node \(board.current?.name ?? "")"
+                    title: "Retry node \(maintenanceStatus.current?.name ?? "")"
                 ),
                 lines: ["skep checks the node again, and continues where the maintenance stopped."]
             )
@@ -120,14 +126,16 @@ enum MaintenanceCommands {
             "D",
             "skep maintenance --resume --accept RISK",
             rejection: { $0.risks.isEmpty ? "no risk has stopped the maintenance" : nil }
-        ) { board in
+        ) { maintenanceStatus in
             let call = SubcommandCall(
-                ["maintenance", "--resume"] + board.risks.map { "--accept=\($0)" },
+                ["maintenance", "--resume"] + maintenanceStatus.risks.map { "--accept=\($0)" },
                 title: "Accept the risks"
             )
             return .subcommand(
                 call,
-                lines: (board.runs.last?.run.risks ?? []).map { LocalizedText(named: $0.text) },
+                lines: (maintenanceStatus.runs.last?.run.risks ?? []).map {
+                    LocalizedText(named: $0.text)
+                },
                 isRisky: true
             )
         },
@@ -138,8 +146,8 @@ enum MaintenanceCommands {
             "x",
             "skep operations cancel maintenance",
             rejection: { $0.claim == nil && !$0.isRefused ? "no maintenance is in progress" : nil }
-        ) { board in
-            board.claim.map(\.cancellation)
+        ) { maintenanceStatus in
+            maintenanceStatus.claim.map(\.cancellation)
                 ?? .subcommand(
                     SubcommandCall(["maintenance", "--forget"], title: "Cancel the maintenance")
                 )
@@ -151,10 +159,12 @@ enum MaintenanceCommands {
             keys: [.character("o")],
             in: [.maintenance],
             rejection: {
-                $0.board?.runs.isEmpty == false ? nil : "this console is not running a maintenance"
+                $0.maintenanceStatus?.runs.isEmpty == false
+                    ? nil : "this console is not running a maintenance"
             },
             perform: { model in
-                guard let board = model.shownBoard, let id = board.active?.id ?? board.runs.last?.id
+                guard let maintenanceStatus = model.shownMaintenance,
+                    let id = maintenanceStatus.active?.id ?? maintenanceStatus.runs.last?.id
                 else { return [] }
                 return model.openText(.subcommand(id))
             }
@@ -178,17 +188,18 @@ enum MaintenanceCommands {
             in: [.maintenance],
             risk: .change,
             docker: command,
-            rejection: { $0.board.flatMap(rejection) },
-            perform: { model in model.shownBoard.map { model.ask(change($0)) } ?? [] }
+            rejection: { $0.maintenanceStatus.flatMap(rejection) },
+            perform: { model in model.shownMaintenance.map { model.ask(change($0)) } ?? [] }
         )
     }
 }
 
 extension ConsoleModel {
     fileprivate mutating func askWhetherNodeIsDone() -> [ConsoleEffect] {
-        guard let board = shownBoard, let name = board.current?.name else { return [] }
+        guard let maintenanceStatus = shownMaintenance, let name = maintenanceStatus.current?.name
+        else { return [] }
         let title: LocalizedText = "The work on \(name) is done"
-        if let (id, run) = board.active, let question = run.question {
+        if let (id, run) = maintenanceStatus.active, let question = run.question {
             return ask(.answer(id, question, title: title, output: []))
         }
         let call = SubcommandCall(["maintenance", "--resume", "--skip-command"], title: title)

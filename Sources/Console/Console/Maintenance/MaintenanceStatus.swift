@@ -36,19 +36,19 @@ struct MaintenanceStatus: Sendable {
     }
 
     /// Why this console cannot steer the run now, or `nil` if it can.
-    var whyNotSteered: LocalizedText? {
+    var controlRejection: LocalizedText? {
         if active != nil || isInterrupted { return nil }
         if isBusy { return "the last request is still in progress" }
         return claim?.owner.map { "\($0.author) is running this maintenance" }
             ?? "no maintenance is in progress"
     }
 
-    var whyNotRetried: LocalizedText? {
-        whyNotSteered ?? (isInterrupted ? nil : "the maintenance is in progress")
+    var retryRejection: LocalizedText? {
+        controlRejection ?? (isInterrupted ? nil : "the maintenance is in progress")
     }
 
-    var whyNotSkipped: LocalizedText? {
-        if let whyNotSteered { return whyNotSteered }
+    var skipRejection: LocalizedText? {
+        if let controlRejection { return controlRejection }
         if isRefused { return "the maintenance has not started" }
         // Killing the command, such as a package upgrade, could damage the node.
         let isCommandRunning =
@@ -58,7 +58,7 @@ struct MaintenanceStatus: Sendable {
 }
 
 extension ConsoleModel {
-    var shownBoard: MaintenanceStatus? {
+    var shownMaintenance: MaintenanceStatus? {
         guard case .text(let page) = pages.top.body, page.content == .maintenance, let cluster
         else { return nil }
         return MaintenanceStatus(subcommands, in: cluster, now: clusterNow)

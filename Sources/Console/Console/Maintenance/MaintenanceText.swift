@@ -9,7 +9,7 @@ import SwarmStore
 
 /// Renders the maintenance board: the nodes, the quorum, the moving tasks and the output.
 struct MaintenanceText {
-    let board: MaintenanceStatus
+    let maintenanceStatus: MaintenanceStatus
     let cluster: ClusterState
     let problems: ArraySlice<ClusterFinding>
     let size: Size
@@ -20,7 +20,7 @@ struct MaintenanceText {
         // The headline and the quorum have their own lines.
         let shown = problems.filter { $0.kind != .maintenance && $0.kind != .managers }.prefix(2)
         var lines = wrapped([headline] + shown.map(\.line))
-        if let plan = board.plan { lines += nodes(of: plan) + wrapped([quorum]) }
+        if let plan = maintenanceStatus.plan { lines += nodes(of: plan) + wrapped([quorum]) }
         let moving = movingTasks
         if !moving.isEmpty {
             let room = max(1, (size.rows - lines.count) / 2 - 1)
@@ -28,10 +28,10 @@ struct MaintenanceText {
         }
         // The newest lines fill the rest of the screen, so that the nodes stay visible.
         let room = max(3, size.rows - lines.count - 1)
-        let current = board.runs.flatMap { id, run in
+        let current = maintenanceStatus.runs.flatMap { id, run in
             // A later request has answered the errors of an earlier one.
-            let isOutdated = !run.isRunning && id != board.runs.last?.id
-            return run.lines.suffix(room).filter { !isOutdated || $0.spans.first?.slot != .warn }
+            let isOutdated = !run.isRunning && id != maintenanceStatus.runs.last?.id
+            return run.lines.suffix(room).filter { !isOutdated || $0.spans.first?.role != .warn }
         }
         let output = wrapped(Array(current.suffix(room)))
         return output.isEmpty ? lines : lines + [Line("Output", .heading)] + output.suffix(room)
@@ -42,7 +42,7 @@ struct MaintenanceText {
     }
 
     private var headline: Line {
-        if let run = board.active?.run, let stop = board.current {
+        if let run = maintenanceStatus.active?.run, let stop = maintenanceStatus.current {
             if run.question != nil {
                 return Line(
                     "\(stop.name) is drained. Do the work on it, then press Enter.",
@@ -61,31 +61,31 @@ struct MaintenanceText {
                 status.isEmpty ? Line("checking the nodes …", .progress) : Line(status, .progress)
             return run.isPaused ? line + Line(" · pauses before the next node", .warn) : line
         }
-        if board.isBusy { return Line("running …", .progress) }
-        if board.isRefused {
-            return board.risks.isEmpty
+        if maintenanceStatus.isBusy { return Line("running …", .progress) }
+        if maintenanceStatus.isRefused {
+            return maintenanceStatus.risks.isEmpty
                 ? Line("✗ Not started. r: check again · x: cancel", .bad)
                 : Line(
                     "✗ Not started because of a risk. r: check again · D: accept it · x: cancel",
                     .bad
                 )
         }
-        if !board.risks.isEmpty {
+        if !maintenanceStatus.risks.isEmpty {
             return Line(
                 "✗ Stopped by a risk. r: check again · D: accept it · s: skip the node",
                 .bad
             )
         }
-        if board.isInterrupted {
+        if maintenanceStatus.isInterrupted {
             return Line(
-                "✗ Stopped at \(board.current?.name ?? ""). r: retry · s: skip the node · x: cancel",
+                "✗ Stopped at \(maintenanceStatus.current?.name ?? ""). r: retry · s: skip the node · x: cancel",
                 .bad
             )
         }
-        if let owner = board.claim?.owner {
+        if let owner = maintenanceStatus.claim?.owner {
             return Line("\(owner.author) is running this maintenance", .progress)
         }
-        guard let plan = board.plan else {
+        guard let plan = maintenanceStatus.plan else {
             return Line(
                 "No maintenance is in progress. To start one, mark nodes in :nodes with Space and press W.",
                 .dim
@@ -104,14 +104,14 @@ struct MaintenanceText {
         var table = TextColumns(["", "NODE", "ROLE", "STATUS", "TASKS", "STEP"], trailing: [4])
         for stop in plan.stops.dropFirst(first).prefix(room) {
             let node = NodeID(stop.id).flatMap { store.node($0) }
-            let role = node?.manager.map { $0.isLeader ? "leader" : "manager" } ?? "worker"
+            let nodeRole = node?.manager.map { $0.isLeader ? "leader" : "manager" } ?? "worker"
             let state =
                 node.map { "\($0.status.state.rawValue), \($0.spec.availability.rawValue)" } ?? "-"
-            let (symbol, step, slot) = look(of: stop, isCurrent: stop == plan.current)
+            let (symbol, step, role) = look(of: stop, isCurrent: stop == plan.current)
             table.add([
-                Span(symbol, slot), Span(stop.name.safe), Span(role.safe, .dim),
+                Span(symbol, role), Span(stop.name.safe), Span(nodeRole.safe, .dim),
                 Span(state.safe, node?.status.state == .ready ? .text : .bad),
-                Span(SafeText(node.map { cluster.servingTasks(on: $0.id) } ?? 0)), Span(step, slot),
+                Span(SafeText(node.map { cluster.servingTasks(on: $0.id) } ?? 0)), Span(step, role),
             ])
         }
         let hidden =
@@ -124,14 +124,16 @@ struct MaintenanceText {
         SafeText, LocalizedText, StyleRole
     ) {
         if stop.isSkipped == true { return ("-", "skipped", .warn) }
-        let hasEnded = board.claim == nil && !board.isBusy && !board.isRefused
+        let hasEnded =
+            maintenanceStatus.claim == nil && !maintenanceStatus.isBusy
+            && !maintenanceStatus.isRefused
         if hasEnded, stop.step != .done { return ("-", "not done", .dim) }
         let step: LocalizedText =
             switch stop.step {
             case .waiting: "waiting"
             case .draining: "draining"
             case .running:
-                board.active?.run.question == nil
+                maintenanceStatus.active?.run.question == nil
                     ? "drained, work in progress" : "drained, waiting for you"
             case .broken: "the command failed"
             case .returning: "waiting for the node"
@@ -139,22 +141,22 @@ struct MaintenanceText {
             case .done: "done"
             }
         if stop.step == .done { return ("✓", step, .ok) }
-        if !isCurrent || board.isRefused { return ("·", step, .dim) }
-        return board.isInterrupted ? ("✗", step, .bad) : ("◐", step, .progress)
+        if !isCurrent || maintenanceStatus.isRefused { return ("·", step, .dim) }
+        return maintenanceStatus.isInterrupted ? ("✗", step, .bad) : ("◐", step, .progress)
     }
 
     private var quorum: Line {
         let managers = cluster.snapshot.managers
-        let slot: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .ok) : .bad
+        let role: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .ok) : .bad
         return Line(
             "  Quorum: \(managers.reachable) of \(managers.total) managers are reachable, and \(managers.quorum) are required",
-            slot
+            role
         )
     }
 
     /// The tasks that have yet to leave the current node, and their replacements.
     private var movingTasks: [Line] {
-        guard board.claim != nil, let stop = board.current,
+        guard maintenanceStatus.claim != nil, let stop = maintenanceStatus.current,
             [.draining, .running, .settling].contains(stop.step), let node = NodeID(stop.id)
         else {
             return []
@@ -169,10 +171,10 @@ struct MaintenanceText {
             task in
             let look = TaskAppearance(task, in: cluster)
             return [
-                Span("  " + look.symbol + " ", look.slot),
+                Span("  " + look.symbol + " ", look.role),
                 Span(cluster.slotName(of: task).spaced(toWidth: 32)),
                 Span((task.nodeID.map(cluster.nodeName) ?? "-").spaced(toWidth: 12)),
-                Span(look.word.safe, look.slot),
+                Span(look.word.safe, look.role),
             ]
         }
     }

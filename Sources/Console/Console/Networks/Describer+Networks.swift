@@ -65,7 +65,7 @@ extension Describer {
                 Span("  " + cluster.slotName(of: task).spaced(toWidth: 24), .text),
                 Span(" " + members.address(of: task).safe.spaced(toWidth: 16), .accent),
                 Span(node.spaced(toWidth: 12), .text),
-                Span(" " + state.text, state.slot),
+                Span(" " + state.text, state.role),
             ])
         }
         if tasks.count > Self.memberLimit {

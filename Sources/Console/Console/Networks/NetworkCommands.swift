@@ -14,7 +14,7 @@ enum NetworkCommands {
             docker: "docker container exec CONTAINER getent ahosts NAME",
             arguments: [.service, .arguments(["from"]), .task],
             counts: 1...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try model.requireSimulation()
             let arguments = try NetworkArguments(
                 call.arguments,
@@ -30,7 +30,7 @@ enum NetworkCommands {
             docker: "curl http://NODE:PORT/",
             arguments: [.endpoint, .arguments(["from", "10"]), .task, .task],
             counts: 1...4
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let usage = "request NODE:PORT [N], or request NAME[:PORT] [N] from TASK"
             let arguments = try NetworkArguments(call.arguments, usage: usage)
             guard (1...2).contains(arguments.own.count) else { throw arguments.misuse }
@@ -46,10 +46,10 @@ private struct NetworkArguments {
     let own: [String]
     /// The task or service after `from`.
     let client: String?
-    let misuse: CommandRejection
+    let misuse: PromptError
 
-    init(_ arguments: [String], usage: String) throws(CommandRejection) {
-        misuse = CommandRejection("usage: \(usage)")
+    init(_ arguments: [String], usage: String) throws(PromptError) {
+        misuse = PromptError("usage: \(usage)")
         guard let index = arguments.firstIndex(of: "from") else {
             own = arguments
             client = nil
@@ -67,7 +67,7 @@ extension ConsoleModel {
     fileprivate func client(
         _ word: String?,
         of name: String
-    ) throws(CommandRejection) -> TaskID {
+    ) throws(PromptError) -> TaskID {
         let resolver = try resolver()
         if let word { return try resolver.client(word) }
         if let task = situation.task, task.state == .running { return task.id }
@@ -78,14 +78,14 @@ extension ConsoleModel {
             name.hasPrefix("tasks.") ? String(name.dropFirst(6)) : name
         )
         if let task = resolver.anyTask(near: service) { return task.id }
-        throw CommandRejection(
+        throw PromptError(
             "no suitable running task; specify one with lookup \(name) from TASK"
         )
     }
 
-    fileprivate func requestCount(_ word: String) throws(CommandRejection) -> Int {
+    fileprivate func requestCount(_ word: String) throws(PromptError) -> Int {
         guard let count = Int(word), count > 0 else {
-            throw CommandRejection("invalid number of requests: \(word)")
+            throw PromptError("invalid number of requests: \(word)")
         }
         return count
     }
@@ -93,13 +93,13 @@ extension ConsoleModel {
     fileprivate func requestTarget(
         _ word: String,
         from client: String?
-    ) throws(CommandRejection) -> RequestTarget {
+    ) throws(PromptError) -> RequestTarget {
         let resolver = try resolver()
         let (host, port) = try Self.hostAndPort(word)
         if let client { return .name(host, port: port, from: try resolver.client(client)) }
         guard let node = try resolver.nodeIfAny(host) else {
             let isService = (try? resolver.service(host)) != nil
-            throw CommandRejection(
+            throw PromptError(
                 isService
                     ? "\(host) is a service: use request \(word) from TASK, or send the "
                         + "request to a node's published port"
@@ -107,18 +107,18 @@ extension ConsoleModel {
             )
         }
         guard let port else {
-            throw CommandRejection("missing port: use request \(host):PORT")
+            throw PromptError("missing port: use request \(host):PORT")
         }
         return .published(node: node.id, port: port)
     }
 
     private static func hostAndPort(
         _ word: String
-    ) throws(CommandRejection) -> (host: String, port: UInt32?) {
+    ) throws(PromptError) -> (host: String, port: UInt32?) {
         guard let colon = word.lastIndex(of: ":") else { return (word, nil) }
         let digits = word[word.index(after: colon)...]
         guard let port = UInt32(digits), (1...65_535).contains(port) else {
-            throw CommandRejection("invalid port \(digits): must be between 1 and 65535")
+            throw PromptError("invalid port \(digits): must be between 1 and 65535")
         }
         return (String(word[..<colon]), port)
     }
@@ -127,19 +127,19 @@ extension ConsoleModel {
         to target: RequestTarget,
         count: Int,
         call: Command.Call
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         try requireSimulation()
-        if settings.isReadOnly { throw CommandRejection("this console is read-only") }
+        if settings.isReadOnly { throw PromptError("this console is read-only") }
         return openRequests(target, count: count, origin: (":" + call.line).safe)
     }
 }
 
 extension NameResolver {
     /// Resolves a task name, or a service name to its first running task.
-    fileprivate func client(_ word: String) throws(CommandRejection) -> TaskID {
+    fileprivate func client(_ word: String) throws(PromptError) -> TaskID {
         if let service = try? service(word) {
             guard let task = firstTask(of: service) else {
-                throw CommandRejection(
+                throw PromptError(
                     "service \(service.name) has no running task to use as the client"
                 )
             }

@@ -11,7 +11,7 @@ enum AccessCommands {
             aliases: ["reach"],
             arguments: [.node],
             counts: 0...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let resolver = try model.resolver()
             guard let name = call.arguments.first else { return model.testAccess(.everyNode) }
             return model.testAccess(.node(try resolver.node(name).id))
@@ -21,9 +21,9 @@ enum AccessCommands {
             "list the shells that you detached with ctrl-p ctrl-q, or reattach to shell N",
             arguments: [.text],
             counts: 0...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let word = call.arguments.first else { return model.openText(.access(.shells)) }
-            guard let number = Int(word) else { throw CommandRejection("usage: \("shells [N]")") }
+            guard let number = Int(word) else { throw PromptError("usage: \("shells [N]")") }
             return try model.comeBack(toShell: number)
         },
     ]

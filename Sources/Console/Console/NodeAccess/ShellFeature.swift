@@ -53,10 +53,10 @@ extension ConsoleModel {
     }
 
     /// Reattaches to a detached shell.
-    mutating func comeBack(toShell number: Int) throws(CommandRejection) -> [ConsoleEffect] {
-        if let reason = situation.stallReason(needsQuorum: false) { throw CommandRejection(reason) }
+    mutating func comeBack(toShell number: Int) throws(PromptError) -> [ConsoleEffect] {
+        if let reason = situation.stallReason(needsQuorum: false) { throw PromptError(reason) }
         guard shells.detached.contains(where: { $0.number == number }) else {
-            throw CommandRejection("shell \(number) not found: use :shells to list detached shells")
+            throw PromptError("shell \(number) not found: use :shells to list detached shells")
         }
         return [.askNodes(.shell(number), takeNodeCallID())]
     }

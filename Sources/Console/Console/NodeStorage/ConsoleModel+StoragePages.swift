@@ -7,7 +7,7 @@ extension ConsoleModel {
     /// Starts a confirmed pull or prune.
     mutating func begin(_ change: StorageChange, origin: SafeText) -> [ConsoleEffect] {
         switch change {
-        case .pull(let order): beginPull(order, origin: origin)
+        case .pull(let imagePull): beginPull(imagePull, origin: origin)
         case .prune(let plan): execute(plan, origin: origin)
         }
     }

@@ -15,30 +15,35 @@ enum StorageChange: Hashable, Sendable {
 extension DialogBuilder {
     func storageContents(_ change: StorageChange) -> DialogContent {
         switch change {
-        case .pull(let order): pullContents(order)
+        case .pull(let imagePull): pullContents(imagePull)
         case .prune(let plan): pruneContents(plan)
         }
     }
 
-    private func pullContents(_ order: ImagePullRequest) -> DialogContent {
+    private func pullContents(_ imagePull: ImagePullRequest) -> DialogContent {
         var contents = DialogContent(
-            title: "Pull \(order.image)",
-            docker: "docker pull \(order.image)",
+            title: "Pull \(imagePull.image)",
+            docker: "docker pull \(imagePull.image)",
             verb: "Pull"
         )
-        guard !order.nodes.isEmpty else {
+        guard !imagePull.nodes.isEmpty else {
             contents.rejection = "no eligible node needs this image"
             return contents
         }
-        let names = Amount.list(order.nodes.map { cluster.nodeName($0).string })
-        let count = Amount.count(order.nodes.count, "node")
-        contents.addLine("On \(count), \(order.parallelism) at a time: \(names)")
+        let names = Amount.list(imagePull.nodes.map { cluster.nodeName($0).string })
+        let count = Amount.count(imagePull.nodes.count, "node")
+        contents.addLine("On \(count), \(imagePull.parallelism) at a time: \(names)")
         contents.addLine(
             "If a node's engine is unreachable, a no-op task pulls the image instead.",
             .dim
         )
-        warnOfDisks(for: order.image, sizedLike: order.image, on: order.nodes, &contents)
-        contents.action = .storage(.pull(order))
+        warnOfDisks(
+            for: imagePull.image,
+            sizedLike: imagePull.image,
+            on: imagePull.nodes,
+            &contents
+        )
+        contents.action = .storage(.pull(imagePull))
         return contents
     }
 
@@ -76,11 +81,11 @@ extension DialogBuilder {
     /// Offers to pull a new image before an update to shorten downtime, and warns about low disk
     /// space.
     func reportPull(of image: String, for service: Service, _ contents: inout DialogContent) {
-        let order = try? ImagePullRequest(image, for: service, in: store)
-        guard let order, !order.nodes.isEmpty else { return }
-        contents.alternative = .pullFirst(order)
+        let imagePull = try? ImagePullRequest(image, for: service, in: store)
+        guard let imagePull, !imagePull.nodes.isEmpty else { return }
+        contents.alternative = .pullFirst(imagePull)
         let old = service.spec.task.container.image
-        warnOfDisks(for: image, sizedLike: old, on: order.nodes, &contents)
+        warnOfDisks(for: image, sizedLike: old, on: imagePull.nodes, &contents)
     }
 
     private func warnOfDisks(

@@ -15,7 +15,7 @@ enum NodeStorageCommands {
             docker: "docker system df",
             arguments: [.node],
             counts: 0...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let name = call.arguments.first else {
                 return model.openText(.storage(.disks(nil)))
             }
@@ -27,18 +27,22 @@ enum NodeStorageCommands {
             docker: "docker pull IMAGE",
             arguments: [.image, .service],
             counts: 0...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if call.arguments.isEmpty || model.storage.memory.pull?.run.isOver == false {
                 guard model.storage.memory.pull != nil else {
-                    throw CommandRejection("usage: pull IMAGE [SERVICE]")
+                    throw PromptError("usage: pull IMAGE [SERVICE]")
                 }
                 return model.openText(.storage(.pull))
             }
             let resolver = try model.resolver()
             let service: Service? =
                 call.arguments.count > 1 ? try resolver.service(call.word(1)) : nil
-            let order = try ImagePullRequest(call.word(0), for: service, in: resolver.cluster.store)
-            return try model.ask(.storage(.pull(order)), call: call)
+            let imagePull = try ImagePullRequest(
+                call.word(0),
+                for: service,
+                in: resolver.cluster.store
+            )
+            return try model.ask(.storage(.pull(imagePull)), call: call)
         },
         Command(
             "prune [VOLUME …]",
@@ -46,12 +50,12 @@ enum NodeStorageCommands {
             docker: "docker system prune --all",
             arguments: [.volume],
             counts: 0...20
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if model.storage.memory.prune?.phase == .working {
                 return model.openText(.storage(.prune))
             }
             if let reason = model.situation.stallReason(needsQuorum: false) {
-                throw CommandRejection(reason)
+                throw PromptError(reason)
             }
             return model.beginPrune(volumes: call.arguments)
         },

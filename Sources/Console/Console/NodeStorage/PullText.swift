@@ -14,7 +14,7 @@ struct PullText {
 
     func lines() -> [Line] {
         var text = Description()
-        let image = run.order.image
+        let image = run.imagePull.image
         if run.isComplete {
             text.respond("All nodes have \(image), so an update will not wait for a pull", .ok)
         } else {
@@ -28,9 +28,9 @@ struct PullText {
         }
         text.section("Nodes")
         var table = TextColumns(["NODE", "IMAGE"])
-        for node in run.order.nodes {
-            let (message, slot) = summary(for: run.steps[node])
-            table.add([Span(cluster.nodeName(node), .accent), Span(message, slot)])
+        for node in run.imagePull.nodes {
+            let (message, role) = summary(for: run.steps[node])
+            table.add([Span(cluster.nodeName(node), .accent), Span(message, role)])
         }
         for line in table.lines { text.line(line) }
         return text.lines

@@ -132,7 +132,7 @@ extension ConsoleModel {
     ///
     /// If `update` is given, that service update is sent after all nodes have the image.
     mutating func beginPull(
-        _ order: ImagePullRequest,
+        _ imagePull: ImagePullRequest,
         origin: SafeText,
         then update: Dialog? = nil
     ) -> [ConsoleEffect] {
@@ -141,21 +141,21 @@ extension ConsoleModel {
             Operation(
                 id: operation,
                 at: now,
-                title: localized("Pull \(order.image)").safe,
+                title: localized("Pull \(imagePull.image)").safe,
                 origin: origin,
-                subject: Amount.count(order.nodes.count, "node").safe,
-                docker: ("docker pull \(order.image)" as QuotedCommand).safe
+                subject: Amount.count(imagePull.nodes.count, "node").safe,
+                docker: ("docker pull \(imagePull.image)" as QuotedCommand).safe
             )
         )
         let call = takeNodeCallID()
         storage.memory.pull = StorageState.Pull(
             call: call,
             begunAt: now,
-            run: PullRun(order),
+            run: PullRun(imagePull),
             operation: operation,
             update: update
         )
-        return openText(.storage(.pull)) + [.askNodes(.storage(.pull(order)), call)]
+        return openText(.storage(.pull)) + [.askNodes(.storage(.pull(imagePull)), call)]
     }
 
     private mutating func endPull() -> [ConsoleEffect] {
@@ -164,7 +164,7 @@ extension ConsoleModel {
         let update = pull.update
         pull.update = nil
         storage.memory.pull = pull
-        let image = pull.run.order.image
+        let image = pull.run.imagePull.image
         let names = cluster?.nodeNames ?? [:]
         if pull.run.isComplete {
             _ = operations.finish(pull.operation, .done(""), at: now)

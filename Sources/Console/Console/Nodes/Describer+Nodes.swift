@@ -14,7 +14,7 @@ extension Describer {
         text.section("Node")
         text.field("Hostname", node.description.hostname)
         let status = RowReader.status(of: node)
-        text.field("Status", status.text.string, status.slot)
+        text.field("Status", status.text.string, status.role)
         text.field("", node.status.message)
         text.field("Availability", node.spec.availability.rawValue)
         text.field("Address", node.status.address)
@@ -71,7 +71,7 @@ extension Describer {
             let state = RowReader.state(of: task)
             text.line([
                 Span("  " + cluster.slotName(of: task).spaced(toWidth: 24), .text),
-                Span(state.text.spaced(toWidth: 14), state.slot),
+                Span(state.text.spaced(toWidth: 14), state.role),
                 Span(RowReader.shortImage(task.image), .dim),
             ])
         }

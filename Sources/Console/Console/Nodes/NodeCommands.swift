@@ -15,7 +15,7 @@ enum NodeCommands {
             arguments: [.node],
             counts: 1...20,
             takesOptions: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try drain(call.arguments, call, in: &model)
         },
         onNode(
@@ -44,9 +44,9 @@ enum NodeCommands {
             docker: "docker swarm join --token TOKEN ADDRESS",
             arguments: [.arguments(["manager", "worker"]), .text, .zone],
             counts: 1...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let role = NodeRole(rawValue: call.word(0)) else {
-                throw CommandRejection("usage: join worker|manager [NAME [ZONE]]")
+                throw PromptError("usage: join worker|manager [NAME [ZONE]]")
             }
             let zone = call.arguments.count > 2 ? call.word(2) : NewNode.standardZone
             return try model.ask(.addNode(role, zone: zone), input: call.word(1), call: call)
@@ -54,7 +54,7 @@ enum NodeCommands {
     ]
 
     static func drain(_ words: [String], _ call: Command.Call, in model: inout ConsoleModel)
-        throws(CommandRejection) -> [ConsoleEffect]
+        throws(PromptError) -> [ConsoleEffect]
     {
         var words = words
         // The released spelling has the count after the node.
@@ -84,7 +84,7 @@ enum NodeCommands {
     ) -> Command {
         Command("\(name) NODE", summary, docker: docker, arguments: [.node], counts: 1...1) {
             model,
-            call throws(CommandRejection) in
+            call throws(PromptError) in
             let node = try model.resolver().node(call.word(0))
             return try model.ask(change(node.id), call: call)
         }

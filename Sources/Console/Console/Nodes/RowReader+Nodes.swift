@@ -75,14 +75,14 @@ extension RowReader {
         if node.status.state == .down, !countsLostTasks {
             return CellText("0/\(tally.desired)", .bad)
         }
-        let slot: StyleRole = tally.running == tally.desired ? .text : .progress
+        let role: StyleRole = tally.running == tally.desired ? .text : .progress
         if tally.running > tally.desired, !countsLostTasks {
             return CellText(
                 "\(tally.desired)/\(tally.desired) +\(tally.running - tally.desired)",
-                slot
+                role
             )
         }
-        return CellText("\(tally.running)/\(tally.desired)", slot)
+        return CellText("\(tally.running)/\(tally.desired)", role)
     }
 }
 

@@ -14,7 +14,7 @@ enum CreateCommands {
             docker: "docker config create NAME FILE",
             arguments: [.arguments(["config", "secret", "network"]), .text, .file],
             counts: 2...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let name = call.word(1)
             let path = call.word(2)
             switch (call.word(0), path.isEmpty) {
@@ -24,7 +24,7 @@ enum CreateCommands {
             case ("secret", false):
                 return try model.ask(.createFromFile(.secret, name: name, path: path), call: call)
             default:
-                throw CommandRejection(
+                throw PromptError(
                     "usage: create config NAME FILE, create secret NAME FILE, create network NAME"
                 )
             }
@@ -76,9 +76,9 @@ extension CreateCommands {
         _ kind: FileObjectKind,
         _ model: inout ConsoleModel,
         _ call: Command.Call
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         guard call.arguments.count >= 3 else {
-            throw CommandRejection("usage: rotate \(kind.rawValue) NAME FILE [NEWNAME]")
+            throw PromptError("usage: rotate \(kind.rawValue) NAME FILE [NEWNAME]")
         }
         let reference = try model.resolver().object(kind.rawValue, call.word(1))
         guard let name = model.cluster?.name(of: reference).string else { return [] }

@@ -128,7 +128,7 @@ extension Painter {
     mutating func drawPresenter(in rect: Rect) {
         guard !rect.isEmpty else { return }
         var (captions, keys) = rect.splitBottom(1)
-        grid.fill(captions, slot: .bannerTraining)
+        grid.fill(captions, role: .bannerTraining)
         draw(
             model.captionLines(width: rect.columns).map { Line(" " + $0, .bannerTraining) },
             in: &captions

@@ -40,14 +40,14 @@ struct ProbeFeature: ConsoleFeature {
         "probe URL|PORT|off",
         "send GET requests and plot the failures on the rollout screen; PORT is for simulated clusters",
         counts: 1...1
-    ) { model, call throws(CommandRejection) in
+    ) { model, call throws(PromptError) in
         guard call.word(0) != "off" else { return stop(&model) }
         let snapshot = try model.resolver().cluster.snapshot
-        guard model.replay == nil else { throw CommandRejection("a recording cannot be probed") }
+        guard model.replay == nil else { throw PromptError("a recording cannot be probed") }
         var address = ProbeCall.Address.url(call.word(0))
         if let port = UInt16(call.word(0)), snapshot.source.isEmbedded {
             guard snapshot.store.publishedPorts.contains(where: { $0.port == port }) else {
-                throw CommandRejection("no service publishes port \(Int(port))")
+                throw PromptError("no service publishes port \(Int(port))")
             }
             address =
                 snapshot.hasRealReplicas

@@ -12,9 +12,9 @@ enum RebalanceCommands {
             "balance the nodes with the fewest moves, starting replacements first; or show progress",
             arguments: [.service],
             counts: 0...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if model.rebalances.last?.phase.isOver == false { return model.openText(.rebalance) }
-            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw PromptError(reason) }
             let resolver = try model.resolver()
             var service: ServiceID?
             if let name = call.arguments.first { service = try resolver.service(name).id }

@@ -14,7 +14,7 @@ struct RebalanceText {
 
     func lines() -> [Line] {
         var text = Description()
-        text.respond(response.message, response.slot)
+        text.respond(response.message, response.role)
         if let rejection = rebalance.lastError, !rebalance.phase.isOver {
             text.field("Retrying", rejection, .warn)
         }
@@ -30,7 +30,7 @@ struct RebalanceText {
         return text.lines(width: width)
     }
 
-    private var response: (message: LocalizedText, slot: StyleRole) {
+    private var response: (message: LocalizedText, role: StyleRole) {
         let (moved, total) = (rebalance.moved, rebalance.items.count)
         let staying = rebalance.blocked.count
         switch rebalance.phase {

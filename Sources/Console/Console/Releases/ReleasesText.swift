@@ -164,7 +164,7 @@ struct ReleasesText {
 
 extension Array where Element: HistoryEntry {
     fileprivate func span(ofOutcomeOf entry: Element) -> Span {
-        let slot: StyleRole =
+        let role: StyleRole =
             switch entry.outcome {
             case .succeeded: isRolledBack(entry) ? .warn : .ok
             case .failed: .bad
@@ -172,7 +172,7 @@ extension Array where Element: HistoryEntry {
             case .inProgress: .progress
             case .unknown: .dim
             }
-        return Span(outcomeText(of: entry).safe, slot)
+        return Span(outcomeText(of: entry).safe, role)
     }
 }
 

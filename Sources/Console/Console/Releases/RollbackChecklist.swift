@@ -32,11 +32,11 @@ struct RollbackChecklist: Hashable, Sendable {
         var table = TextColumns(["", "SERVICE", "AGE", "ROLLBACK"])
         for (index, choice) in choices.enumerated()
         where index / Self.pageSize == cursor / Self.pageSize {
-            let slot: StyleRole = index == cursor ? .accent : .text
+            let role: StyleRole = index == cursor ? .accent : .text
             let mark = (index == cursor ? "> " : "  ") + (choice.isSelected ? "[x]" : "[ ]")
             table.add(
                 [mark, choice.name, Age.text(now - choice.releasedAt), choice.summary].map {
-                    Span($0.safe, slot)
+                    Span($0.safe, role)
                 }
             )
         }

@@ -14,7 +14,7 @@ enum UpdatesCommands {
         yieldsPrefixes: true
     ) {
         model,
-        _ throws(CommandRejection) in model.open(.updates)
+        _ throws(PromptError) in model.open(.updates)
     }
 
     static let action = Action(

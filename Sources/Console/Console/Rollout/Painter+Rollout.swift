@@ -33,7 +33,7 @@ extension Painter {
         ]
         var legend = view.layout.heading.columns(columns.timeline)
         if legend.columns >= phases.text.width {
-            grid.fill(legend, slot: .text, glyph: " ")
+            grid.fill(legend, role: .text, glyph: " ")
             draw([phases], in: &legend)
         }
         rowsBuilt += view.rows.count
@@ -90,7 +90,7 @@ extension Painter {
     private mutating func write(
         _ text: SafeText,
         _ columns: Range<Int>,
-        _ slot: StyleRole,
+        _ role: StyleRole,
         in rect: Rect
     ) {
         let area = rect.columns(columns)
@@ -98,7 +98,7 @@ extension Painter {
             text.truncated(toWidth: area.columns),
             row: area.row,
             column: area.column,
-            slot: slot,
+            role: role,
             in: area
         )
     }
@@ -109,21 +109,21 @@ extension Painter {
         _ columns: RolloutColumns,
         in rect: Rect
     ) {
-        let (old, oldSlot) = glimpse(row.slot.old)
-        write(old, columns.old, oldSlot, in: rect)
-        let (new, newSlot) = glimpse(row.slot.new)
-        write(new, columns.new, newSlot, in: rect)
+        let (old, oldRole) = glimpse(row.slot.old)
+        write(old, columns.old, oldRole, in: rect)
+        let (new, newRole) = glimpse(row.slot.new)
+        write(new, columns.new, newRole, in: rect)
         let current =
             row.slot.new?.isDead != false && row.slot.old?.state == .running
             ? row.slot.old : row.slot.new
         let node = (current?.node ?? row.slot.old?.node).map { name(of: .node($0)) }
         write(node ?? "", columns.node, .text, in: rect)
-        let (status, slot) = summary(for: row, progress)
+        let (status, role) = summary(for: row, progress)
         // A restart that races with an update can leave a second running task in the slot.
         let extra = model.cluster?.store.tasks(of: progress.tracker.service.id, in: row.slot.slot)
             .first { $0.isServing && $0.id != row.slot.old?.id && $0.id != row.slot.new?.id }
         let prefix: SafeText = extra.map { "+" + glimpse(TaskSummary($0)).0 + " " } ?? ""
-        write(prefix + status.safe, columns.state, slot, in: rect)
+        write(prefix + status.safe, columns.state, role, in: rect)
         if !rect.isEmpty { drawTimes(row, columns.times, in: rect) }
     }
 
@@ -256,7 +256,7 @@ extension Painter {
                 text.padded(toWidth: width, alignment: .trailing),
                 row: rect.row,
                 column: rect.column + start,
-                slot: RolloutColumns.slot(stretch),
+                role: RolloutColumns.role(stretch),
                 in: rect
             )
         }

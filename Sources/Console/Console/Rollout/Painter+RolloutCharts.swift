@@ -20,13 +20,13 @@ extension Painter {
             let share = (moment - period.lowerBound) / (period.upperBound - period.lowerBound)
             return Int(min(max(0, share), 1) * Double(rect.columns))
         }
-        func fill(_ start: Moment, _ end: Moment, _ pattern: SafeText, _ slot: StyleRole) {
+        func fill(_ start: Moment, _ end: Moment, _ pattern: SafeText, _ role: StyleRole) {
             let text = pattern.repeated(max(0, column(end) - column(start)))
             grid.write(
                 text,
                 row: rect.row,
                 column: rect.column + column(start),
-                slot: slot,
+                role: role,
                 in: rect
             )
         }
@@ -47,7 +47,7 @@ extension Painter {
                 "✗",
                 row: rect.row,
                 column: rect.column + min(column(moment), rect.columns - 1),
-                slot: .bad,
+                role: .bad,
                 in: rect
             )
         }
@@ -66,7 +66,7 @@ extension Painter {
                 moment,
                 moment + stretch.spent,
                 RolloutColumns.pattern(stretch),
-                RolloutColumns.slot(stretch)
+                RolloutColumns.role(stretch)
             )
             moment = moment + stretch.spent
         }
@@ -112,19 +112,19 @@ extension Painter {
             // Round down, so that a single missing replica shows. Any ready replica gets a row.
             let height = { (value: Int) in max(min(value, 1), value * plot.rows / highest) }
             let (bar, total) = (plot.columns(offset..<offset + 1), height(count.total))
-            grid.fill(bar.splitBottom(total).bottom, slot: oldRole, glyph: "▒")
+            grid.fill(bar.splitBottom(total).bottom, role: oldRole, glyph: "▒")
             let new =
                 count.old > 0 && total > 1 ? min(total - 1, height(count.new)) : height(count.new)
-            grid.fill(bar.splitBottom(new).bottom, slot: .ok, glyph: "█")
+            grid.fill(bar.splitBottom(new).bottom, role: .ok, glyph: "█")
         }
         grid.fill(
             area.columns(max(0, columns.timeline.lowerBound - 1)..<columns.timeline.lowerBound),
-            slot: .dim,
+            role: .dim,
             glyph: "│"
         )
-        grid.write("0 └", row: axis.row, column: plot.column - 3, slot: .dim, in: axis)
+        grid.write("0 └", row: axis.row, column: plot.column - 3, role: .dim, in: axis)
         let scale = SafeText(highest) + " ┤"
-        grid.write(scale, row: area.row, column: plot.column - scale.width, slot: .dim, in: area)
+        grid.write(scale, row: area.row, column: plot.column - scale.width, role: .dim, in: area)
         let lowest = counts.map(\.total).min() ?? 0
         var legend = area.columns(columns.state)
         let lines: [Line] = [
@@ -144,9 +144,9 @@ extension Painter {
             Age.clock(.zero).safe + " ",
             row: ruler.row,
             column: ruler.column,
-            slot: .dim,
+            role: .dim,
             in: ruler
         )
-        grid.write(end, row: ruler.row, column: ruler.endColumn - end.width, slot: .dim, in: ruler)
+        grid.write(end, row: ruler.row, column: ruler.endColumn - end.width, role: .dim, in: ruler)
     }
 }

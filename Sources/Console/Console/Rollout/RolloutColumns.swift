@@ -61,7 +61,7 @@ struct RolloutColumns {
         }
     }
 
-    static func slot(_ stretch: RolloutRow.PhaseInterval) -> StyleRole {
+    static func role(_ stretch: RolloutRow.PhaseInterval) -> StyleRole {
         guard stretch.isSeen else { return .dim }
         return switch stretch.phases.lowerBound {
         case .assign: .dim

@@ -26,7 +26,7 @@ struct RolloutStatus {
             self.role = .bad
         } else if diagnosis.hasProblem, [.ok, .off].contains(role) {
             self.word = "\(word), \(diagnosis.status.word.uppercased())"
-            self.role = diagnosis.status.slot
+            self.role = diagnosis.status.role
         } else {
             self.word = word
             self.role = role

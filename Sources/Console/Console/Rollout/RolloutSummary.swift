@@ -95,7 +95,7 @@ struct RolloutSummary {
             line += Span("\(failures) failed (continues on failure)", countedSlot)
             return line
         }
-        let slot: StyleRole = failures == 0 ? .dim : (failures >= limit ? .bad : .warn)
+        let role: StyleRole = failures == 0 ? .dim : (failures >= limit ? .bad : .warn)
         let action: LocalizedText =
             tracker.service.userSpec.update?.failureAction == .rollback && tracker.kind == .update
             ? "rolls back" : "pauses"
@@ -103,7 +103,7 @@ struct RolloutSummary {
             limit == 1
                 ? "\(least)\(failures) failed (\(action) on the first failure)"
                 : "\(least)\(failures) failed (\(action) after \(limit) failures)",
-            slot
+            role
         )
         return line
     }

@@ -163,7 +163,7 @@ struct RolloutVerdict {
         var line = Line()
         for id in ids {
             guard let action = actions.first(where: { $0.id == id }),
-                action.whyNot(in: situation) == nil,
+                action.unavailableReason(in: situation) == nil,
                 let key = action.keys.first, let hint = action.hint
             else { continue }
             if !line.isEmpty { line += Span(" · ".safe, .dim) }

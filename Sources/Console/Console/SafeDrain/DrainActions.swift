@@ -25,7 +25,7 @@ enum DrainActions {
             in: [.safeDrain],
             risk: .change,
             docker: "docker service update --constraint-add 'node.id != ID' SERVICE",
-            rejection: whyNotHeld
+            rejection: pauseRejection
         ) { $0.changeDrain { $0.resume() } },
         Action(
             "drain.anyway",
@@ -35,14 +35,14 @@ enum DrainActions {
             in: [.safeDrain],
             risk: .change,
             docker: "docker node update --availability drain NODE",
-            rejection: whyNotHeld
+            rejection: pauseRejection
         ) { $0.changeDrain { $0.drainAnyway() } },
     ]
 
     /// Returns the reason that retrying and forcing are unavailable.
     ///
     /// Both require a paused drain.
-    private static func whyNotHeld(_ situation: ActionContext) -> LocalizedText? {
+    private static func pauseRejection(_ situation: ActionContext) -> LocalizedText? {
         guard let phase = situation.drainPhase, phase != .held else { return nil }
         return phase.isOver
             ? "the operation has already ended" : "the drain is in progress and is not blocked"

@@ -13,7 +13,7 @@ struct DrainText {
 
     func lines() -> [Line] {
         var text = Description()
-        text.respond(state.message, state.slot)
+        text.respond(state.message, state.role)
         text.section("Safe drain of node \(drain.name)")
         text.line(counter("Moved", drain.moved))
         text.line(counter("Healthy elsewhere", drain.healthy))
@@ -44,7 +44,7 @@ struct DrainText {
         return text.lines(width: width)
     }
 
-    private var state: (message: LocalizedText, slot: StyleRole) {
+    private var state: (message: LocalizedText, role: StyleRole) {
         switch drain.phase {
         case .pausing: ("pausing the node", .progress)
         case .moving: ("moving tasks to other nodes", .progress)

@@ -10,10 +10,10 @@ extension Describer {
     func lines(_ service: Service) -> [Line] {
         var text = Description()
         let diagnosis = cluster.diagnosis(of: service, rollouts: rollouts, now: now)
-        let (counts, (word, slot)) = (diagnosis.counts, diagnosis.status)
+        let (counts, (word, role)) = (diagnosis.counts, diagnosis.status)
         text.section("Service")
         text.field("Name", service.name)
-        text.field("Status", word, slot)
+        text.field("Status", word, role)
         if diagnosis.taskHealth >= .degraded || counts.ended.complete > 0 {
             text.field("Reason", diagnosis.reasonText, .warn)
         }
@@ -96,7 +96,7 @@ extension Describer {
         text.section("Task")
         text.field("Name", cluster.slotName(of: task).string)
         let state = RowReader.state(of: task)
-        text.field("State", state.text.string, state.slot)
+        text.field("State", state.text.string, state.role)
         text.field("Error", task.status.error, .bad)
         text.field("Waiting", WaitReason.reason(task, in: store) ?? "", .warn)
         text.field("Node", task.nodeID.map { cluster.nodeName($0).string } ?? localized("none yet"))

@@ -33,20 +33,20 @@ extension RowReader {
 
     private func replicas(of service: Service) -> CellText {
         let reading = ReplicaCounts(of: service, in: cluster.store)
-        var slot = Self.role(running: reading.present, isMissing: reading.isMissing)
-        if slot == .warn, diagnosis(of: service).role == .progress { slot = .progress }
+        var role = Self.role(running: reading.present, isMissing: reading.isMissing)
+        if role == .warn, diagnosis(of: service).role == .progress { role = .progress }
         // Completed tasks are counted only for jobs. This is cheap because jobs are rare and have
         // few tasks.
         if service.spec.mode.isJob {
             let counts = cluster.store.counts(of: service.id)
-            return CellText(CommandLineText.replicas(counts, of: service.spec), slot)
+            return CellText(CommandLineText.replicas(counts, of: service.spec), role)
         }
         let most = service.spec.task.placement.maxReplicas
         var text = countsLostTasks ? reading.replicas : reading.presentText
         if reading.present > reading.desired, !countsLostTasks {
             text = "\(reading.desired)/\(reading.desired) +\(reading.present - reading.desired)"
         }
-        return CellText(text + (most > 0 ? " (max \(most))" : ""), slot)
+        return CellText(text + (most > 0 ? " (max \(most))" : ""), role)
     }
 
     func diagnosis(of service: Service) -> ServiceDiagnosis {
@@ -54,15 +54,15 @@ extension RowReader {
     }
 
     private func status(of service: Service) -> CellText {
-        let (word, slot) = diagnosis(of: service).status
-        return Self.status(word, slot)
+        let (word, role) = diagnosis(of: service).status
+        return Self.status(word, role)
     }
 
     /// Returns the cause of a service's problem, or the progress of its update.
     func note(about service: Service) -> CellText {
         let diagnosis = diagnosis(of: service)
         if let cause = diagnosis.briefCause {
-            return CellText(cause.safe, diagnosis.hasProblem ? diagnosis.status.slot : .warn)
+            return CellText(cause.safe, diagnosis.hasProblem ? diagnosis.status.role : .warn)
         }
         guard let tracker = diagnosis.rollout else {
             return diagnosis.operationFinding.map { CellText($0.text.safe, .warn) } ?? .empty
@@ -74,16 +74,16 @@ extension RowReader {
         )
     }
 
-    static func status(_ word: String, _ slot: StyleRole) -> CellText {
+    static func status(_ word: String, _ role: StyleRole) -> CellText {
         let symbol =
-            switch slot {
+            switch role {
             case .ok: "●"
             case .progress: "◐"
             case .warn: "▲"
             case .bad: "✗"
             default: "-"
             }
-        return CellText("\(symbol) \(word)", slot)
+        return CellText("\(symbol) \(word)", role)
     }
 
     private func ports(of service: Service) -> String {

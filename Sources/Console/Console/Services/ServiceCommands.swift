@@ -18,7 +18,7 @@ enum ServiceCommands {
             arguments: [.service, .text],
             flags: auth,
             counts: 1...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let words = call.assignments else {
                 return try model.ask(Change.scale, about: call.word(0), call)
             }
@@ -40,7 +40,7 @@ enum ServiceCommands {
             flags: ServiceFlag.allCases.map(\.rawValue),
             counts: 1...20,
             takesOptions: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let words = call.assignments else {
                 return try model.ask(Change.image, about: call.word(0), call)
             }
@@ -68,10 +68,10 @@ enum ServiceCommands {
             arguments: [.service, .text],
             flags: auth,
             counts: 1...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let edit = call.arguments.count > 1 ? call.word(1) : nil
             if let edit, KeyEdit(edit) == nil {
-                throw CommandRejection("invalid argument \(edit): expected KEY=VALUE or KEY-")
+                throw PromptError("invalid argument \(edit): expected KEY=VALUE or KEY-")
             }
             return try model.ask(Change.environment, about: call.word(0), input: edit, call)
         },
@@ -89,21 +89,21 @@ enum ServiceCommands {
             arguments: [.serviceOrStack, .text],
             counts: 1...3,
             takesOptions: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let target = call.arguments.dropFirst().joined(separator: "=").trimmingPrefix("--to=")
             guard call.arguments.count == 1 && !call.hasOptions || Int(target) != nil else {
                 if call.hasOptions { return try model.runSubcommand(call) }
-                throw CommandRejection(
+                throw PromptError(
                     "\(call.arguments.dropFirst().joined(separator: " ")) is not a release number"
                 )
             }
             let subject = try model.resolver().serviceOrStack(call.word(0))
-            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw PromptError(reason) }
             return model.rollBack(subject, to: Int(target), origin: (":" + call.line).safe)
         },
         Command("cleanup", "remove leftover temporary changes from services and nodes") {
             model,
-            call throws(CommandRejection) in try model.ask(.cleanup(nil), call: call)
+            call throws(PromptError) in try model.ask(.cleanup(nil), call: call)
         },
         onService(
             "resume",
@@ -117,7 +117,7 @@ enum ServiceCommands {
             docker: "docker container rm -f CONTAINER",
             arguments: [.task],
             counts: 1...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let task = try model.resolver().task(call.word(0))
             return try model.ask(.killContainer(task.id), call: call)
         },
@@ -127,13 +127,13 @@ enum ServiceCommands {
             docker: "curl http://NODE:PORT/",
             arguments: [.service, .text],
             counts: 2...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try model.requireSimulation()
             let service = try model.resolver().service(call.word(0))
             guard let count = Int(call.word(1)), count > 0 else {
-                throw CommandRejection("invalid number of requests: \(call.word(1))")
+                throw PromptError("invalid number of requests: \(call.word(1))")
             }
-            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw PromptError(reason) }
             return model.admitted(.sendRequests(service.id, count: count)).map {
                 model.start(
                     $0,
@@ -169,7 +169,7 @@ enum ServiceCommands {
             arguments: [.service],
             flags: flags,
             counts: 1...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if try model.resolver().stackIfAny(call.word(0)) != nil {
                 return try model.runSubcommand(call)
             }
@@ -192,7 +192,7 @@ extension ConsoleModel {
         about name: String,
         input: String? = nil,
         _ call: Command.Call
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         let service = try resolver().service(name)
         return try ask(change(service.id).with(call.flags), input: input, call: call)
     }

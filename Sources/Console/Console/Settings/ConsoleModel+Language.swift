@@ -48,8 +48,10 @@ extension ConsoleModel {
         model.pages.path.removeSubrange((index + 1)...)
         let situation = model.situation
         return Set(
-            settings.keymap.actions(on: model.surface).filter { $0.whyNot(in: situation) != nil }
-                .map(\.id)
+            settings.keymap.actions(on: model.surface).filter {
+                $0.unavailableReason(in: situation) != nil
+            }
+            .map(\.id)
         )
     }
 }

@@ -94,7 +94,7 @@ extension Painter {
                 column: row.column,
                 in: row
             )
-            if top + offset == picker.index { grid.restyle(row, slot: .cursor) }
+            if top + offset == picker.index { grid.restyle(row, role: .cursor) }
         }
         let picture = rest.splitLeft(1).rest
         for (offset, line) in sample.prefix(picture.rows).enumerated() {

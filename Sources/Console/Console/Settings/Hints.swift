@@ -76,6 +76,6 @@ extension Painter {
         else { return }
         let start = rect.endColumn - message.width
         guard start >= column + 3 else { return }
-        grid.write(message, row: rect.row, column: start, slot: .accent, in: rect)
+        grid.write(message, row: rect.row, column: start, role: .accent, in: rect)
     }
 }

@@ -14,11 +14,11 @@ enum SettingsCommands {
             counts: 0...1
         ) {
             model,
-            call throws(CommandRejection) in
+            call throws(PromptError) in
             if call.arguments.isEmpty { return model.openThemes() }
             let names = model.settings.themeNames
             guard names.contains(call.word(0)) else {
-                throw CommandRejection(
+                throw PromptError(
                     "no such theme: \(call.word(0)) (available: \(Amount.list(names, limit: 20)))"
                 )
             }
@@ -29,9 +29,9 @@ enum SettingsCommands {
             "set the language of the console",
             arguments: [.arguments(Language.allCases.map(\.rawValue))],
             counts: 1...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let language = Language(rawValue: call.word(0)) else {
-                throw CommandRejection("usage: language en|ko")
+                throw PromptError("usage: language en|ko")
             }
             model.speak(language)
             return []

@@ -35,10 +35,10 @@ extension ConsoleModel {
     /// Unlocks the attached engine.
     ///
     /// This is the only request allowed while the connection is lost.
-    mutating func unlock(key: String) throws(CommandRejection) -> [ConsoleEffect] {
-        if settings.isReadOnly { throw CommandRejection("this console is read-only") }
+    mutating func unlock(key: String) throws(PromptError) -> [ConsoleEffect] {
+        if settings.isReadOnly { throw PromptError("this console is read-only") }
         if cluster?.snapshot.source.isEmbedded == true {
-            throw CommandRejection("specify the manager to unlock: unlock NODE KEY")
+            throw PromptError("specify the manager to unlock: unlock NODE KEY")
         }
         let id = operations.takeID()
         operations.add(

@@ -98,13 +98,13 @@ enum LineDifference {
         for index in near.sorted() {
             if last >= 0, index > last + 1 { lines.append(Line("…", .dim)) }
             last = index
-            let slot: StyleRole =
+            let role: StyleRole =
                 switch all[index].mark {
                 case "+": .added
                 case "-": .removed
                 default: .dim
                 }
-            lines.append(Line("\(all[index].mark) \(all[index].text)".safe, slot))
+            lines.append(Line("\(all[index].mark) \(all[index].text)".safe, role))
         }
         return lines
     }

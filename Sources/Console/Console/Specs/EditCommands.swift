@@ -12,15 +12,15 @@ enum EditCommands {
             docker: "docker service update SERVICE",
             arguments: [.object, .service],
             counts: 1...2
-        ) { model, call throws(CommandRejection) in
-            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
+        ) { model, call throws(PromptError) in
+            if let reason = model.situation.stallReason { throw PromptError(reason) }
             let reference = try model.resolver().object(
                 of: call,
                 among: ["service", "node"]
             )
             switch reference {
             case .service, .node: return [.editSpec(reference)]
-            default: throw CommandRejection("usage: edit service NAME, edit node NAME")
+            default: throw PromptError("usage: edit service NAME, edit node NAME")
             }
         }
     ]

@@ -14,10 +14,10 @@ enum LabelCommands {
             arguments: [.labelled, .text],
             flags: ServiceCommands.auth,
             counts: 1...21
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let resolver = try model.resolver()
             let (subject, edits) = try resolver.labelChange(call.arguments)
-            func ask(_ change: Change, _ current: [String: String]?) throws(CommandRejection)
+            func ask(_ change: Change, _ current: [String: String]?) throws(PromptError)
                 -> [ConsoleEffect]
             {
                 var labels = current ?? [:]
@@ -29,7 +29,7 @@ enum LabelCommands {
                 return try ask(.serviceLabels(id).with(call.flags), store.service(id)?.spec.labels)
             }
             guard let id = subject.node, call.flags.isEmpty else {
-                throw CommandRejection("\(ServiceCommands.auth[0]) applies only to services")
+                throw PromptError("\(ServiceCommands.auth[0]) applies only to services")
             }
             return try ask(.nodeLabels(id), store.node(id)?.spec.labels)
         }

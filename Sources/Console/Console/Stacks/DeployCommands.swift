@@ -14,12 +14,12 @@ enum DeployCommands {
             arguments: [.file, .stack],
             counts: 1...40,
             takesOptions: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard let stack = StackCall(call.arguments) else {
-                guard call.hasOptions else { throw CommandRejection("usage: \(StackCall.usage)") }
+                guard call.hasOptions else { throw PromptError("usage: \(StackCall.usage)") }
                 return try model.runSubcommand(call)
             }
-            if let reason = model.situation.stallReason { throw CommandRejection(reason) }
+            if let reason = model.situation.stallReason { throw PromptError(reason) }
             return model.planStack(stack, line: (":" + call.line).safe)
         },
         Command(
@@ -28,10 +28,10 @@ enum DeployCommands {
             docker: "docker stack rm NAME",
             arguments: [.arguments(["export", "rm"]), .stack, .file],
             counts: 2...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard call.word(0) == "export" || call.word(0) == "rm" && call.arguments.count == 2
             else {
-                throw CommandRejection("usage: stack rm|export NAME [DIR]")
+                throw PromptError("usage: stack rm|export NAME [DIR]")
             }
             let name = try model.resolver().stack(call.word(1))
             if call.word(0) == "rm" { return try model.ask(.removeStack(name), call: call) }
@@ -47,7 +47,7 @@ enum DeployCommands {
             "export a stack or service to files and plan it on another tab's cluster",
             arguments: [.stack, .text, .file],
             counts: 2...3
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let stack = try specs(of: call.word(0), try model.resolver())
             let directory =
                 call.arguments.count > 2
@@ -61,7 +61,7 @@ enum DeployCommands {
     /// Returns the specs of a stack or service.
     ///
     /// A service without a stack becomes a stack named after the service.
-    private static func specs(of word: String, _ resolver: NameResolver) throws(CommandRejection)
+    private static func specs(of word: String, _ resolver: NameResolver) throws(PromptError)
         -> StackSpecs
     {
         let store = resolver.cluster.store

@@ -55,7 +55,7 @@ enum PlanText {
 
     /// Returns a line that tells the user which key to press next.
     private static func next(_ plan: StackDeploymentState) -> LocalizedText? {
-        if plan.whyNot == nil { return "press enter to confirm and deploy" }
+        if plan.rejection == nil { return "press enter to confirm and deploy" }
         switch plan.end {
         case .partlyApplied where plan.isReverted:
             return "the revert was started; run :ops to see its progress"

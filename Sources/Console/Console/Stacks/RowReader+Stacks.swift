@@ -40,18 +40,18 @@ extension RowReader {
         let services = stack.members.services.compactMap { cluster.store.service($0) }
         if services.isEmpty { return CellText("- no services", .off) }
         let statuses = services.map { ($0, diagnosis(of: $0).status) }
-        for slot in [StyleRole.bad, .warn, .progress] {
-            let alike = statuses.filter { $1.slot == slot }
+        for role in [StyleRole.bad, .warn, .progress] {
+            let alike = statuses.filter { $1.role == role }
             guard let (service, status) = alike.first else { continue }
-            if slot == .progress, alike.contains(where: { $0.0.updateStatus?.state == .updating }) {
-                return Self.status("updating", slot)
+            if role == .progress, alike.contains(where: { $0.0.updateStatus?.state == .updating }) {
+                return Self.status("updating", role)
             }
             let name = service.name.trimmingPrefix(stack.name + "_")
             let more = alike.count > 1 ? " +\(alike.count - 1)" : ""
-            return Self.status("\(name): \(status.word)\(more)", slot)
+            return Self.status("\(name): \(status.word)\(more)", role)
         }
         for word in ["complete", "scaled to 0"] where statuses.allSatisfy({ $1.word == word }) {
-            return Self.status(word, statuses[0].1.slot)
+            return Self.status(word, statuses[0].1.role)
         }
         return Self.status("running", .ok)
     }

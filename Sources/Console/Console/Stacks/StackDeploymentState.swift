@@ -18,7 +18,7 @@ struct StackDeploymentState: Sendable {
     var name: String { call.name }
 
     /// The reason why the plan cannot be applied now, or `nil` if it can.
-    var whyNot: LocalizedText? {
+    var rejection: LocalizedText? {
         if hasBegun { return "the plan has already been applied" }
         guard let plan, end == nil else { return "there is no plan to apply yet" }
         if !plan.successors.isEmpty { return "configs or secrets have changed" }
@@ -26,12 +26,12 @@ struct StackDeploymentState: Sendable {
     }
 
     /// The reason why no configs or secrets can be renewed, or `nil` if some can.
-    var whyNotRenewed: LocalizedText? {
+    var renewalRejection: LocalizedText? {
         plan?.successors.isEmpty ?? true ? "no config or secret has changed" : nil
     }
 
     /// The reason why the deployment cannot be reverted, or `nil` if it can.
-    var whyNotTakenBack: LocalizedText? {
+    var undoRejection: LocalizedText? {
         if isReverted { return "the deployment has already been reverted" }
         if case .partlyApplied = end { return nil }
         return "there is no partial deployment to revert"

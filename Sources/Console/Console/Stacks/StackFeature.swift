@@ -61,7 +61,7 @@ extension ConsoleModel {
 
     mutating func askToDeploy() -> [ConsoleEffect] {
         guard let (id, plan) = shownPlan else { return [] }
-        if let reason = plan.whyNot {
+        if let reason = plan.rejection {
             toast(reason, .warning)
             return []
         }

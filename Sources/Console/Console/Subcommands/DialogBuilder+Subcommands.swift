@@ -27,8 +27,8 @@ extension DialogBuilder {
         input: String
     ) -> DialogContent {
         var contents = DialogContent(title: title, docker: "", verb: "Confirm")
-        contents.dangers = output.filter { $0.spans.first?.slot == .warn }
-        contents.lines = output.filter { $0.spans.first?.slot != .warn && !$0.isEmpty }
+        contents.dangers = output.filter { $0.spans.first?.role == .warn }
+        contents.lines = output.filter { $0.spans.first?.role != .warn && !$0.isEmpty }
         contents.suggestions = [LocalizedText(named: question.text)]
         contents.action = .answer(id, input)
         switch question.kind {

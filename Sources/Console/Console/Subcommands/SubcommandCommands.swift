@@ -15,7 +15,7 @@ enum SubcommandCommands {
             counts: 0...1,
             takesForce: true,
             yieldsPrefixes: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             let time = Age.date(nanoseconds: model.now.nanoseconds).filter(\.isNumber)
             let file = call.arguments.last ?? "skep-backup-\(time).tar"
             let options = ["--output=\(file)"] + (call.isForced ? [] : ["--no-clobber"])
@@ -32,7 +32,7 @@ enum SubcommandCommands {
             counts: 1...20,
             takesOptions: true,
             yieldsPrefixes: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try model.runSubcommand(call, title: "Restore a backup")
         },
         Command(
@@ -41,7 +41,7 @@ enum SubcommandCommands {
             arguments: [.arguments(["plan"]), .text],
             counts: 2...2,
             yieldsPrefixes: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             try model.run(
                 subcommand: ["upgrade", call.word(0), "--to=\(call.word(1))"],
                 title: "Plan an upgrade",

@@ -155,7 +155,7 @@ extension ConsoleModel {
         guard let run = subcommands[id] else { return }
         switch report {
         case .question(.some)
-        where run.call.isMaintenance ? shownBoard == nil : shownSubcommand?.id != id:
+        where run.call.isMaintenance ? shownMaintenance == nil : shownSubcommand?.id != id:
             toast("\(run.call.title) waits for you; see :operations", .warning)
         case .ended(let code):
             let isStopped =
@@ -164,11 +164,12 @@ extension ConsoleModel {
                 code == 0
                 ? .done("")
                 : .failed(
-                    isStopped ? "" : run.lines.last { $0.spans.first?.slot == .warn }?.text ?? ""
+                    isStopped ? "" : run.lines.last { $0.spans.first?.role == .warn }?.text ?? ""
                 )
             operations.change(id) { $0.isStopped = isStopped && code != 0 }
             _ = operations.finish(id, state, at: now)
-            let isShown = run.call.isMaintenance ? shownBoard != nil : shownSubcommand?.id == id
+            let isShown =
+                run.call.isMaintenance ? shownMaintenance != nil : shownSubcommand?.id == id
             guard !isShown, !isStopped else { return }
             if code == 0 {
                 toast("\(run.call.title): done", .success)

@@ -32,7 +32,7 @@ enum Subcommands {
 
 extension ConsoleModel {
     mutating func runSubcommand(_ call: Command.Call, title: LocalizedText? = nil)
-        throws(CommandRejection) -> [ConsoleEffect]
+        throws(PromptError) -> [ConsoleEffect]
     {
         try run(
             subcommand: call.shellWords ?? CommandArguments.split(call.line),
@@ -43,11 +43,11 @@ extension ConsoleModel {
 
     /// Starts a subcommand from the prompt.
     mutating func run(subcommand words: [String], title: LocalizedText? = nil, line: String)
-        throws(CommandRejection) -> [ConsoleEffect]
+        throws(PromptError) -> [ConsoleEffect]
     {
         let own = words.prefix { $0 != "--" }
         if own.contains(where: { $0 == "-" || $0.hasPrefix("-") && $0.hasSuffix("=-") }) {
-            throw CommandRejection("the console has no stdin or stdout: name a file instead of -")
+            throw PromptError("the console has no stdin or stdout: name a file instead of -")
         }
         let name = words.prefix { !$0.hasPrefix("-") }.prefix(3).joined(separator: " ")
         var call = SubcommandCall(words, title: title ?? LocalizedText(named: name))
@@ -55,7 +55,7 @@ extension ConsoleModel {
         if call.isChange,
             let reason = words[0] == "recover" ? situation.whyReadOnly : situation.stallReason
         {
-            throw CommandRejection(reason)
+            throw PromptError(reason)
         }
         // The board has no place for a preview.
         if call.isMaintenance { return ask(.subcommand(call), origin: origin) }
@@ -66,12 +66,12 @@ extension ConsoleModel {
 
 extension Command.Call {
     /// Reads the words with the subcommand's parser, or returns `nil` if they may have more options.
-    func parsed<Arguments: SharedArguments>(_ words: [String]) throws(CommandRejection)
+    func parsed<Arguments: SharedArguments>(_ words: [String]) throws(PromptError)
         -> Arguments?
     {
         do { return try Arguments(words: words) } catch {
             if hasOptions { return nil }
-            throw CommandRejection(error.message)
+            throw PromptError(error.message)
         }
     }
 }

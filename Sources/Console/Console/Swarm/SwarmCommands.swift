@@ -13,7 +13,7 @@ enum SwarmCommands {
             "list the managers with their Raft role, term, log index and reachability",
             aliases: ["quorum"],
             docker: "docker node ls --filter role=manager"
-        ) { model, _ throws(CommandRejection) in
+        ) { model, _ throws(PromptError) in
             model.openTable(.managers, fromRoot: true)
         },
         Command(
@@ -22,7 +22,7 @@ enum SwarmCommands {
             docker: "docker swarm join-token worker",
             arguments: [.arguments(["manager", "worker"])],
             counts: 1...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             model.openText(.joinToken(try role(call.word(0), "join-token worker|manager")))
         },
         Command(
@@ -34,13 +34,13 @@ enum SwarmCommands {
                 .text,
             ],
             counts: 1...4
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if let kind = FileObjectKind(rawValue: call.word(0)) {
                 return try CreateCommands.rotateData(kind, &model, call)
             }
             if call.word(0) == "unlock-key" { return try model.ask(.rotateUnlockKey, call: call) }
             guard call.arguments.count == 1 else {
-                throw CommandRejection("usage: rotate worker|manager|unlock-key")
+                throw PromptError("usage: rotate worker|manager|unlock-key")
             }
             let role = try role(call.word(0), "rotate worker|manager|unlock-key")
             return try model.ask(.rotateToken(role), call: call)
@@ -51,9 +51,9 @@ enum SwarmCommands {
             docker: "docker swarm update --autolock=true",
             arguments: [.arguments(["off", "on"])],
             counts: 1...1
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             guard ["on", "off"].contains(call.word(0)) else {
-                throw CommandRejection("usage: lock on|off")
+                throw PromptError("usage: lock on|off")
             }
             return try model.ask(.lock(call.word(0) == "on"), call: call)
         },
@@ -61,7 +61,7 @@ enum SwarmCommands {
             "unlock-key",
             "show the unlock key",
             docker: "docker swarm unlock-key"
-        ) { model, _ throws(CommandRejection) in
+        ) { model, _ throws(PromptError) in
             model.openText(.unlockKey)
         },
         Command(
@@ -70,7 +70,7 @@ enum SwarmCommands {
             docker: "docker swarm unlock",
             arguments: [.node, .text],
             counts: 1...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if call.arguments.count == 1 { return try model.unlock(key: call.word(0)) }
             let node = try model.resolver().node(call.word(0))
             return try model.ask(.unlock(node.id, key: call.word(1)), call: call)
@@ -90,8 +90,8 @@ enum SwarmCommands {
     private static func role(
         _ word: String,
         _ usage: String
-    ) throws(CommandRejection) -> NodeRole {
-        guard let role = NodeRole(rawValue: word) else { throw CommandRejection("usage: \(usage)") }
+    ) throws(PromptError) -> NodeRole {
+        guard let role = NodeRole(rawValue: word) else { throw PromptError("usage: \(usage)") }
         return role
     }
 }

@@ -77,9 +77,9 @@ extension ConsoleModel {
     mutating func export(
         _ form: TableExport.Form,
         call: Command.Call
-    ) throws(CommandRejection) -> [ConsoleEffect] {
+    ) throws(PromptError) -> [ConsoleEffect] {
         guard let table, let cluster = shownCluster else {
-            throw CommandRejection(
+            throw PromptError(
                 "this screen has no table to export; use :save to write its text to a file"
             )
         }
@@ -102,8 +102,8 @@ extension ConsoleModel {
     /// Sets the columns of the current table.
     ///
     /// An empty list restores the defaults.
-    mutating func chooseColumns(_ arguments: [String]) throws(CommandRejection) {
-        guard let table else { throw CommandRejection("this screen has no table") }
+    mutating func chooseColumns(_ arguments: [String]) throws(PromptError) {
+        guard let table else { throw PromptError("this screen has no table") }
         let choice = try ColumnChoice(arguments, for: table.kind, now: table.columns.map(\.id))
         columnChoices[table.kind.noun] = choice.columns
         memory.columns[table.kind.noun] = choice.columns
@@ -119,7 +119,7 @@ struct ColumnChoice: Hashable, Sendable {
     /// Parses a column list such as `name status age`, or changes such as `+address -image`.
     ///
     /// - Throws: An error that names the unknown column and lists the available columns.
-    init(_ arguments: [String], for kind: TableKind, now: [ColumnID]) throws(CommandRejection) {
+    init(_ arguments: [String], for kind: TableKind, now: [ColumnID]) throws(PromptError) {
         guard !arguments.isEmpty else {
             columns = nil
             return
@@ -130,7 +130,7 @@ struct ColumnChoice: Hashable, Sendable {
             let name = isChange ? String(word.dropFirst()) : word
             guard let id = Self.column(name, of: kind) else {
                 let all = kind.columns.map { $0.title.string.lowercased() }
-                throw CommandRejection(
+                throw PromptError(
                     "no such column: \(name) (available: \(all.joined(separator: ", ")))"
                 )
             }
@@ -140,7 +140,7 @@ struct ColumnChoice: Hashable, Sendable {
                 chosen.append(id)
             }
         }
-        guard !chosen.isEmpty else { throw CommandRejection("the table needs at least one column") }
+        guard !chosen.isEmpty else { throw PromptError("the table needs at least one column") }
         columns = chosen
     }
 

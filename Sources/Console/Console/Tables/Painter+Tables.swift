@@ -90,15 +90,15 @@ extension Painter {
         for (index, entry) in entries.enumerated() {
             let row = body.rows(index..<index + 1)
             let isMarked = table.marks.contains(entry.reference)
-            if isMarked { grid.restyle(row, slot: .mark) }
+            if isMarked { grid.restyle(row, role: .mark) }
             guard entry.reference == table.selection else { continue }
             if isFocused {
                 highlight(selected: row, isMarked: isMarked)
                 if pane.isFramed {
-                    grid.write("▌", row: row.row, column: row.column - 1, slot: .cursor)
+                    grid.write("▌", row: row.row, column: row.column - 1, role: .cursor)
                 }
             } else {
-                grid.restyle(row, slot: nil, attributes: .bold)
+                grid.restyle(row, role: nil, attributes: .bold)
             }
         }
     }
@@ -116,12 +116,12 @@ extension Painter {
     ///
     /// Errors and warnings are reversed instead, because a theme's red may be unreadable on its cursor.
     mutating func highlight(selected row: Rect, isMarked: Bool = false) {
-        for column in row.columnRange where grid[row.row, column].slot != .match {
+        for column in row.columnRange where grid[row.row, column].role != .match {
             let cell = Rect(row: row.row, column: column, rows: 1, columns: 1)
-            if [.bad, .warn].contains(grid[row.row, column].slot) {
-                grid.restyle(cell, slot: nil, attributes: .reverse)
+            if [.bad, .warn].contains(grid[row.row, column].role) {
+                grid.restyle(cell, role: nil, attributes: .reverse)
             } else {
-                grid.restyle(cell, slot: .cursor, attributes: isMarked ? [.bold, .underline] : [])
+                grid.restyle(cell, role: .cursor, attributes: isMarked ? [.bold, .underline] : [])
             }
         }
     }
@@ -180,7 +180,7 @@ extension Painter {
                 keymap: model.settings.keymap,
                 in: model.cluster?.snapshot
             ).safe
-            grid.write(text, row: body.row, column: body.column + 1, slot: .dim, in: body)
+            grid.write(text, row: body.row, column: body.column + 1, role: .dim, in: body)
         }
     }
 
@@ -202,7 +202,7 @@ extension Painter {
         // Markers on the border next to the titles indicate more columns in that direction.
         let more = [(layout.hasLeft, rect.column - 1, "‹"), (layout.hasRight, rect.endColumn, "›")]
         for (isThere, column, symbol) in more where isThere {
-            grid.write(symbol.safe, row: row, column: column, slot: .accent)
+            grid.write(symbol.safe, row: row, column: column, role: .accent)
         }
         for (column, location) in layout.locations {
             let isSorted = table.order?.column == column.id
@@ -225,7 +225,7 @@ extension Painter {
                 text,
                 row: row,
                 column: rect.column + location.start,
-                slot: isSorted ? .accent : .heading,
+                role: isSorted ? .accent : .heading,
                 attributes: isChosen ? .underline : [],
                 in: rect
             )
@@ -259,7 +259,7 @@ extension Painter {
                 text,
                 row: row,
                 column: rect.column + location.start,
-                slot: cell.slot,
+                role: cell.role,
                 attributes: isNew ? .bold : [],
                 in: rect
             )
@@ -272,8 +272,8 @@ extension Painter {
 
     private mutating func drawGraph(of cell: CellText, row: Int, column: Int, in rect: Rect) {
         guard !cell.graph.isEmpty else { return }
-        let slot = cell.slot == .text ? .progress : cell.slot
-        grid.write(cell.graph, row: row, column: column, slot: slot, in: rect)
+        let role = cell.role == .text ? .progress : cell.role
+        grid.write(cell.graph, row: row, column: column, role: role, in: rect)
     }
 
     private func title(of table: TablePage) -> Line {

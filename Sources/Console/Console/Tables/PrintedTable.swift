@@ -23,7 +23,7 @@ package struct PrintedTable {
         of name: String?,
         in snapshot: ClusterSnapshot,
         at now: WallTime
-    ) throws(CommandRejection) {
+    ) throws(PromptError) {
         var model = ConsoleModel(settings: ConsoleSettings())
         _ = model.update(.time(now))
         _ = model.update(.snapshot(snapshot))

@@ -47,7 +47,7 @@ private func picture(
     }
     if areas.count > 1 {
         let middle = Rect(row: 1, column: areas[0].rect.endColumn, rows: size.rows - 1, columns: 1)
-        grid.fill(middle, slot: .border, glyph: "┃")
+        grid.fill(middle, role: .border, glyph: "┃")
     }
     return grid
 }

@@ -109,7 +109,7 @@ struct TabBar {
         if form.badge { line += tab.badge }
         if let alarm = tab.alarm {
             let symbol = SafeText(sanitizing: String(alarm.text.string.prefix(1)))
-            line += Span(" " + (form.alarm ? alarm.text : symbol) + " ", alarm.slot)
+            line += Span(" " + (form.alarm ? alarm.text : symbol) + " ", alarm.role)
         }
         line += Span("│", .border)
         return line

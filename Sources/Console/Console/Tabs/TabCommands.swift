@@ -11,13 +11,13 @@ enum TabCommands {
             docker: "docker context use CONTEXT",
             arguments: [.cluster],
             counts: 1...1
-        ) { _, call throws(CommandRejection) in [.tab(.attach(call.word(0)))] },
+        ) { _, call throws(PromptError) in [.tab(.attach(call.word(0)))] },
         Command(
             "tab [N|NAME|next|previous|close]",
             "switch to a tab by number or name (default: the next tab)",
             arguments: [.arguments(["next", "previous", "close"])],
             counts: 0...1
-        ) { _, call throws(CommandRejection) in
+        ) { _, call throws(PromptError) in
             switch call.word(0) {
             case "", "next": [.tab(.step(1))]
             case "previous": [.tab(.step(-1))]

@@ -8,7 +8,7 @@ import SwarmModel
 /// The symbol and style of a standalone container.
 struct StandaloneAppearance {
     let symbol: SafeText
-    let slot: StyleRole
+    let role: StyleRole
     let isAlive: Bool
     let isFaulty: Bool
 
@@ -16,7 +16,7 @@ struct StandaloneAppearance {
         isAlive = ["running", "paused", "restarting"].contains(container.state)
         let hasFailed = container.state == "exited" && container.exitCode != 0
         isFaulty = hasFailed || container.health == "unhealthy" || container.state == "restarting"
-        (symbol, slot) =
+        (symbol, role) =
             switch container.state {
             case "running": container.health == "unhealthy" ? ("●", .bad) : ("●", .ok)
             case "paused": ("◌", .warn)
@@ -35,7 +35,7 @@ extension RowReader {
         let look = StandaloneAppearance(container)
         return switch column {
         case .name: CellText(container.name)
-        case .state: CellText(look.symbol + " " + container.state.safe, look.slot)
+        case .state: CellText(look.symbol + " " + container.state.safe, look.role)
         case .since: container.since.map { age(since: $0) } ?? .empty
         case .node: CellText(cluster.nodeName(container.node))
         case .image: CellText(Self.shortImage(container.image), .dim)
@@ -72,7 +72,7 @@ extension Describer {
         let hasEnded = container.state == "exited"
         let state = container.state + (hasEnded ? " (\(container.exitCode))" : "")
         let health = container.health.isEmpty ? "" : ", " + container.health
-        text.field("Status", look.symbol.string + " " + state + health, look.slot)
+        text.field("Status", look.symbol.string + " " + state + health, look.role)
         text.field("", "standalone container, started with docker run on this node")
         text.field("Node", cluster.nodeName(container.node).string)
         text.field("Image", container.image)

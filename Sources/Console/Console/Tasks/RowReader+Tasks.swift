@@ -47,7 +47,7 @@ extension RowReader {
     static func state(of task: SwarmTask) -> CellText { state(TaskAppearance(task)) }
 
     private static func state(_ look: TaskAppearance) -> CellText {
-        CellText(look.symbol + " " + look.word.safe, look.slot)
+        CellText(look.symbol + " " + look.word.safe, look.role)
     }
 
     private func node(of task: SwarmTask) -> CellText {

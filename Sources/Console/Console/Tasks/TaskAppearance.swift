@@ -9,18 +9,18 @@ import SwarmStore
 struct TaskAppearance: Sendable {
     let symbol: SafeText
     let word: String
-    let slot: StyleRole
+    let role: StyleRole
 
     init(_ task: SwarmTask) {
         word = Self.word(of: task)
-        (symbol, slot) = Self.look(of: task)
+        (symbol, role) = Self.look(of: task)
     }
 
     /// Shows a task that waits for the task it replaces as in progress, not as a problem.
     init(_ task: SwarmTask, in cluster: ClusterState) {
         word = Self.word(of: task)
         let isQueued = task.state == .pending && task.isDesired && cluster.waitsForOldTask(task)
-        (symbol, slot) = isQueued ? ("○", .progress) : Self.look(of: task)
+        (symbol, role) = isQueued ? ("○", .progress) : Self.look(of: task)
     }
 
     private static func word(of task: SwarmTask) -> String {

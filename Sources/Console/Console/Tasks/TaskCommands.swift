@@ -13,9 +13,9 @@ enum TaskCommands {
             arguments: [.task, .text],
             counts: 1...30,
             takesOptions: true
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             if let reason = model.situation.stallReason(needsQuorum: false) {
-                throw CommandRejection(reason)
+                throw PromptError(reason)
             }
             let task = try TaskChoice(call.word(0), model.resolver()).id
             let arguments = Array(call.arguments.dropFirst().trimmingPrefix(["--"]))

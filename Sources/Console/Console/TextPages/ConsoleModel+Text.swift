@@ -147,10 +147,10 @@ extension ConsoleModel {
                 width: layout.logArea.columns
             )
         case .maintenance:
-            guard let cluster, let board = shownBoard else { return }
+            guard let cluster, let maintenanceStatus = shownMaintenance else { return }
             let size = Size(columns: layout.logArea.columns, rows: layout.textHeight)
             page.lines = MaintenanceText(
-                board: board,
+                maintenanceStatus: maintenanceStatus,
                 cluster: cluster,
                 problems: findings.problems,
                 size: size
@@ -204,7 +204,7 @@ extension ConsoleModel {
                 deceased: postMortem.inquiry?.question == question ? postMortem.inquiry?.task : nil,
                 postMortem: postMortem.inquiry?.response,
                 placement: forecasts.placements[question]?.result,
-                whyUnanswered: whyUnanswered,
+                unavailableReason: unavailableReason,
                 findings: findings.all,
                 width: layout.logArea.columns
             ).lines()

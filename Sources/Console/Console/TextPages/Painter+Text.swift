@@ -14,7 +14,7 @@ extension Painter {
                 localized("loading …").safe,
                 row: area.row,
                 column: area.column + 1,
-                slot: .dim,
+                role: .dim,
                 in: area
             )
             return
@@ -38,10 +38,10 @@ extension Painter {
     /// The arrow keys scroll horizontally.
     private mutating func markCuts(_ width: Int, left: Int, row: Int, in area: Rect) {
         if width > area.columns {
-            grid.write("…", row: row, column: area.endColumn - 1, slot: .dim, in: area)
+            grid.write("…", row: row, column: area.endColumn - 1, role: .dim, in: area)
         }
         if left > 0, width + left > 0 {
-            grid.write("…", row: row, column: area.column, slot: .dim, in: area)
+            grid.write("…", row: row, column: area.column, role: .dim, in: area)
         }
     }
 

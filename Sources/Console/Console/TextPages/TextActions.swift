@@ -54,7 +54,7 @@ enum TextActions {
             hint: "stop",
             keys: [.control("k")],
             in: [.atWork],
-            rejection: { $0.whyNotStopped },
+            rejection: { $0.stopRejection },
             perform: { $0.stopWork() }
         ),
         Action(
@@ -65,7 +65,7 @@ enum TextActions {
             in: [.plan],
             risk: .change,
             docker: "docker stack deploy -c FILE STACK",
-            rejection: { $0.plan?.whyNot },
+            rejection: { $0.plan?.rejection },
             perform: { $0.askToDeploy() }
         ),
         Action(
@@ -80,7 +80,7 @@ enum TextActions {
             "Plan with new versions of the changed configs and secrets",
             keys: [.character("v")],
             in: [.plan],
-            rejection: { $0.plan?.whyNotRenewed },
+            rejection: { $0.plan?.renewalRejection },
             perform: { $0.planWithSuccessors() }
         ),
         Action(
@@ -90,7 +90,7 @@ enum TextActions {
             in: [.deployed],
             risk: .destroy,
             docker: "docker stack rm STACK",
-            rejection: { $0.plan?.whyNotTakenBack },
+            rejection: { $0.plan?.undoRejection },
             perform: { $0.askToTakeBack() }
         ),
         Action(

@@ -19,9 +19,9 @@ extension ConsoleModel {
     /// during the recording such as `12:03:05`.
     ///
     /// - Throws: An error that lists the accepted formats.
-    func readSeek(_ word: String) throws(CommandRejection) -> ReplaySeek {
+    func readSeek(_ word: String) throws(PromptError) -> ReplaySeek {
         guard let replay else {
-            throw CommandRejection("no recording is open; open one with skep replay FILE")
+            throw PromptError("no recording is open; open one with skep replay FILE")
         }
         switch word {
         case "start": return .to(.zero)
@@ -38,7 +38,7 @@ extension ConsoleModel {
             return .wall(time)
         }
         guard let span = Self.span(rest) else {
-            throw CommandRejection(
+            throw PromptError(
                 "invalid time; use 90s, 1:30, +10s, -1m, 50%, 12:03:05, start or end"
             )
         }

@@ -36,7 +36,7 @@ extension Painter {
             from + " ",
             row: rect.row,
             column: rect.column,
-            slot: .dim,
+            role: .dim,
             in: rect
         )
         if room >= 10 {
@@ -75,7 +75,7 @@ struct Timeline {
         var symbols = Array(repeating: SafeText("─"), count: width)
         for event in events {
             guard let index = position(event.moment), cells[index] != .bad else { continue }
-            let isBad = event.slot == .bad
+            let isBad = event.role == .bad
             symbols[index] = isBad ? "▲" : "·"
             cells[index] = isBad ? .bad : .accent
         }

@@ -29,9 +29,9 @@ struct ReplayFeature: ConsoleFeature {
         "follow the recorded screens in a replay, or stop following them"
     ) {
         model,
-        _ throws(CommandRejection) in
+        _ throws(PromptError) in
         guard model.replay != nil else {
-            throw CommandRejection("no recording is open; open one with skep replay FILE")
+            throw PromptError("no recording is open; open one with skep replay FILE")
         }
         model.replaying = ReplayFeature(follows: !model.replaying.follows)
         model.toast(

@@ -13,7 +13,7 @@ enum UsageCommands {
                 .arguments(kinds.map(\.noun) + columns.map(\.0)), .arguments(columns.map(\.0)),
             ],
             counts: 0...2
-        ) { model, call throws(CommandRejection) in
+        ) { model, call throws(PromptError) in
             var kind = TableKind.tasks(.all)
             var column = ColumnID.cpuUsed
             for word in call.arguments {
@@ -22,7 +22,7 @@ enum UsageCommands {
                 } else if let known = columns.first(where: { $0.0 == word }) {
                     column = known.1
                 } else {
-                    throw CommandRejection(
+                    throw PromptError(
                         "usage: top [tasks|services|stacks|nodes] [cpu|mem|net|io]"
                     )
                 }

@@ -18,7 +18,7 @@ package struct ChecksText {
 
     package func lines() -> [Line] {
         var text = Description()
-        text.respond(checks.response, checks.severity?.slot ?? .ok)
+        text.respond(checks.response, checks.severity?.role ?? .ok)
         for finding in checks.all { Self.write(finding, into: &text) }
         return text.lines(width: width)
     }
@@ -37,7 +37,7 @@ package struct ChecksText {
     package static func write(_ finding: CheckFinding, into text: inout Description) -> [Int] {
         text.line(Line())
         let only = finding.subjects.count == 1 ? finding.subjects.first : nil
-        var head: Line = [Span(finding.severity.symbol.safe + " ", finding.severity.slot)]
+        var head: Line = [Span(finding.severity.symbol.safe + " ", finding.severity.role)]
         if let only, only.detail.isEmpty { head += Span(only.name.safe + ": ", .accent) }
         head += Span(finding.message, .heading)
         var starts = finding.subjects.count > 1 ? [] : [text.lines.count]
@@ -68,7 +68,7 @@ package struct ChecksText {
 }
 
 extension ClusterFinding.Severity {
-    package var slot: StyleRole {
+    package var role: StyleRole {
         switch self {
         case .note: .dim
         case .warning: .warn

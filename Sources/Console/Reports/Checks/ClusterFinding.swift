@@ -100,7 +100,7 @@ package struct ClusterFinding: Hashable, Sendable {
     package var line: Line {
         Line(
             "\(severity.symbol) \(name.isEmpty ? "" : name + ": ")".safe + explanation.safe,
-            severity.slot
+            severity.role
         )
     }
 

@@ -24,7 +24,7 @@ package struct ProblemList: Sendable {
         if let worst = problems.first {
             text.respond(
                 LocalizedText(named: Amount.count(problems.count, "problem")),
-                worst.severity.slot
+                worst.severity.role
             )
         } else {
             text.respond(others.isEmpty ? "No problems found" : "No current problems", .ok)

@@ -4,7 +4,7 @@ package import SwarmModel
 import SwarmStore
 
 /// The reason that a command line was rejected.
-package struct CommandRejection: Error, Hashable, Sendable, CustomStringConvertible {
+package struct PromptError: Error, Hashable, Sendable, CustomStringConvertible {
     package let message: String
     package var description: String { message }
 
@@ -34,7 +34,7 @@ package struct NameResolver {
 
     private var store: Store { cluster.store }
 
-    package func node(_ text: String) throws(CommandRejection) -> Node {
+    package func node(_ text: String) throws(PromptError) -> Node {
         try rejectSharedName(text)
         let nodes = cluster.nodeOrder.compactMap { store.node($0) }
         return try find(
@@ -50,7 +50,7 @@ package struct NameResolver {
     ///
     /// - Throws: An error if several nodes have the name, so that the caller does not match a
     ///   different object instead.
-    package func nodeIfAny(_ text: String) throws(CommandRejection) -> Node? {
+    package func nodeIfAny(_ text: String) throws(PromptError) -> Node? {
         try rejectSharedName(text)
         return try? node(text)
     }
@@ -61,14 +61,14 @@ package struct NameResolver {
     }
 
     /// Throws an error that lists the nodes with a name, if there are several.
-    package func rejectSharedName(_ text: String) throws(CommandRejection) {
+    package func rejectSharedName(_ text: String) throws(PromptError) {
         let nodes = store.nodesSharing(name: text)
         guard !nodes.isEmpty else { return }
         let ids = nodes.map(\.idAndStatus).joined(separator: ", ")
-        throw CommandRejection("node \(text) is ambiguous; use an ID: \(ids)")
+        throw PromptError("node \(text) is ambiguous; use an ID: \(ids)")
     }
 
-    package func service(_ text: String) throws(CommandRejection) -> Service {
+    package func service(_ text: String) throws(PromptError) -> Service {
         let services = cluster.serviceOrder.compactMap { store.service($0) }
         return try find(
             text,
@@ -80,18 +80,18 @@ package struct NameResolver {
     }
 
     /// Finds a task by ID or ID prefix, or the newest task for `SERVICE.SLOT` or `SERVICE@NODE`.
-    package func task(_ text: String) throws(CommandRejection) -> SwarmTask {
+    package func task(_ text: String) throws(PromptError) -> SwarmTask {
         if let id = TaskID(text), let task = store.task(id) { return task }
         if let task = try taskOfSlot(text) { return task }
         let found = store.allTasks.filter { isID($0.id.description, startingWith: text) }
         guard let first = found.first, !text.isEmpty else {
-            throw CommandRejection("task \(text) not found")
+            throw PromptError("task \(text) not found")
         }
         guard found.count == 1 else { throw Self.ambiguous("task", text, found.count) }
         return first
     }
 
-    private func taskOfSlot(_ text: String) throws(CommandRejection) -> SwarmTask? {
+    private func taskOfSlot(_ text: String) throws(PromptError) -> SwarmTask? {
         // Tasks of global services are named like `agent@node2`.
         if let at = text.lastIndex(of: "@"),
             let node = try nodeIfAny(String(text[text.index(after: at)...])),
@@ -105,7 +105,7 @@ package struct NameResolver {
         return store.currentTask(of: service.id, in: .slot(slot))
     }
 
-    package func network(_ text: String) throws(CommandRejection) -> Network {
+    package func network(_ text: String) throws(PromptError) -> Network {
         try find(
             text,
             "network",
@@ -115,16 +115,16 @@ package struct NameResolver {
         )
     }
 
-    package func config(_ text: String) throws(CommandRejection) -> Config {
+    package func config(_ text: String) throws(PromptError) -> Config {
         try find(text, "config", in: store.configs, id: { $0.id.description }, name: { $0.name })
     }
 
-    package func secret(_ text: String) throws(CommandRejection) -> Secret {
+    package func secret(_ text: String) throws(PromptError) -> Secret {
         try find(text, "secret", in: store.secrets, id: { $0.id.description }, name: { $0.name })
     }
 
     /// Finds a volume by name, or by `NAME@NODE` if several nodes have a volume with that name.
-    package func volume(_ text: String) throws(CommandRejection) -> Volume {
+    package func volume(_ text: String) throws(PromptError) -> Volume {
         let found = cluster.volumes.filter {
             [$0.name, "\($0.name)@\(cluster.nodeName($0.node))", "\($0.name)@\($0.node)"]
                 .contains(text)
@@ -132,9 +132,9 @@ package struct NameResolver {
         if found.count > 1, let at = text.lastIndex(of: "@") {
             try rejectSharedName(String(text[text.index(after: at)...]))
         }
-        guard let first = found.first else { throw CommandRejection("volume \(text) not found") }
+        guard let first = found.first else { throw PromptError("volume \(text) not found") }
         guard found.count == 1 else {
-            throw CommandRejection(
+            throw PromptError(
                 "volume \(text) exists on \(found.count) nodes; use \(text)@NODE"
             )
         }
@@ -147,13 +147,13 @@ package struct NameResolver {
             ? .stack(text) : nil
     }
 
-    package func serviceOrStack(_ text: String) throws(CommandRejection) -> ObjectReference {
+    package func serviceOrStack(_ text: String) throws(PromptError) -> ObjectReference {
         if let stack = stackIfAny(text) { return stack }
         return .service(try service(text).id)
     }
 
     /// Finds a stack, service, node or task.
-    package func logSource(_ text: String) throws(CommandRejection) -> ObjectReference {
+    package func logSource(_ text: String) throws(PromptError) -> ObjectReference {
         if let stack = stackIfAny(text) { return stack }
         if let service = try? service(text) { return .service(service.id) }
         if let node = try nodeIfAny(text) { return .node(node.id) }
@@ -162,17 +162,17 @@ package struct NameResolver {
         } catch  where text.contains(where: ".@".contains) {
             throw error
         } catch {
-            throw CommandRejection("no service, stack, task or node matches \(text)")
+            throw PromptError("no service, stack, task or node matches \(text)")
         }
     }
 
-    package func stack(_ text: String) throws(CommandRejection) -> String {
+    package func stack(_ text: String) throws(PromptError) -> String {
         let names = cluster.stacks.names
         return try find(text, "stack", in: names, id: { _ in "" }, name: { $0 })
     }
 
     /// Finds an image that a service uses, with or without its digest.
-    package func image(_ text: String) throws(CommandRejection) -> String {
+    package func image(_ text: String) throws(PromptError) -> String {
         try find(text, "image", in: cluster.usage.images, id: { _ in "" }, name: { $0 })
     }
 
@@ -182,25 +182,24 @@ package struct NameResolver {
         in objects: [Object],
         id: @escaping (Object) -> String,
         name: @escaping (Object) -> String
-    ) throws(CommandRejection) -> Object {
+    ) throws(PromptError) -> Object {
         let matchers: [(Object) -> Bool] = [
             { id($0) == text }, { name($0) == text },
             { name($0).lowercased() == text.lowercased() },
             { isID(id($0), startingWith: text) }, { !isExact && name($0).hasPrefix(text) },
         ]
-        guard !text.isEmpty else { throw CommandRejection("missing \(word: kind) name") }
+        guard !text.isEmpty else { throw PromptError("missing \(word: kind) name") }
         for matcher in matchers {
             let found = objects.filter(matcher)
             guard let first = found.first else { continue }
             guard found.count == 1 else { throw Self.ambiguous(kind, text, found.count) }
             return first
         }
-        throw CommandRejection("\(word: kind) \(text) not found")
+        throw PromptError("\(word: kind) \(text) not found")
     }
 
-    private static func ambiguous(_ kind: String, _ text: String, _ count: Int) -> CommandRejection
-    {
-        CommandRejection("\(word: kind) \(text) is ambiguous (\(count) matches found)")
+    private static func ambiguous(_ kind: String, _ text: String, _ count: Int) -> PromptError {
+        PromptError("\(word: kind) \(text) is ambiguous (\(count) matches found)")
     }
 }
 

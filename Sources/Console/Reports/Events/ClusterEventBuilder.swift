@@ -39,7 +39,7 @@ package struct ClusterEventBuilder {
         _ message: LocalizedText,
         about subject: ObjectReference,
         at moment: Moment? = nil,
-        _ slot: StyleRole = .text,
+        _ role: StyleRole = .text,
         action: String = "update",
         _ attributes: [String: String] = [:]
     ) {
@@ -48,7 +48,7 @@ package struct ClusterEventBuilder {
                 moment: moment ?? writtenAt,
                 subject: subject,
                 phrase: message,
-                slot: slot,
+                role: role,
                 action: action,
                 attributes: attributes
             )
@@ -97,7 +97,7 @@ extension ClusterEventBuilder {
         let subject = ObjectReference.node(after.id)
         if before.status.state != after.status.state {
             let message = after.status.message.isEmpty ? "" : ": \(after.status.message)"
-            let slot: StyleRole =
+            let role: StyleRole =
                 switch after.status.state {
                 case .ready: .ok
                 case .down: .bad
@@ -106,18 +106,18 @@ extension ClusterEventBuilder {
             add(
                 "node \(name) is \(after.status.state.rawValue)\(message)",
                 about: subject,
-                slot,
+                role,
                 Self.change("state", before.status.state, after.status.state, of: name)
             )
         }
         if before.spec.availability != after.spec.availability {
             let change =
                 "\(before.spec.availability.rawValue) → \(after.spec.availability.rawValue)"
-            let slot: StyleRole = after.spec.availability == .active ? .ok : .warn
+            let role: StyleRole = after.spec.availability == .active ? .ok : .warn
             add(
                 "node \(name) availability \(change)",
                 about: subject,
-                slot,
+                role,
                 Self.change(
                     "availability",
                     before.spec.availability,
@@ -143,11 +143,11 @@ extension ClusterEventBuilder {
         if let reachability = after.manager?.reachability, let old = before.manager?.reachability,
             reachability != old
         {
-            let slot: StyleRole = reachability == .reachable ? .ok : .bad
+            let role: StyleRole = reachability == .reachable ? .ok : .bad
             add(
                 "manager \(name) is \(reachability.rawValue)",
                 about: subject,
-                slot,
+                role,
                 Self.change("reachability", old, reachability, of: name)
             )
         }
@@ -225,7 +225,7 @@ extension ClusterEventBuilder {
         guard let status = after.updateStatus, status.state != before.updateStatus?.state else {
             return
         }
-        let slot: StyleRole =
+        let role: StyleRole =
             switch status.state {
             case .updating: .progress
             case .completed, .rollbackCompleted: .ok
@@ -234,7 +234,7 @@ extension ClusterEventBuilder {
             }
         var attributes = ["name": name, "updatestate.new": status.state.rawValue]
         attributes["updatestate.old"] = before.updateStatus?.state.rawValue
-        add("\(name): \(cluster.updateText(of: after))", about: subject, slot, attributes)
+        add("\(name): \(cluster.updateText(of: after))", about: subject, role, attributes)
     }
 
     /// Returns the changed service fields that Docker includes in its events.
@@ -287,7 +287,7 @@ enum TaskEvent: Int {
         }
     }
 
-    var slot: StyleRole {
+    var role: StyleRole {
         switch self {
         case .running: .ok
         case .failed, .rejected, .orphaned: .bad
@@ -347,7 +347,7 @@ extension ClusterEventBuilder {
                 "\(first.serviceName): \(count) tasks \(event.manyText)",
                 about: .service(first.serviceID),
                 at: first.status.timestamp,
-                event.slot,
+                event.role,
                 action: event.action,
                 ["name": first.serviceName, "tasks": "\(count)"]
             )
@@ -358,7 +358,7 @@ extension ClusterEventBuilder {
                 message(for: event, task),
                 about: .task(task.id),
                 at: task.status.timestamp,
-                event.slot,
+                event.role,
                 action: event.action,
                 attributes(of: task)
             )

@@ -61,7 +61,7 @@ package struct ClusterEventFeed: Sendable {
         )
         return Event(
             message: time.safe + " " + event.message,
-            isBad: event.slot == .bad,
+            isBad: event.role == .bad,
             json: json
         )
     }

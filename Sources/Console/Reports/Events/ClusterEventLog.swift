@@ -10,7 +10,7 @@ package struct ClusterEvent: Hashable, Sendable {
     /// The node, service or task that the event is about.
     package let subject: ObjectReference
     let phrase: LocalizedText
-    package let slot: StyleRole
+    package let role: StyleRole
     /// The action, as in `docker events`.
     ///
     /// For a task, this is its new state.

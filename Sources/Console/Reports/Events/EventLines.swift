@@ -104,7 +104,7 @@ package struct EventLines: Sendable {
         var lines = events.filter { !isLeftOut(self, $0) }.map { event in
             (
                 message: Self.time(event.moment, in: next) + " " + event.message,
-                isBad: event.slot == .bad
+                isBad: event.role == .bad
             )
         }
         let isHelpless = !snapshot.managers.hasQuorum

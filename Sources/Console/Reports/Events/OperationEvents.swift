@@ -58,7 +58,7 @@ extension ClusterState {
             moment: change.after?.meta.updatedAt ?? snapshot.now,
             subject: .node(node),
             phrase: "maintenance of \(stop.name): \(step)\(by)",
-            slot: .accent,
+            role: .accent,
             attributes: ["name": stop.name]
         )
     }

@@ -55,7 +55,7 @@ package struct PastEvents {
         _ text: LocalizedText,
         about subject: ObjectReference,
         at moment: Moment,
-        _ slot: StyleRole,
+        _ role: StyleRole,
         action: String = "update",
         _ attributes: [String: String]
     ) {
@@ -64,7 +64,7 @@ package struct PastEvents {
                 moment: moment,
                 subject: subject,
                 phrase: text,
-                slot: slot,
+                role: role,
                 action: action,
                 attributes: attributes
             )
@@ -127,7 +127,7 @@ package struct PastEvents {
                     moment: moment,
                     subject: subject,
                     phrase: text(\.summary),
-                    slot: .accent,
+                    role: .accent,
                     attributes: attributes,
                     masked: text(\.maskedSummary)
                 )
@@ -155,12 +155,12 @@ package struct PastEvents {
         if status.state == .rollbackCompleted, let cause = cluster.store.updateCause(of: service) {
             text = "\(service.name): rolled back after a failure of \(cause)"
         }
-        let slot: StyleRole = status.state.isPaused || service.isRolledBackBySwarm ? .bad : .ok
+        let role: StyleRole = status.state.isPaused || service.isRolledBackBySwarm ? .bad : .ok
         add(
             text,
             about: .service(service.id),
             at: status.completedAt ?? service.meta.updatedAt,
-            slot,
+            role,
             ["name": service.name, "updatestate.new": status.state.rawValue]
         )
     }
@@ -227,7 +227,7 @@ package struct PastEvents {
                     builder.message(for: event, last),
                     about: .task(last.id),
                     at: last.status.timestamp,
-                    event.slot,
+                    event.role,
                     action: event.action,
                     builder.attributes(of: last)
                 )
@@ -238,7 +238,7 @@ package struct PastEvents {
                 "\(service.name): \(tasks.count) tasks \(event.manyText)\(error)",
                 about: .service(service.id),
                 at: last.status.timestamp,
-                event.slot,
+                event.role,
                 action: event.action,
                 ["name": service.name, "tasks": "\(tasks.count)"]
             )
@@ -260,12 +260,12 @@ package struct PastEvents {
         let name =
             event.attributes["name"].flatMap { $0.isEmpty ? nil : $0 }
             ?? cluster.name(of: subject).string
-        func past(_ text: LocalizedText, _ slot: StyleRole, field: String = "") -> ClusterEvent {
+        func past(_ text: LocalizedText, _ role: StyleRole, field: String = "") -> ClusterEvent {
             ClusterEvent(
                 moment: .zero + (event.time - cluster.snapshot.epoch),
                 subject: subject,
                 phrase: text,
-                slot: slot,
+                role: role,
                 action: event.action,
                 attributes: event.attributes.filter {
                     $0.key == "name" || $0.key.hasPrefix(field + ".")

@@ -30,12 +30,12 @@ package struct LogFeed: Sendable {
         pattern: String?,
         in snapshot: ClusterSnapshot,
         at now: WallTime
-    ) throws(CommandRejection) {
+    ) throws(PromptError) {
         cluster = ClusterState(snapshot, receivedAt: now)
         target = .merged(try names.map(NameResolver(cluster: cluster).logSource))
         search = pattern.map { TextSearch(pattern: $0) }
         if let problem = search?.problem {
-            throw CommandRejection("invalid --grep pattern: \(problem)")
+            throw PromptError("invalid --grep pattern: \(problem)")
         }
     }
 

@@ -274,8 +274,8 @@ package struct NetworkText {
         let cell = min(14, max(5, report.nodes.map { name($0).safe.width }.max() ?? 0)) + 2
         let shown = Set(failing.prefix(min(Self.matrixLimit, max(2, (width - 2) / cell - 1))))
         let nodes = report.nodes.filter(shown.contains)
-        func span(_ text: String, _ slot: StyleRole) -> Span {
-            Span(text.safe.padded(toWidth: cell - 2) + "  ", slot)
+        func span(_ text: String, _ role: StyleRole) -> Span {
+            Span(text.safe.padded(toWidth: cell - 2) + "  ", role)
         }
         text.line(Line([span("", .dim)] + nodes.map { span(name($0), .heading) }))
         for from in nodes {

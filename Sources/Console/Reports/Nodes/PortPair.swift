@@ -10,10 +10,10 @@ package struct PortPair: Hashable, Sendable {
     package let localPort: Int?
 
     /// - Throws: An error that names the invalid port.
-    package init(_ text: String) throws(CommandRejection) {
+    package init(_ text: String) throws(PromptError) {
         let parts = text.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         guard (1...2).contains(parts.count) else {
-            throw CommandRejection("invalid port \(text): use PORT or LOCALPORT:PORT")
+            throw PromptError("invalid port \(text): use PORT or LOCALPORT:PORT")
         }
         port = try Self.number(parts[parts.count - 1])
         // With `:80`, skep chooses the local port.
@@ -21,9 +21,9 @@ package struct PortPair: Hashable, Sendable {
     }
 
     /// Parses a port number.
-    package static func number(_ text: String) throws(CommandRejection) -> Int {
+    package static func number(_ text: String) throws(PromptError) -> Int {
         guard let number = Int(text), (1...65_535).contains(number) else {
-            throw CommandRejection("invalid port \(text): must be between 1 and 65535")
+            throw PromptError("invalid port \(text): must be between 1 and 65535")
         }
         return number
     }

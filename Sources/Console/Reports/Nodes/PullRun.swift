@@ -7,12 +7,12 @@ package import SwarmStore
 
 /// The progress of an image pull on several nodes.
 package struct PullRun: Sendable {
-    package let order: ImagePullRequest
+    package let imagePull: ImagePullRequest
     package private(set) var steps: [NodeID: PullStep] = [:]
     /// Whether the pull has ended and no more progress will be reported.
     package private(set) var isOver = false
 
-    package init(_ order: ImagePullRequest) { self.order = order }
+    package init(_ imagePull: ImagePullRequest) { self.imagePull = imagePull }
 
     package mutating func note(_ step: PullStep, of node: NodeID) { steps[node] = step }
 
@@ -28,11 +28,12 @@ package struct PullRun: Sendable {
 
     /// The number of nodes that need the image.
     package var total: Int {
-        order.nodes.count - steps.values.count { if case .passedOver = $0 { true } else { false } }
+        imagePull.nodes.count
+            - steps.values.count { if case .passedOver = $0 { true } else { false } }
     }
 
     package var failures: [(node: NodeID, reason: String)] {
-        order.nodes.compactMap { node in
+        imagePull.nodes.compactMap { node in
             if case .failed(let reason) = steps[node] { (node, reason) } else { nil }
         }
     }
@@ -70,9 +71,9 @@ extension ImagePullRequest {
         for service: Service? = nil,
         parallelism: Int = standardParallelism,
         in store: Store
-    ) throws(CommandRejection) {
+    ) throws(PromptError) {
         guard let reference = ImageReference(image) else {
-            throw CommandRejection("invalid reference format: \(image)")
+            throw PromptError("invalid reference format: \(image)")
         }
         let services = service.map { [$0] } ?? Self.services(for: reference, in: store)
         let nodeNames = services.map { Self.nodes(for: $0.spec.task.placement, in: store) }

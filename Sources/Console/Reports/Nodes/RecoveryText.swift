@@ -114,8 +114,8 @@ package struct RecoveryText {
         }
         text.section("Managers")
         for manager in plan.managers {
-            let (message, slot) = Self.status(of: manager)
-            text.field(LocalizedText(named: manager.name), message, slot)
+            let (message, role) = Self.status(of: manager)
+            text.field(LocalizedText(named: manager.name), message, role)
         }
         let steps = steps
         if !steps.isEmpty { text.section("Next steps, safest first") }

@@ -20,19 +20,19 @@ package struct TaskChoice: Sendable {
         _ word: String,
         in snapshot: ClusterSnapshot,
         at now: WallTime
-    ) throws(CommandRejection) {
+    ) throws(PromptError) {
         try self.init(
             word,
             NameResolver(cluster: ClusterState(snapshot, receivedAt: now), isExact: true)
         )
     }
 
-    package init(_ word: String, _ resolver: NameResolver) throws(CommandRejection) {
+    package init(_ word: String, _ resolver: NameResolver) throws(PromptError) {
         let cluster = resolver.cluster
         if let service = try? resolver.service(word) {
             let first = cluster.store.tasks(of: service.id).filter { $0.state == .running }
                 .min { cluster.slotName(of: $0).string < cluster.slotName(of: $1).string }
-            guard let first else { throw CommandRejection("service \(word) has no running task") }
+            guard let first else { throw PromptError("service \(word) has no running task") }
             id = first.id
             name = cluster.slotName(of: first).string
             return
@@ -40,7 +40,7 @@ package struct TaskChoice: Sendable {
         let found = try resolver.task(Self.idAlone(word))
         guard found.state == .running else {
             let state = found.state.word
-            throw CommandRejection("task \(word) is not running (state: \(state))")
+            throw PromptError("task \(word) is not running (state: \(state))")
         }
         id = found.id
         name = cluster.slotName(of: found).string

@@ -8,7 +8,7 @@ import SwarmModel
 /// A one-sentence summary of a forecast that names the worst problem, or reports success.
 package struct ForecastResponse {
     package let text: LocalizedText
-    package let slot: StyleRole
+    package let role: StyleRole
 
     package init(_ forecast: Forecast, warnings: [ForecastWarning]) {
         let outage = Self.shortOutage(forecast)
@@ -24,11 +24,11 @@ package struct ForecastResponse {
         ].compactMap(\.self)
         let worst = outcomes.first ?? Self.success(forecast)
         text = worst.0
-        slot = outcomes.contains { $0.1 == .bad } ? .bad : worst.1
+        role = outcomes.contains { $0.1 == .bad } ? .bad : worst.1
     }
 
     package var severity: ClusterFinding.Severity? {
-        switch slot {
+        switch role {
         case .bad: .failure
         case .warn: .warning
         default: nil
@@ -76,7 +76,7 @@ package struct ForecastResponse {
 
     /// Reports the changed services that are down now, for which "no downtime" would be false.
     package static func aboutDownServices(_ forecast: Forecast) -> (
-        text: LocalizedText, slot: StyleRole
+        text: LocalizedText, role: StyleRole
     )? {
         let changed = Set(forecast.replicas.map(\.service))
         let down = forecast.services.filter {

@@ -5,19 +5,19 @@ import Localization
 /// The text and style of a cell.
 package struct CellText: Hashable, Sendable {
     package var text: SafeText
-    package var slot: StyleRole
+    package var role: StyleRole
     /// A gauge or sparkline before the text, which exports and filters ignore.
     package var graph = SafeText()
     /// The value before it was made safe to show, if that has changed it.
     package private(set) var original: String?
 
-    package init(_ text: SafeText, _ slot: StyleRole = .text) {
+    package init(_ text: SafeText, _ role: StyleRole = .text) {
         self.text = text
-        self.slot = slot
+        self.role = role
     }
 
-    package init(_ text: String, _ slot: StyleRole = .text) {
-        self.init(text.safe, slot)
+    package init(_ text: String, _ role: StyleRole = .text) {
+        self.init(text.safe, role)
         if self.text.string != text { original = text }
     }
 

@@ -17,17 +17,17 @@ package struct Description {
     /// Adds a one-sentence summary at the top of the page, followed by optional advice.
     package mutating func respond(
         _ message: LocalizedText,
-        _ slot: StyleRole,
+        _ role: StyleRole,
         help: LocalizedText = ""
     ) {
         let symbol: SafeText =
-            switch slot {
+            switch role {
             case .ok: "✓ "
             case .warn: "▲ "
             case .bad: "✗ "
             default: ""
             }
-        lines.append(Line(symbol + message.safe, slot))
+        lines.append(Line(symbol + message.safe, role))
         if !help.safe.isEmpty { lines.append(Line(help, .accent)) }
     }
 
@@ -39,20 +39,20 @@ package struct Description {
     package mutating func field(
         _ name: LocalizedText,
         _ value: LocalizedText,
-        _ slot: StyleRole = .text
+        _ role: StyleRole = .text
     ) {
-        field(name, localized(value), slot)
+        field(name, localized(value), role)
     }
 
     @_disfavoredOverload
     package mutating func field(
         _ name: LocalizedText,
         _ value: some StringProtocol,
-        _ slot: StyleRole = .text
+        _ role: StyleRole = .text
     ) {
         guard !value.isEmpty else { return }
         lines.append([
-            Span("  " + name.safe.padded(toWidth: Self.nameWidth), .dim), Span(String(value), slot),
+            Span("  " + name.safe.padded(toWidth: Self.nameWidth), .dim), Span(String(value), role),
         ])
     }
 

@@ -40,12 +40,12 @@ extension Line {
         while self.width + rest.width > width {
             let head = rest.prefix(fittingWidth: width - self.width)
             if head.isEmpty, self.width <= start.width { break }
-            if !head.isEmpty { self += Span(head, span.slot, span.attributes) }
+            if !head.isEmpty { self += Span(head, span.role, span.attributes) }
             lines.append(self)
             self = start
             rest = rest.dropFirst(head.count)
         }
-        if !rest.isEmpty { self += Span(rest, span.slot, span.attributes) }
+        if !rest.isEmpty { self += Span(rest, span.role, span.attributes) }
     }
 
     /// A word and the spaces before it.
@@ -61,7 +61,7 @@ extension Line {
         var word = Word()
         for span in spans {
             for run in span.text.string.runs {
-                let part = Span(String(run).safe, span.slot, span.attributes)
+                let part = Span(String(run).safe, span.role, span.attributes)
                 if run.first == " " {
                     if !word.body.isEmpty {
                         words.append(word)

@@ -5,13 +5,13 @@ package import Localization
 /// A run of text in a single style.
 package struct Span: Hashable, Sendable {
     package var text: SafeText
-    package var slot: StyleRole
+    package var role: StyleRole
     package var attributes: CellAttributes
 
     @_disfavoredOverload
-    package init(_ text: SafeText, _ slot: StyleRole = .text, _ attributes: CellAttributes = []) {
+    package init(_ text: SafeText, _ role: StyleRole = .text, _ attributes: CellAttributes = []) {
         self.text = text
-        self.slot = slot
+        self.role = role
         self.attributes = attributes
     }
 
@@ -20,10 +20,10 @@ package struct Span: Hashable, Sendable {
     @_disfavoredOverload
     package init(
         _ text: some StringProtocol,
-        _ slot: StyleRole = .text,
+        _ role: StyleRole = .text,
         _ attributes: CellAttributes = []
     ) {
-        self.init(String(text).safe, slot, attributes)
+        self.init(String(text).safe, role, attributes)
     }
 
     /// Creates a span in the user's language.
@@ -31,10 +31,10 @@ package struct Span: Hashable, Sendable {
     /// String literals use this initializer.
     package init(
         _ phrase: LocalizedText,
-        _ slot: StyleRole = .text,
+        _ role: StyleRole = .text,
         _ attributes: CellAttributes = []
     ) {
-        self.init(phrase.safe, slot, attributes)
+        self.init(phrase.safe, role, attributes)
     }
 }
 
@@ -50,23 +50,23 @@ package struct Line: Hashable, Sendable, ExpressibleByArrayLiteral {
     @_disfavoredOverload
     package init(
         _ text: some StringProtocol,
-        _ slot: StyleRole = .text,
+        _ role: StyleRole = .text,
         _ attributes: CellAttributes = []
     ) {
-        spans = text.isEmpty ? [] : [Span(text, slot, attributes)]
+        spans = text.isEmpty ? [] : [Span(text, role, attributes)]
     }
 
     package init(
         _ phrase: LocalizedText,
-        _ slot: StyleRole = .text,
+        _ role: StyleRole = .text,
         _ attributes: CellAttributes = []
     ) {
-        spans = phrase.english.isEmpty ? [] : [Span(phrase, slot, attributes)]
+        spans = phrase.english.isEmpty ? [] : [Span(phrase, role, attributes)]
     }
 
     @_disfavoredOverload
-    package init(_ text: SafeText, _ slot: StyleRole = .text, _ attributes: CellAttributes = []) {
-        spans = [Span(text, slot, attributes)]
+    package init(_ text: SafeText, _ role: StyleRole = .text, _ attributes: CellAttributes = []) {
+        spans = [Span(text, role, attributes)]
     }
 
     package static func + (left: Line, right: Line) -> Line { Line(left.spans + right.spans) }
@@ -88,7 +88,7 @@ extension Grid {
                 span.text,
                 row: row,
                 column: column,
-                slot: span.slot,
+                role: span.role,
                 attributes: span.attributes,
                 in: clip
             )

@@ -14,7 +14,7 @@ package struct PageLine: Hashable, Sendable {
     package var text: SafeText { pieces.map(\.text).joined() }
 
     package init(_ line: Line) {
-        pieces = line.spans.map { Piece(text: $0.text.string.withoutKeys.safe, role: $0.slot) }
+        pieces = line.spans.map { Piece(text: $0.text.string.withoutKeys.safe, role: $0.role) }
     }
 }
 

@@ -18,7 +18,7 @@ struct Pattern: Hashable, Sendable {
     }
 
     /// An error in a pattern.
-    struct Problem: Error, Hashable {
+    struct SyntaxError: Error, Hashable {
         let message: LocalizedText
     }
 
@@ -31,9 +31,9 @@ struct Pattern: Hashable, Sendable {
 
     /// Compiles a pattern.
     ///
-    /// - Throws: A ``Problem`` if the pattern is invalid or too long.
-    init(_ text: String) throws(Problem) {
-        let tooLong = Problem(message: "the pattern is too long (the limit is 2,000 elements)")
+    /// - Throws: A ``SyntaxError`` if the pattern is invalid or too long.
+    init(_ text: String) throws(SyntaxError) {
+        let tooLong = SyntaxError(message: "the pattern is too long (the limit is 2,000 elements)")
         guard text.utf8.count <= Self.stepLimit else { throw tooLong }
         var parser = PatternParser(text)
         let node = try parser.parse()

@@ -25,13 +25,13 @@ struct PatternParser {
 
     init(_ text: String) { rest = Substring(text).unicodeScalars }
 
-    mutating func parse() throws(Pattern.Problem) -> PatternNode {
+    mutating func parse() throws(Pattern.SyntaxError) -> PatternNode {
         let node = try alternatives()
-        guard rest.isEmpty else { throw Pattern.Problem(message: "unmatched )") }
+        guard rest.isEmpty else { throw Pattern.SyntaxError(message: "unmatched )") }
         return node
     }
 
-    private mutating func alternatives() throws(Pattern.Problem) -> PatternNode {
+    private mutating func alternatives() throws(Pattern.SyntaxError) -> PatternNode {
         var branches = [try sequence()]
         while rest.first == "|" {
             rest.removeFirst()
@@ -40,7 +40,7 @@ struct PatternParser {
         return branches.count == 1 ? branches[0] : .either(branches)
     }
 
-    private mutating func sequence() throws(Pattern.Problem) -> PatternNode {
+    private mutating func sequence() throws(Pattern.SyntaxError) -> PatternNode {
         var nodes: [PatternNode] = []
         while let next = rest.first, next != "|", next != ")" {
             nodes.append(try repeated(try atom()))
@@ -48,7 +48,7 @@ struct PatternParser {
         return nodes.count == 1 ? nodes[0] : .sequence(nodes)
     }
 
-    private mutating func repeated(_ atom: PatternNode) throws(Pattern.Problem) -> PatternNode {
+    private mutating func repeated(_ atom: PatternNode) throws(Pattern.SyntaxError) -> PatternNode {
         var node = atom
         while let symbol = rest.first {
             switch symbol {
@@ -59,7 +59,9 @@ struct PatternParser {
                 guard let counts = counts() else { return node }
                 guard counts.least <= counts.most ?? counts.least,
                     max(counts.least, counts.most ?? 0) <= Self.repeatLimit
-                else { throw Pattern.Problem(message: "a repeat count in { } must be at most 100") }
+                else {
+                    throw Pattern.SyntaxError(message: "a repeat count in { } must be at most 100")
+                }
                 var nodes = Array(repeating: node, count: counts.least)
                 if let most = counts.most {
                     nodes += Array(repeating: .optional(node), count: most - counts.least)
@@ -94,14 +96,14 @@ struct PatternParser {
         return (least, most)
     }
 
-    private mutating func atom() throws(Pattern.Problem) -> PatternNode {
+    private mutating func atom() throws(Pattern.SyntaxError) -> PatternNode {
         guard let scalar = rest.popFirst() else { return .empty }
         switch scalar {
         case "(":
             if rest.starts(with: "?:".unicodeScalars) { rest.removeFirst(2) }
             let inside = try alternatives()
             guard rest.popFirst() == ")" else {
-                throw Pattern.Problem(message: "missing closing )")
+                throw Pattern.SyntaxError(message: "missing closing )")
             }
             return inside
         case "[": return try set()
@@ -109,15 +111,15 @@ struct PatternParser {
         case "^": return .start
         case "$": return .end
         case "\\": return try escaped()
-        case "*", "+", "?": throw Pattern.Problem(message: "nothing to repeat before \(scalar)")
+        case "*", "+", "?": throw Pattern.SyntaxError(message: "nothing to repeat before \(scalar)")
         case "{": return Self.literal(scalar)
         default: return Self.literal(scalar)
         }
     }
 
-    private mutating func escaped() throws(Pattern.Problem) -> PatternNode {
+    private mutating func escaped() throws(Pattern.SyntaxError) -> PatternNode {
         guard let scalar = rest.popFirst() else {
-            throw Pattern.Problem(message: "the pattern ends with an unescaped \\")
+            throw Pattern.SyntaxError(message: "the pattern ends with an unescaped \\")
         }
         switch scalar {
         case "d": return .byte(.digits)
@@ -132,7 +134,7 @@ struct PatternParser {
         }
     }
 
-    private mutating func set() throws(Pattern.Problem) -> PatternNode {
+    private mutating func set() throws(Pattern.SyntaxError) -> PatternNode {
         var set = ByteSet()
         let isInverse = rest.first == "^"
         if isInverse { rest.removeFirst() }
@@ -151,7 +153,7 @@ struct PatternParser {
             }
             let low = scalar == "\\" ? rest.popFirst() ?? scalar : scalar
             guard low.isASCII else {
-                throw Pattern.Problem(message: "only ASCII characters are supported in [ ]")
+                throw Pattern.SyntaxError(message: "only ASCII characters are supported in [ ]")
             }
             var high = low
             let next = rest.dropFirst().first
@@ -160,11 +162,11 @@ struct PatternParser {
                 high = next
             }
             guard high.isASCII, low.value <= high.value else {
-                throw Pattern.Problem(message: "invalid range \(low)-\(high)")
+                throw Pattern.SyntaxError(message: "invalid range \(low)-\(high)")
             }
             set.insert(UInt8(low.value)...UInt8(high.value))
         }
-        throw Pattern.Problem(message: "missing closing ]")
+        throw Pattern.SyntaxError(message: "missing closing ]")
     }
 
     private static func named(_ scalar: Unicode.Scalar) -> ByteSet? {

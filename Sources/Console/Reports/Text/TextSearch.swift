@@ -37,7 +37,7 @@ package struct TextSearch: Hashable, Sendable {
 
     /// Creates a regular expression search.
     package init(pattern: String) {
-        do throws(Pattern.Problem) {
+        do throws(Pattern.SyntaxError) {
             means = pattern.isEmpty ? .substring(ByteSearch("")) : .pattern(try Pattern(pattern))
             problem = nil
         } catch {

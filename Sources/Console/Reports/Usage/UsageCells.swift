@@ -84,7 +84,7 @@ package struct UsageCells {
     }
 
     private static func gauged(_ text: String, _ share: Double) -> CellText {
-        var cell = CellText(text, slot(share))
+        var cell = CellText(text, role(share))
         cell.graph = Graphs.gauge(share, width: 5)
         return cell
     }
@@ -100,7 +100,7 @@ package struct UsageCells {
             let limit = cluster.store.task(id)?.spec.value.resources.limits.memoryBytes ?? 0
             guard limit > 0 else { return CellText(Amount.bytes(usage.memory)) }
             let text = "\(Amount.bytes(usage.memory))/\(Amount.bytes(limit))"
-            return CellText(text, Self.slot(Double(usage.memory) / Double(limit)))
+            return CellText(text, Self.role(Double(usage.memory) / Double(limit)))
         case .service(let id):
             let text = least(usage, of: reference) + Amount.bytes(usage.memory)
             let limit = cluster.store.service(id)?.spec.task.resources.limits.memoryBytes ?? 0
@@ -127,7 +127,7 @@ package struct UsageCells {
         return usage.containers < all ? "≥" : ""
     }
 
-    private static func slot(_ share: Double) -> StyleRole {
+    private static func role(_ share: Double) -> StyleRole {
         share >= 0.95 ? .bad : share >= 0.8 ? .warn : .text
     }
 

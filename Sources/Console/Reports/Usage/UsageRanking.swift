@@ -98,7 +98,7 @@ extension UsageCall {
     /// Creates a request for the named objects, or for the whole swarm if there are no names.
     ///
     /// - Throws: An error if a name matches no object.
-    package init(named arguments: [String], in snapshot: ClusterSnapshot) throws(CommandRejection) {
+    package init(named arguments: [String], in snapshot: ClusterSnapshot) throws(PromptError) {
         let wall = snapshot.wallTime(of: snapshot.now)
         let resolver = NameResolver(cluster: ClusterState(snapshot, receivedAt: wall))
         var subjects: [ObjectReference] = []
@@ -112,7 +112,7 @@ extension UsageCall {
             } else if let task = try? resolver.task(word) {
                 subjects.append(.task(task.id))
             } else {
-                throw CommandRejection("no such service, node, stack or task: \(word)")
+                throw PromptError("no such service, node, stack or task: \(word)")
             }
         }
         self.init(subjects, surroundings: subjects.isEmpty ? .everything : .nothing)

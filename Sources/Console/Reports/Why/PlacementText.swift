@@ -14,7 +14,7 @@ struct PlacementText {
     /// The scheduler's report, or `nil` while it is loading.
     let result: Result<PlacementReport, EngineError>?
     /// The reason that no report is available, or `nil` if one can be requested.
-    var whyUnanswered: LocalizedText?
+    var unavailableReason: LocalizedText?
     let width: Int
     /// Whether an earlier part of the page already identifies the task.
     var isSubjectKnown = false
@@ -39,7 +39,7 @@ struct PlacementText {
 
     func lines() -> [Line] {
         var text = Description()
-        if whyUnanswered == nil, case .success(let report) = result {
+        if unavailableReason == nil, case .success(let report) = result {
             let ranked = RankedNodes(report)
             announce(report, ranked, into: &text)
             subject(into: &text)
@@ -47,8 +47,8 @@ struct PlacementText {
             return text.lines(width: width)
         }
         subject(into: &text)
-        if let whyUnanswered {
-            text.line(Line("  \(whyUnanswered)", .dim))
+        if let unavailableReason {
+            text.line(Line("  \(unavailableReason)", .dim))
         } else if case .failure(let error) = result {
             text.field("Rejected", error.message, .bad)
         } else {
@@ -125,14 +125,14 @@ struct PlacementText {
             text.respond(LocalizedText(named: obstacle), .bad, help: rollout.fixes ?? "")
         } else if wasUnhealthy, stallReason(report)?.1 == .ok {
             text.respond(TaskExitReport.falseCompletion, .bad)
-        } else if let (message, slot) = stallReason(report) {
+        } else if let (message, role) = stallReason(report) {
             // A forced update does not help if no node accepts the task.
             let needsUpdate = [WaitReason.passedOverText, JobFailures.neverStartedText]
                 .contains { $0.english == message.english }
             if needsUpdate, ranked.open.isEmpty {
                 rejection(report, into: &text)
             }
-            text.respond(message, slot, help: isGlobal ? rollout(report)?.fixes ?? "" : "")
+            text.respond(message, role, help: isGlobal ? rollout(report)?.fixes ?? "" : "")
         } else {
             verdict(report, ranked, into: &text)
         }
@@ -327,8 +327,8 @@ struct PlacementText {
         for row in ranked.inOrder {
             var line = start(row, report, isBest: row.node == chosen, nameWidth)
             for (filter, title) in zip(PlacementFilter.allCases, titles) {
-                let (symbol, slot) = Self.symbol(filter, row)
-                line += Span(isWide ? symbol.padded(toWidth: title.width + 1) : symbol, slot)
+                let (symbol, role) = Self.symbol(filter, row)
+                line += Span(isWide ? symbol.padded(toWidth: title.width + 1) : symbol, role)
             }
             if !isWide { line += Span("  ") }
             line += numbers(row, report)

@@ -27,11 +27,11 @@ extension ClusterState {
 
 extension ServiceDiagnosis {
     /// The status as a table row shows it, such as `updating 2/6` or `1 missing`.
-    package var status: (word: String, slot: StyleRole) {
+    package var status: (word: String, role: StyleRole) {
         if let finding = operationFinding,
             finding.severity == .failure || [.ok, .off].contains(role)
         {
-            return (finding.rowStatus, finding.severity.slot)
+            return (finding.rowStatus, finding.severity.role)
         }
         if counts.isMissing, service.spec.marker?.kind == .maintenance {
             return (statusWord + " (maintenance)", role)

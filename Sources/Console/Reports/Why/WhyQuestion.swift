@@ -23,7 +23,7 @@ package struct WhyQuestion: Sendable {
         _ word: String,
         in snapshot: ClusterSnapshot,
         at now: WallTime
-    ) throws(CommandRejection) {
+    ) throws(PromptError) {
         cluster = ClusterState(snapshot, receivedAt: now)
         let resolver = NameResolver(cluster: cluster)
         if let service = try? resolver.service(word) {
@@ -31,13 +31,13 @@ package struct WhyQuestion: Sendable {
             self.service = service.id
             return
         }
-        do throws(CommandRejection) {
+        do throws(PromptError) {
             let task = try resolver.task(word)
             question = .task(task.id)
             service = task.serviceID
         } catch {
             guard error.message.hasSuffix("not found") else { throw error }
-            throw CommandRejection("no such service or task: \(word)")
+            throw PromptError("no such service or task: \(word)")
         }
     }
 
@@ -61,11 +61,11 @@ package struct WhyQuestion: Sendable {
         }
         for finding in findings {
             let reason = finding.reason.isEmpty ? "" : ": \(finding.reason)"
-            let slot: StyleRole = finding.severity == .failure ? .bad : .warn
+            let role: StyleRole = finding.severity == .failure ? .bad : .warn
             // The placement section has the fix for a task that cannot be scheduled.
             let isBelow = finding.fix.english.contains("skep why") || finding.fix == advice?.fix
             let message = LocalizedText(named: "\(finding.name): \(finding.explanation)\(reason)")
-            text.respond(message, slot, help: isBelow ? "" : finding.fix)
+            text.respond(message, role, help: isBelow ? "" : finding.fix)
         }
         let why = WhyText(
             cluster: cluster,

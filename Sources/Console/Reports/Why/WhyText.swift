@@ -15,7 +15,7 @@ package struct WhyText {
     package var deceased: TaskID?
     package var postMortem: PostMortem?
     package var placement: Result<PlacementReport, EngineError>?
-    var whyUnanswered: LocalizedText?
+    var unavailableReason: LocalizedText?
     private let findings: [ClusterFinding]
     package let width: Int
     /// Whether the lines above this text already have the service's status.
@@ -27,7 +27,7 @@ package struct WhyText {
         deceased: TaskID? = nil,
         postMortem: PostMortem? = nil,
         placement: Result<PlacementReport, EngineError>? = nil,
-        whyUnanswered: LocalizedText? = nil,
+        unavailableReason: LocalizedText? = nil,
         findings: [ClusterFinding] = [],
         width: Int,
         isStatusKnown: Bool = false
@@ -37,7 +37,7 @@ package struct WhyText {
         self.deceased = deceased
         self.postMortem = postMortem
         self.placement = placement
-        self.whyUnanswered = whyUnanswered
+        self.unavailableReason = unavailableReason
         self.findings = findings
         self.width = width
         self.isStatusKnown = isStatusKnown
@@ -92,7 +92,7 @@ package struct WhyText {
             cluster: cluster,
             question: question,
             result: placement,
-            whyUnanswered: whyUnanswered,
+            unavailableReason: unavailableReason,
             width: width
         )
         text.isReasonKnown = isStatusKnown

@@ -9,7 +9,7 @@ extension Agents {
     /// The maximum number of shell steps that a command may run without sleeping or blocking.
     ///
     /// A command that exceeds this limit is stopped.
-    static let timeout = 20_000
+    static let stepLimit = 20_000
     /// The minimum sleep time, because shorter sleeps would produce too many steps to simulate.
     private static let shortestPause = Duration.milliseconds(10)
     /// The maximum number of shell steps to simulate after a stop signal.
@@ -59,7 +59,7 @@ extension Agents {
             isTerminal: spec.tty,
             isFirst: !(spec.initProcess ?? false)
         )
-        setting.patience = Self.timeout
+        setting.patience = Self.stepLimit
         let run = ContainerCommandState(
             task: task.id,
             process: ShellProcess(arguments: spec.command + spec.args, setting: setting),

@@ -24,7 +24,7 @@ struct ShellArithmetic {
     static func result(
         of text: String,
         variable: @escaping (String) -> String
-    ) throws(ShellFailure) -> (number: Int64, assigned: [(name: String, value: Int64)]) {
+    ) throws(ShellError) -> (number: Int64, assigned: [(name: String, value: Int64)]) {
         var reader = ShellArithmetic(text, variable)
         reader.skip()
         if reader.index == reader.characters.count { return (0, []) }
@@ -34,8 +34,8 @@ struct ShellArithmetic {
         return (number, reader.assigned)
     }
 
-    private var error: ShellFailure {
-        ShellFailure(message: "arithmetic syntax error", code: 2, endsScript: true)
+    private var error: ShellError {
+        ShellError(message: "arithmetic syntax error", code: 2, endsScript: true)
     }
 
     private mutating func skip() {
@@ -85,7 +85,7 @@ struct ShellArithmetic {
         return text
     }
 
-    private mutating func assignment() throws(ShellFailure) -> Int64 {
+    private mutating func assignment() throws(ShellError) -> Int64 {
         depth += 1
         defer { depth -= 1 }
         guard depth < Self.depthMaximum else { throw error }
@@ -110,7 +110,7 @@ struct ShellArithmetic {
         return try choice()
     }
 
-    private mutating func choice() throws(ShellFailure) -> Int64 {
+    private mutating func choice() throws(ShellError) -> Int64 {
         let condition = try binary(0)
         guard take("?") else { return condition }
         if condition == 0 { idle += 1 }
@@ -149,7 +149,7 @@ struct ShellArithmetic {
         return nil
     }
 
-    private mutating func binary(_ level: Int) throws(ShellFailure) -> Int64 {
+    private mutating func binary(_ level: Int) throws(ShellError) -> Int64 {
         guard level < Self.levels.count else { return try unary() }
         var left = try binary(level + 1)
         while let symbol = marker(of: level) {
@@ -163,7 +163,7 @@ struct ShellArithmetic {
         return left
     }
 
-    private func apply(_ symbol: String, _ left: Int64, _ right: Int64) throws(ShellFailure)
+    private func apply(_ symbol: String, _ left: Int64, _ right: Int64) throws(ShellError)
         -> Int64
     {
         switch symbol {
@@ -173,7 +173,7 @@ struct ShellArithmetic {
         case "/", "%":
             guard right != 0 else {
                 if idle > 0 { return 0 }
-                throw ShellFailure(message: "divide by zero", code: 2, endsScript: true)
+                throw ShellError(message: "divide by zero", code: 2, endsScript: true)
             }
             if right == -1 { return symbol == "/" ? 0 &- left : 0 }
             return symbol == "/" ? left / right : left % right
@@ -193,7 +193,7 @@ struct ShellArithmetic {
         }
     }
 
-    private mutating func unary() throws(ShellFailure) -> Int64 {
+    private mutating func unary() throws(ShellError) -> Int64 {
         depth += 1
         defer { depth -= 1 }
         guard depth < Self.depthMaximum else { throw error }
@@ -226,7 +226,7 @@ struct ShellArithmetic {
         return number
     }
 
-    private mutating func changed(by step: Int64) throws(ShellFailure) -> Int64 {
+    private mutating func changed(by step: Int64) throws(ShellError) -> Int64 {
         guard let name = name() else { throw error }
         return assign(name, read(name) &+ step)
     }

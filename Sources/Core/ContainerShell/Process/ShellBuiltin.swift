@@ -12,7 +12,7 @@ enum ShellBuiltin: String, CaseIterable {
 extension ShellProcess {
     mutating func runBuiltin(_ name: String, _ arguments: [String], _ index: Int) {
         guard let builtin = ShellBuiltin(rawValue: name) else { return }
-        do throws(ShellFailure) {
+        do throws(ShellError) {
             try run(builtin, arguments, index)
         } catch {
             fail(index, error)
@@ -23,7 +23,7 @@ extension ShellProcess {
         _ builtin: ShellBuiltin,
         _ arguments: [String],
         _ index: Int
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         switch builtin {
         case .nothing: finish(index, 0)
         case .break, .continue: try leaveLoop(arguments, continues: builtin == .continue, index)
@@ -31,7 +31,7 @@ extension ShellProcess {
         case .command: command(arguments, index)
         case .dot, .source:
             guard let file = arguments.first else {
-                throw ShellFailure(message: ".: filename argument required", code: 2)
+                throw ShellError(message: ".: filename argument required", code: 2)
             }
             source(file, isSourced: true, index)
         case .eval:
@@ -100,10 +100,10 @@ extension ShellProcess {
         _ text: String?,
         _ name: String,
         otherwise: Int32
-    ) throws(ShellFailure) -> Int32 {
+    ) throws(ShellError) -> Int32 {
         guard let text else { return otherwise }
         guard let number = Int32(text), number >= 0 else {
-            throw ShellFailure(
+            throw ShellError(
                 message: "\(name): Illegal number: \(text)",
                 code: 2,
                 endsScript: true
@@ -118,7 +118,7 @@ extension ShellProcess {
         _ arguments: [String],
         continues: Bool,
         _ index: Int
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         var left = try number(arguments.first, continues ? "continue" : "break", otherwise: 1)
         jobs[index].status = 0
         // The command has no effect outside a loop.
@@ -150,7 +150,7 @@ extension ShellProcess {
     private mutating func changeDirectory(
         _ arguments: [String],
         _ index: Int
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         let desired = arguments.first { $0 != "-P" && $0 != "-L" && $0 != "--" }
         let isBack = desired == "-"
         let name =
@@ -158,14 +158,14 @@ extension ShellProcess {
         let path = ContainerPath.plain(ContainerPath.absolute(name, from: jobs[index].directory))
         files.actor = jobs[index].person.actor
         guard let entry = files.entry(at: path) else {
-            throw ShellFailure(
+            throw ShellError(
                 message: "cd: can't cd to \(name): No such file or directory",
                 code: 2
             )
         }
         guard entry.isDirectory, files.may(1, entry) else {
             let reason = entry.isDirectory ? "Permission denied" : "Not a directory"
-            throw ShellFailure(message: "cd: can't cd to \(name): \(reason)", code: 2)
+            throw ShellError(message: "cd: can't cd to \(name): \(reason)", code: 2)
         }
         try jobs[index].set("OLDPWD", jobs[index].directory)
         jobs[index].directory = path
@@ -178,7 +178,7 @@ extension ShellProcess {
         _ builtin: ShellBuiltin,
         _ arguments: [String],
         _ index: Int
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         let names = arguments.filter { !$0.hasPrefix("-") }
         if names.isEmpty, builtin != .local {
             let shown = jobs[index].variables.sorted { $0.key < $1.key }
@@ -190,7 +190,7 @@ extension ShellProcess {
             let parts = entry.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             let name = String(parts[0])
             guard ShellReader.isName(name) else {
-                throw ShellFailure(
+                throw ShellError(
                     message: "\(builtin.rawValue): \(entry): bad variable name",
                     code: 2
                 )
@@ -227,7 +227,7 @@ extension ShellProcess {
 
     // MARK: - Options
 
-    private mutating func set(_ arguments: [String], _ index: Int) throws(ShellFailure) {
+    private mutating func set(_ arguments: [String], _ index: Int) throws(ShellError) {
         if arguments.isEmpty {
             let lines = jobs[index].variables.sorted { $0.key < $1.key }
                 .map { "\($0.key)=\(Self.quoted($0.value.value))\n" }
@@ -245,7 +245,7 @@ extension ShellProcess {
             for letter in option.dropFirst() {
                 let name = letter == "o" ? rest.popFirst() ?? "" : String(letter)
                 guard setOption(name, isOn, index) else {
-                    throw ShellFailure(
+                    throw ShellError(
                         message: "set: illegal option \(option)",
                         code: 2,
                         endsScript: true

@@ -27,7 +27,7 @@ extension ShellJob {
     mutating func expand(
         _ words: [ScriptWord],
         _ context: inout Context
-    ) throws(ShellFailure) -> [String] {
+    ) throws(ShellError) -> [String] {
         var result: [String] = []
         var length = 0
         for word in words {
@@ -52,18 +52,18 @@ extension ShellJob {
         return result
     }
 
-    private static func checkSize(length: Int, fields: Int) throws(ShellFailure) {
+    private static func checkSize(length: Int, fields: Int) throws(ShellError) {
         guard length > lengthMaximum || fields > fieldsMaximum else { return }
         let limit = length > lengthMaximum ? "\(lengthMaximum) bytes" : "\(fieldsMaximum) words"
         let message = "argument list too long (the limit is \(limit))"
-        throw ShellFailure(message: message, code: 2, endsScript: true)
+        throw ShellError(message: message, code: 2, endsScript: true)
     }
 
     /// Expands a word to a single string.
     mutating func text(
         of word: ScriptWord,
         _ context: inout Context
-    ) throws(ShellFailure) -> String {
+    ) throws(ShellError) -> String {
         try pattern(of: word, &context).text
     }
 
@@ -71,7 +71,7 @@ extension ShellJob {
     mutating func pattern(
         of word: ScriptWord,
         _ context: inout Context
-    ) throws(ShellFailure) -> ShellPattern {
+    ) throws(ShellError) -> ShellPattern {
         var fields = WordFields(separators: "")
         try expand(word, &fields, &context, takesApart: false)
         return fields.finished().first ?? ShellPattern()
@@ -82,7 +82,7 @@ extension ShellJob {
         _ fields: inout WordFields,
         _ context: inout Context,
         takesApart: Bool
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         for (index, piece) in word.pieces.enumerated() {
             switch piece {
             case .text(var text, let isQuoted):
@@ -182,7 +182,7 @@ extension ShellJob {
     private mutating func value(
         of parameter: ScriptWord.Parameter,
         _ context: inout Context
-    ) throws(ShellFailure) -> String {
+    ) throws(ShellError) -> String {
         let name = parameter.name
         let value = parameterValue(name, &context.random)
         if case .otherwise(let method, let countsEmpty, let word) = parameter.change {
@@ -190,7 +190,7 @@ extension ShellJob {
             return try otherwise(name, has ? value : nil, method, word, &context)
         }
         if value == nil, options.needsValues, !["@", "*"].contains(name) {
-            throw ShellFailure(message: "\(name): parameter not set", code: 2, endsScript: true)
+            throw ShellError(message: "\(name): parameter not set", code: 2, endsScript: true)
         }
         let text = value ?? ""
         switch parameter.change {
@@ -219,7 +219,7 @@ extension ShellJob {
     private mutating func number(
         _ word: ScriptWord,
         _ context: inout Context
-    ) throws(ShellFailure) -> Int {
+    ) throws(ShellError) -> Int {
         let text = try text(of: word, &context)
         let result = try ShellArithmetic.result(of: text) { [self] in value($0) ?? "" }
         return Int(max(-1 << 30, min(1 << 30, result.number)))
@@ -231,7 +231,7 @@ extension ShellJob {
         _ method: ScriptWord.Parameter.Otherwise,
         _ word: ScriptWord,
         _ context: inout Context
-    ) throws(ShellFailure) -> String {
+    ) throws(ShellError) -> String {
         switch method {
         case .use:
             if let value { return value }
@@ -245,7 +245,7 @@ extension ShellJob {
         case .fail:
             if let value { return value }
             let reason = try text(of: word, &context)
-            throw ShellFailure(
+            throw ShellError(
                 message: "\(name): \(reason.isEmpty ? "parameter not set" : reason)",
                 code: 2,
                 endsScript: true

@@ -91,12 +91,12 @@ struct ShellJob: Codable, Sendable {
 
     func value(_ name: String) -> String? { variables[name]?.value }
 
-    mutating func set(_ name: String, _ value: String) throws(ShellFailure) {
+    mutating func set(_ name: String, _ value: String) throws(ShellError) {
         guard !(variables[name]?.isFixed ?? false) else {
-            throw ShellFailure(message: "\(name): is read only", code: 2, endsScript: true)
+            throw ShellError(message: "\(name): is read only", code: 2, endsScript: true)
         }
         guard value.utf8.count <= Self.lengthMaximum else {
-            throw ShellFailure(message: "\(name): out of memory", code: 2, endsScript: true)
+            throw ShellError(message: "\(name): out of memory", code: 2, endsScript: true)
         }
         variables[name, default: Variable(value: "")].value = value
     }

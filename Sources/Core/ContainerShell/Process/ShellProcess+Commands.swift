@@ -14,12 +14,12 @@ extension ShellProcess {
 
     /// Runs a command after its `$(…)` substitutions have completed.
     mutating func perform(_ command: ShellCommand, _ found: [FoundOutput], _ index: Int) {
-        do throws(ShellFailure) {
+        do throws(ShellError) {
             var context = context(index, found)
             switch command {
             case .simple(let simple): try perform(simple, &context, index)
             case .each(let name, let words, let body):
-                let arguments = try words.map { (words) throws(ShellFailure) in
+                let arguments = try words.map { (words) throws(ShellError) in
                     try jobs[index].expand(words, &context)
                 }
                 jobs[index].status = 0
@@ -55,7 +55,7 @@ extension ShellProcess {
         _ command: SimpleCommand,
         _ context: inout ShellJob.Context,
         _ index: Int
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         let status = jobs[index].status
         let hasSubstitutions = !context.found.isEmpty
         let arguments = try jobs[index].expand(command.words, &context)
@@ -90,7 +90,7 @@ extension ShellProcess {
     /// On failure, prints the error and returns `false`.
     @discardableResult
     mutating func assign(_ name: String, _ value: String, _ index: Int) -> Bool {
-        do throws(ShellFailure) {
+        do throws(ShellError) {
             try jobs[index].set(name, value)
             return true
         } catch {
@@ -105,9 +105,9 @@ extension ShellProcess {
         _ redirections: [Redirection],
         _ context: inout ShellJob.Context,
         _ index: Int
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         let old = jobs[index].channels
-        do throws(ShellFailure) {
+        do throws(ShellError) {
             for redirection in redirections {
                 let text = try jobs[index].text(of: redirection.word, &context)
                 let channel = try channel(redirection.kind, text, index)
@@ -128,13 +128,13 @@ extension ShellProcess {
         _ kind: Redirection.Kind,
         _ text: String,
         _ index: Int
-    ) throws(ShellFailure) -> ShellChannel? {
+    ) throws(ShellError) -> ShellChannel? {
         switch kind {
         case .text: return .open(open(.text(Array(text.utf8))))
         case .copy:
             if text == "-" { return nil }
             guard let number = Int(text), let channel = jobs[index].channels[number] else {
-                throw ShellFailure(message: "\(text): Bad file descriptor", code: 2)
+                throw ShellError(message: "\(text): Bad file descriptor", code: 2)
             }
             return channel
         case .read, .write, .append: return try openFile(text, kind, index)
@@ -153,7 +153,7 @@ extension ShellProcess {
         _ name: String,
         _ kind: Redirection.Kind,
         _ index: Int
-    ) throws(ShellFailure) -> ShellChannel? {
+    ) throws(ShellError) -> ShellChannel? {
         if let number = Self.ownChannels[name] { return jobs[index].channels[number] }
         if name == "/dev/null" { return .null }
         // Output written to these paths goes to the container's log.
@@ -175,7 +175,7 @@ extension ShellProcess {
             let message =
                 error == .notFound && kind != .read ? "nonexistent directory" : error.message
             let reason = kind == .read && error == .notFound ? "no such file" : message
-            throw ShellFailure(message: "can't \(verb) \(name): \(reason)", code: 1)
+            throw ShellError(message: "can't \(verb) \(name): \(reason)", code: 1)
         }
         return .open(open(.file(path: path, offset: 0)))
     }
@@ -235,7 +235,7 @@ extension ShellProcess {
         case .shell: runShell(name, arguments, assignments, index)
         case .script(let path): runShell(name, [path] + arguments, assignments, index)
         case .denied:
-            fail(index, ShellFailure(message: "\(name): Permission denied", code: 126))
+            fail(index, ShellError(message: "\(name): Permission denied", code: 126))
         case .missing:
             push(.program(.missing(name)), index)
             jobs[index].answer = nil
@@ -329,7 +329,7 @@ extension ShellProcess {
             push(.script(script), index)
         } catch {
             let message = "can't open '\(file)': \(error.message)"
-            fail(index, ShellFailure(message: message, code: 2, endsScript: !isSourced))
+            fail(index, ShellError(message: message, code: 2, endsScript: !isSourced))
         }
     }
 }

@@ -9,16 +9,16 @@ extension ShellProcess {
         _ program: ShellProgram,
         _ arguments: [String],
         _ index: Int
-    ) throws(ShellFailure) -> Bool {
+    ) throws(ShellError) -> Bool {
         switch program {
         case .sleep, .usleep:
             var total = Duration.zero
             guard !arguments.isEmpty else {
-                throw ShellFailure(message: "sleep: a time is missing")
+                throw ShellError(message: "sleep: a time is missing")
             }
             for text in arguments {
                 guard let time = Self.duration(text) else {
-                    throw ShellFailure(message: "sleep: invalid number '\(text)'")
+                    throw ShellError(message: "sleep: invalid number '\(text)'")
                 }
                 total += program == .usleep ? time / 1_000_000 : time
             }
@@ -34,19 +34,19 @@ extension ShellProcess {
             showsTopOnce(options.values["n"] == "1", index)
         case .nc:
             guard arguments.contains(where: { $0.hasPrefix("-") && $0.contains("l") }) else {
-                throw ShellFailure(message: "nc: only listening (-l) is simulated")
+                throw ShellError(message: "nc: only listening (-l) is simulated")
             }
             push(.program(.forever), index)
         case .ping: try ping(arguments, index)
         case .nslookup:
             guard let name = arguments.first(where: { !$0.hasPrefix("-") }) else {
-                throw ShellFailure(message: "Usage: nslookup HOST [SERVER]")
+                throw ShellError(message: "Usage: nslookup HOST [SERVER]")
             }
             push(.program(.asked), index)
             ask(.lookUp(name), index)
         case .getent:
             guard arguments.count > 1, ["hosts", "ahosts", "ahostsv4"].contains(arguments[0]) else {
-                throw ShellFailure(message: "getent: only hosts are simulated", code: 3)
+                throw ShellError(message: "getent: only hosts are simulated", code: 3)
             }
             if let address = address(in: arguments[1]) {
                 write(
@@ -102,7 +102,7 @@ extension ShellProcess {
         _ arguments: [String],
         _ environment: [(name: String, value: String)],
         _ index: Int
-    ) throws(ShellFailure) -> Bool {
+    ) throws(ShellError) -> Bool {
         // Each of these programs starts the next one recursively.
         let wrappers: [ShellProgram] = [.busybox, .nohup, .time, .nice, .env, .timeout]
         guard wrappers.contains(program) else { return false }
@@ -134,7 +134,7 @@ extension ShellProcess {
         _ arguments: [String],
         _ environment: [(name: String, value: String)],
         _ index: Int
-    ) throws(ShellFailure) -> Bool {
+    ) throws(ShellError) -> Bool {
         var environment = environment
         var rest = arguments[...]
         while let word = rest.first, word.hasPrefix("-") || word.contains("=") {
@@ -145,7 +145,7 @@ extension ShellProcess {
                 let name = rest.popFirst()
                 environment.removeAll { $0.name == name }
             } else if word.hasPrefix("-") {
-                throw ShellFailure(message: "env: unrecognized option: \(word.dropFirst())")
+                throw ShellError(message: "env: unrecognized option: \(word.dropFirst())")
             } else {
                 let parts = word.split(
                     separator: "=",
@@ -170,11 +170,10 @@ extension ShellProcess {
         return true
     }
 
-    private mutating func timeout(_ arguments: [String], _ index: Int) throws(ShellFailure) -> Bool
-    {
+    private mutating func timeout(_ arguments: [String], _ index: Int) throws(ShellError) -> Bool {
         let options = try ProgramOptions("timeout", arguments, valued: "sk", stopsEarly: true)
         guard options.rest.count > 1, let time = Self.duration(options.rest[0]) else {
-            throw ShellFailure(message: "timeout: a time and a program are needed")
+            throw ShellError(message: "timeout: a time and a program are needed")
         }
         let signal = options.values["s"].flatMap { ShellSignal.number($0) } ?? 15
         let words = options.rest.dropFirst().map { ScriptWord(quoted: $0) }
@@ -204,10 +203,10 @@ extension ShellProcess {
         return nil
     }
 
-    private mutating func ping(_ arguments: [String], _ index: Int) throws(ShellFailure) {
+    private mutating func ping(_ arguments: [String], _ index: Int) throws(ShellError) {
         let options = try ProgramOptions("ping", arguments, flags: "q46Dn", valued: "cwWisItAp")
         guard let host = options.rest.first else {
-            throw ShellFailure(message: "ping: a host is missing")
+            throw ShellError(message: "ping: a host is missing")
         }
         var ping = PingRun(host: host)
         ping.most = options.values["c"].flatMap { Int($0) }
@@ -284,7 +283,7 @@ extension ShellProcess {
         _ tool: String,
         _ arguments: [String],
         _ index: Int
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         let isWget = tool == "wget"
         let words: [String: Character] = [
             "spider": "Z", "quiet": "q", "silent": "s", "fail": "f", "head": "I", "timeout": "T",
@@ -310,9 +309,9 @@ extension ShellProcess {
             )
         else {
             if options.rest.first?.hasPrefix("https:") ?? false {
-                throw ShellFailure(message: "\(tool): https is not simulated: use http://")
+                throw ShellError(message: "\(tool): https is not simulated: use http://")
             }
-            throw ShellFailure(message: "\(tool): an address such as http://web/ is needed")
+            throw ShellError(message: "\(tool): an address such as http://web/ is needed")
         }
         var run = FetchRun(fetch: fetch, isQuiet: options.has("q") || options.has("s"))
         let name = ContainerPath.name(of: fetch.path)

@@ -11,7 +11,7 @@ extension ShellProcess {
         _ environment: [(name: String, value: String)],
         _ index: Int
     ) {
-        do throws(ShellFailure) {
+        do throws(ShellError) {
             if let call = try TextTool.call(program, arguments) { return try start(call, index) }
             if try startSlow(program, arguments, index) { return }
             if try startOther(program, arguments, environment, index) { return }
@@ -52,7 +52,7 @@ extension ShellProcess {
 
     // MARK: - Text filters
 
-    private mutating func start(_ call: TextTool.Call, _ index: Int) throws(ShellFailure) {
+    private mutating func start(_ call: TextTool.Call, _ index: Int) throws(ShellError) {
         var run = TextRun(tool: call.tool, sources: call.sources, follows: call.follows)
         if case .tee(let paths) = call.tool.work {
             for path in paths {
@@ -218,7 +218,7 @@ extension ShellProcess {
             finish(index, output.code)
         case .missing(let name):
             let note = "(this container is simulated: run help to list its commands)"
-            fail(index, ShellFailure(message: "\(name): not found \(note)", code: 127))
+            fail(index, ShellError(message: "\(name): not found \(note)", code: 127))
         case .yes(let bytes):
             push(.program(program), index)
             write(bytes, to: 1, index)

@@ -16,7 +16,7 @@ extension ShellProcess {
         guard jobs[index].frames.count < Self.framesMaximum else {
             return fail(
                 index,
-                ShellFailure(message: "nesting is too deep", code: 2, endsScript: true)
+                ShellError(message: "nesting is too deep", code: 2, endsScript: true)
             )
         }
         switch frame {
@@ -94,7 +94,7 @@ extension ShellProcess {
     }
 
     /// Prints the error that prevented a command from starting.
-    mutating func fail(_ index: Int, _ failure: ShellFailure) {
+    mutating func fail(_ index: Int, _ failure: ShellError) {
         write(Array("\(jobs[index].name): \(failure.message)\n".utf8), to: 2, index)
         if failure.endsScript, !jobs[index].isInteractive {
             jobs[index].frames = []
@@ -166,7 +166,7 @@ extension ShellProcess {
     mutating func fork(_ index: Int, _ command: ShellCommand) -> Int? {
         guard jobs.count < Self.jobsMaximum else {
             let message = "can't fork: Resource temporarily unavailable"
-            fail(index, ShellFailure(message: message, code: 2, endsScript: true))
+            fail(index, ShellError(message: message, code: 2, endsScript: true))
             return nil
         }
         count += 1
@@ -249,7 +249,7 @@ extension ShellProcess {
             }
             push(.command(command), index)
         } catch {
-            fail(index, ShellFailure(message: error.message, code: 2, endsScript: true))
+            fail(index, ShellError(message: error.message, code: 2, endsScript: true))
         }
     }
 
@@ -275,7 +275,7 @@ extension ShellProcess {
             if script.isInteractive { emit(.out("\n")) }
             if script.isUnfinished {
                 let message = "syntax error: unexpected end of file"
-                fail(index, ShellFailure(message: message, code: 2, endsScript: true))
+                fail(index, ShellError(message: message, code: 2, endsScript: true))
             }
             return
         }
@@ -295,7 +295,7 @@ extension ShellProcess {
             script.bytes = []
             script.isUnfinished = false
             push(.script(script), index)
-            fail(index, ShellFailure(message: error.message, code: 2, endsScript: true))
+            fail(index, ShellError(message: error.message, code: 2, endsScript: true))
         }
     }
 

@@ -73,7 +73,7 @@ extension ShellProcess {
         return own[index - 1].number
     }
 
-    mutating func trap(_ arguments: [String], _ index: Int) throws(ShellFailure) {
+    mutating func trap(_ arguments: [String], _ index: Int) throws(ShellError) {
         let arguments = arguments.first == "--" ? Array(arguments.dropFirst()) : arguments
         guard let action = arguments.first else {
             let lines = jobs[index].traps.sorted { $0.key < $1.key }
@@ -84,7 +84,7 @@ extension ShellProcess {
         let isReset = action == "-" || arguments.count == 1
         for name in arguments.dropFirst(arguments.count == 1 ? 0 : 1) {
             guard let signal = ShellSignal.number(name) else {
-                throw ShellFailure(message: "trap: \(name): invalid signal specification", code: 1)
+                throw ShellError(message: "trap: \(name): invalid signal specification", code: 1)
             }
             jobs[index].traps[signal] = isReset ? nil : action
         }
@@ -104,7 +104,7 @@ extension ShellProcess {
             let name = first == "-s" ? arguments.popFirst() ?? "" : String(first.dropFirst())
             guard let number = ShellSignal.number(name) else {
                 let message = "kill: invalid signal name or number '\(name)'"
-                return fail(index, ShellFailure(message: message))
+                return fail(index, ShellError(message: message))
             }
             signal = number
         }

@@ -5,7 +5,7 @@ package struct ExceededLimit: Error, CustomStringConvertible {
 
     package var description: String { "\(what) exceeds the limit of \(limit)" }
 
-    func failure(of program: String) -> ShellFailure {
-        ShellFailure(message: "\(program): \(description)", code: 2)
+    func failure(of program: String) -> ShellError {
+        ShellError(message: "\(program): \(description)", code: 2)
     }
 }

@@ -21,7 +21,7 @@ struct ProgramOptions {
         valued: String = "",
         longNames: [String: Character] = [:],
         stopsEarly: Bool = false
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         var left = arguments[...]
         while let argument = left.popFirst() {
             if argument == "--" {
@@ -39,7 +39,7 @@ struct ProgramOptions {
             if argument.hasPrefix("--") {
                 let parts = argument.dropFirst(2).split(separator: "=", maxSplits: 1)
                 guard let letter = longNames[String(parts.first ?? "")] else {
-                    throw ShellFailure(
+                    throw ShellError(
                         message: "\(name): unrecognized option: \(argument.dropFirst(2))"
                     )
                 }
@@ -54,7 +54,7 @@ struct ProgramOptions {
             while let letter = word.popFirst() {
                 if valued.contains(letter) {
                     guard let value = word.isEmpty ? left.popFirst() : String(word) else {
-                        throw ShellFailure(
+                        throw ShellError(
                             message: "\(name): option requires an argument: \(letter)"
                         )
                     }
@@ -62,7 +62,7 @@ struct ProgramOptions {
                     break
                 }
                 guard flags.contains(letter) else {
-                    throw ShellFailure(message: "\(name): unrecognized option: \(letter)")
+                    throw ShellError(message: "\(name): unrecognized option: \(letter)")
                 }
                 letters.insert(letter)
             }

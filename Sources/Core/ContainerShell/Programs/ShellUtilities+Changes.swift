@@ -5,7 +5,7 @@ extension ShellUtilities {
     mutating func change(
         _ program: ShellProgram,
         _ arguments: [String]
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         switch program {
         case .touch: try touch(arguments)
         case .mkdir: try mkdir(arguments)
@@ -44,9 +44,9 @@ extension ShellUtilities {
         }
     }
 
-    private mutating func touch(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func touch(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions("touch", arguments, flags: "cham", valued: "drt")
-        guard !options.rest.isEmpty else { throw ShellFailure(message: "touch: a file is missing") }
+        guard !options.rest.isEmpty else { throw ShellError(message: "touch: a file is missing") }
         var time = now
         if let other = options.values["r"], let entry = files.entry(at: absolute(other)) {
             time = entry.modified
@@ -63,7 +63,7 @@ extension ShellUtilities {
         }
     }
 
-    private mutating func mkdir(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func mkdir(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions(
             "mkdir",
             arguments,
@@ -90,7 +90,7 @@ extension ShellUtilities {
         }
     }
 
-    private mutating func rm(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func rm(_ arguments: [String]) throws(ShellError) {
         let longNames: [String: Character] = ["recursive": "r", "force": "f"]
         let options = try ProgramOptions("rm", arguments, flags: "rRfiv", longNames: longNames)
         let isRecursive = options.has("r") || options.has("R")
@@ -126,19 +126,19 @@ extension ShellUtilities {
     private func lastAndOthers(
         _ name: String,
         _ options: ProgramOptions
-    ) throws(ShellFailure) -> (last: String, others: [String]) {
+    ) throws(ShellError) -> (last: String, others: [String]) {
         var rest = options.rest
         if let directory = options.values["t"] { return (directory, rest) }
         guard rest.count > 1, let last = rest.popLast() else {
-            throw ShellFailure(message: "\(name): missing file operand")
+            throw ShellError(message: "\(name): missing file operand")
         }
         if rest.count > 1, !(files.entry(at: absolute(last))?.isDirectory ?? false) {
-            throw ShellFailure(message: "\(name): target '\(last)' is not a directory")
+            throw ShellError(message: "\(name): target '\(last)' is not a directory")
         }
         return (last, rest)
     }
 
-    private mutating func copy(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func copy(_ arguments: [String]) throws(ShellError) {
         let longNames: [String: Character] = ["recursive": "r", "force": "f", "archive": "a"]
         let options = try ProgramOptions(
             "cp",
@@ -184,7 +184,7 @@ extension ShellUtilities {
         }
     }
 
-    private mutating func move(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func move(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions("mv", arguments, flags: "fnivT", valued: "t")
         let (last, sources) = try lastAndOthers("mv", options)
         let now = now
@@ -202,10 +202,10 @@ extension ShellUtilities {
     /// `ln`.
     ///
     /// A hard link is simulated as a copy of its target's current content.
-    private mutating func ln(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func ln(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions("ln", arguments, flags: "sfnvT")
         guard let source = options.rest.first else {
-            throw ShellFailure(message: "ln: missing file operand")
+            throw ShellError(message: "ln: missing file operand")
         }
         let target = target(options.rest.dropFirst().first ?? ".", for: source)
         let now = now
@@ -230,12 +230,12 @@ extension ShellUtilities {
         return [path] + files.names(in: path).flatMap { all(path + "/" + $0) }
     }
 
-    private mutating func chmod(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func chmod(_ arguments: [String]) throws(ShellError) {
         // `-x` is a mode, not an option.
         let isRecursive = arguments.contains("-R")
         var rest = arguments.filter { !["-R", "-v", "-f", "-c"].contains($0) }[...]
         guard let mode = rest.popFirst(), !rest.isEmpty else {
-            throw ShellFailure(message: "chmod: a mode and a file are needed")
+            throw ShellError(message: "chmod: a mode and a file are needed")
         }
         for path in rest {
             for item in isRecursive ? all(absolute(path)) : [absolute(path)] {
@@ -245,7 +245,7 @@ extension ShellUtilities {
                 }
                 guard
                     let new = FileMode.changed(entry.mode, by: mode, isDirectory: entry.isDirectory)
-                else { throw ShellFailure(message: "chmod: invalid mode '\(mode)'") }
+                else { throw ShellError(message: "chmod: invalid mode '\(mode)'") }
                 attempt("chmod", path) { (files) throws(FileError) in try files.setMode(item, new) }
             }
         }
@@ -254,11 +254,11 @@ extension ShellUtilities {
     private mutating func chown(
         _ program: ShellProgram,
         _ arguments: [String]
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         let name = program.rawValue
         let options = try ProgramOptions(name, arguments, flags: "Rhvfc")
         guard let owner = options.rest.first, options.rest.count > 1 else {
-            throw ShellFailure(message: "\(name): an owner and a file are needed")
+            throw ShellError(message: "\(name): an owner and a file are needed")
         }
         let parts = owner.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
         let user = program == .chown ? parts[0] : ""
@@ -266,10 +266,10 @@ extension ShellUtilities {
         let userNumber = user.isEmpty ? nil : files.person(user)?.actor.user
         let groupNumber = group.isEmpty ? nil : files.group(group)
         if !user.isEmpty, userNumber == nil {
-            throw ShellFailure(message: "\(name): unknown user \(user)")
+            throw ShellError(message: "\(name): unknown user \(user)")
         }
         if !group.isEmpty, groupNumber == nil {
-            throw ShellFailure(message: "\(name): unknown group \(group)")
+            throw ShellError(message: "\(name): unknown group \(group)")
         }
         for path in options.rest.dropFirst() {
             for item in options.has("R") ? all(absolute(path)) : [absolute(path)] {
@@ -282,12 +282,12 @@ extension ShellUtilities {
 
     // MARK: - mktemp and dd
 
-    private mutating func mktemp(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func mktemp(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions("mktemp", arguments, flags: "dqut", valued: "p")
         let directory = options.values["p"] ?? "/tmp"
         let template = options.rest.first ?? "\(directory)/tmp.XXXXXX"
         guard template.hasSuffix("XXXXXX") else {
-            throw ShellFailure(message: "mktemp: \(template): Invalid argument")
+            throw ShellError(message: "mktemp: \(template): Invalid argument")
         }
         let letters = Array("abcdefghijkmnopqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789")
         var number = UInt64(bitPattern: now.nanoseconds) &* 0x9E37_79B9_7F4A_7C15
@@ -311,21 +311,21 @@ extension ShellUtilities {
         if output.code == 0 { write(path + "\n") }
     }
 
-    private mutating func dd(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func dd(_ arguments: [String]) throws(ShellError) {
         var values: [String: String] = [:]
         for argument in arguments {
             let parts = argument.split(separator: "=", maxSplits: 1).map(String.init)
             guard parts.count == 2 else {
-                throw ShellFailure(message: "dd: unrecognized operand '\(argument)'")
+                throw ShellError(message: "dd: unrecognized operand '\(argument)'")
             }
             values[parts[0]] = parts[1]
         }
         let size = try Self.size(values["bs"] ?? "512", "dd")
-        let count = try values["count"].map { (text) throws(ShellFailure) in
+        let count = try values["count"].map { (text) throws(ShellError) in
             try Self.size(text, "dd")
         }
         guard let source = values["if"] else {
-            throw ShellFailure(message: "dd: the simulated shell requires if=FILE")
+            throw ShellError(message: "dd: the simulated shell requires if=FILE")
         }
         let desired = count.map { $0.multipliedReportingOverflow(by: size) }
         let limit = desired.map { $0.overflow ? Int.max : $0.partialValue } ?? .max
@@ -343,7 +343,7 @@ extension ShellUtilities {
                 output.out += bytes
             }
         } catch {
-            throw ShellFailure(message: "dd: can't open '\(source)': \(error.message)")
+            throw ShellError(message: "dd: can't open '\(source)': \(error.message)")
         }
         let (whole, part) = (bytes.count / size, bytes.count % size == 0 ? 0 : 1)
         let records = "\(whole)+\(part) records"
@@ -351,7 +351,7 @@ extension ShellUtilities {
     }
 
     /// `512`, `1K`, `10M`.
-    static func size(_ text: String, _ name: String) throws(ShellFailure) -> Int {
+    static func size(_ text: String, _ name: String) throws(ShellError) -> Int {
         let digits = text.prefix { $0.isNumber }
         let unit = text.dropFirst(digits.count).lowercased()
         let factors = [
@@ -360,7 +360,7 @@ extension ShellUtilities {
         ]
         guard let number = Int(digits), let factor = factors[unit], number > 0,
             number <= Int.max / factor
-        else { throw ShellFailure(message: "\(name): invalid number '\(text)'") }
+        else { throw ShellError(message: "\(name): invalid number '\(text)'") }
         return number * factor
     }
 }

@@ -2,7 +2,7 @@ import Basics
 
 // Programs that inspect files.
 extension ShellUtilities {
-    mutating func look(_ program: ShellProgram, _ arguments: [String]) throws(ShellFailure) {
+    mutating func look(_ program: ShellProgram, _ arguments: [String]) throws(ShellError) {
         switch program {
         case .ls: try list(arguments)
         case .stat: try stat(arguments)
@@ -57,7 +57,7 @@ extension ShellUtilities {
         var entry: FileTree.Entry
     }
 
-    private mutating func list(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func list(_ arguments: [String]) throws(ShellError) {
         let flags = "1aAlhdFprRtSLniskcCx"
         let options = try ProgramOptions(
             "ls",
@@ -170,7 +170,7 @@ extension ShellUtilities {
         path.utf8.reduce(2_166_136_261) { ($0 ^ UInt32($1)) &* 16_777_619 } & 0xFF_FFFF
     }
 
-    private mutating func stat(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func stat(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions(
             "stat",
             arguments,
@@ -256,7 +256,7 @@ extension ShellUtilities {
         }
     }
 
-    private mutating func du(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func du(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions("du", arguments, flags: "shakcmxL", valued: "d")
         for name in options.rest.isEmpty ? ["."] : options.rest {
             let path = absolute(name)
@@ -308,7 +308,7 @@ extension ShellUtilities {
         var newer: WallTime?
     }
 
-    private mutating func find(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func find(_ arguments: [String]) throws(ShellError) {
         let locations = arguments.prefix { !$0.hasPrefix("-") && $0 != "!" && $0 != "(" }
         var rest = arguments.dropFirst(locations.count)
         var search = Search()
@@ -321,7 +321,7 @@ extension ShellUtilities {
             case "-xdev", "-mount", "-follow": continue
             default:
                 guard let value = rest.popFirst() else {
-                    throw ShellFailure(message: "find: unrecognized: \(word)")
+                    throw ShellError(message: "find: unrecognized: \(word)")
                 }
                 switch word {
                 case "-type": search.kind = value
@@ -332,7 +332,7 @@ extension ShellUtilities {
                     var pattern = ShellPattern()
                     pattern.append(word == "-iname" ? value.lowercased() : value, isQuoted: false)
                     search.names.append((pattern, word == "-path"))
-                default: throw ShellFailure(message: "find: unrecognized: \(word)")
+                default: throw ShellError(message: "find: unrecognized: \(word)")
                 }
             }
         }

@@ -1,8 +1,8 @@
 // `printf`.
 extension ShellUtilities {
-    mutating func printf(_ arguments: [String]) throws(ShellFailure) {
+    mutating func printf(_ arguments: [String]) throws(ShellError) {
         guard let format = arguments.first else {
-            throw ShellFailure(message: "printf: a format is missing", code: 1)
+            throw ShellError(message: "printf: a format is missing", code: 1)
         }
         var values = arguments.dropFirst()
         repeat {

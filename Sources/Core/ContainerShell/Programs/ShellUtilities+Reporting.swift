@@ -2,7 +2,7 @@ import Basics
 
 // Programs that print information about the container.
 extension ShellUtilities {
-    mutating func announce(_ program: ShellProgram, _ arguments: [String]) throws(ShellFailure) {
+    mutating func announce(_ program: ShellProgram, _ arguments: [String]) throws(ShellError) {
         switch program {
         case .arch: write("x86_64\n")
         case .date: try date(arguments)
@@ -19,7 +19,7 @@ extension ShellUtilities {
             if arguments.contains("-i") {
                 write(addresses.joined(separator: " ") + "\n")
             } else if arguments.contains(where: { !$0.hasPrefix("-") }) {
-                throw ShellFailure(message: "hostname: sethostname: Operation not permitted")
+                throw ShellError(message: "hostname: sethostname: Operation not permitted")
             } else {
                 write(setting.hostname + "\n")
             }
@@ -54,11 +54,11 @@ extension ShellUtilities {
             }
         case .whoami:
             if files.name(ofUser: person.actor.user) == nil, UInt32(person.name) != nil {
-                throw ShellFailure(message: "whoami: unknown uid \(person.actor.user)")
+                throw ShellError(message: "whoami: unknown uid \(person.actor.user)")
             }
             write(person.name + "\n")
         default:
-            throw ShellFailure(
+            throw ShellError(
                 message: "\(program.rawValue): not available in the simulated shell",
                 code: 127
             )
@@ -69,7 +69,7 @@ extension ShellUtilities {
         setting.addresses.map { String($0.prefix { $0 != "/" }) }
     }
 
-    private mutating func date(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func date(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions(
             "date",
             arguments,
@@ -87,7 +87,7 @@ extension ShellUtilities {
             } else if let known {
                 time = known
             } else if text != "now" {
-                throw ShellFailure(message: "date: invalid date '\(text)'")
+                throw ShellError(message: "date: invalid date '\(text)'")
             }
         }
         var format = "%a %b %e %H:%M:%S %Z %Y"
@@ -95,7 +95,7 @@ extension ShellUtilities {
         if options.has("I") { format = "%Y-%m-%d" }
         if let desired = options.rest.first {
             guard desired.hasPrefix("+") else {
-                throw ShellFailure(message: "date: can't set date: Operation not permitted")
+                throw ShellError(message: "date: can't set date: Operation not permitted")
             }
             format = String(desired.dropFirst())
         }
@@ -126,7 +126,7 @@ extension ShellUtilities {
         write(who.actor.user == 0 ? " groups=\(who.actor.group)\(groupName)\n" : "\n")
     }
 
-    private mutating func uname(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func uname(_ arguments: [String]) throws(ShellError) {
         let options = try ProgramOptions("uname", arguments, flags: "asnrvmpio")
         let fields: [(Character, String)] = [
             ("s", "Linux"), ("n", setting.hostname), ("r", "6.12.0-simulated"), ("v", "#1 SMP"),
@@ -162,7 +162,7 @@ extension ShellUtilities {
             + "          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n"
     }
 
-    private mutating func ip(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func ip(_ arguments: [String]) throws(ShellError) {
         let subject = arguments.first { !$0.hasPrefix("-") } ?? "address"
         guard !subject.hasPrefix("r") else {
             for (index, address) in setting.addresses.enumerated() {
@@ -171,7 +171,7 @@ extension ShellUtilities {
             return
         }
         guard subject.hasPrefix("a") || subject.hasPrefix("l") else {
-            throw ShellFailure(message: "ip: '\(subject)': only addr, link and route are simulated")
+            throw ShellError(message: "ip: '\(subject)': only addr, link and route are simulated")
         }
         write(
             "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN\n    inet 127.0.0.1/8 scope host lo\n"

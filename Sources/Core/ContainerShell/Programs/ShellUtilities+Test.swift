@@ -1,11 +1,11 @@
 // `test`, `[` and `expr`.
 extension ShellUtilities {
-    mutating func test(_ program: ShellProgram, _ arguments: [String]) throws(ShellFailure) {
+    mutating func test(_ program: ShellProgram, _ arguments: [String]) throws(ShellError) {
         var argv = arguments
         if program != .test {
             let end = program == .bracket ? "]" : "]]"
             guard argv.popLast() == end else {
-                throw ShellFailure(message: "\(program.rawValue): missing \(end)", code: 2)
+                throw ShellError(message: "\(program.rawValue): missing \(end)", code: 2)
             }
         }
         var reader = Condition(
@@ -15,7 +15,7 @@ extension ShellUtilities {
         )
         let holds = try reader.either()
         guard reader.words.isEmpty else {
-            throw ShellFailure(
+            throw ShellError(
                 message: "\(program.rawValue): \(reader.words.first ?? ""): unknown operand",
                 code: 2
             )
@@ -35,7 +35,7 @@ extension ShellUtilities {
             self.hasPatterns = hasPatterns
         }
 
-        mutating func either() throws(ShellFailure) -> Bool {
+        mutating func either() throws(ShellError) -> Bool {
             var holds = try both()
             while let word = words.first, word == "-o" || (hasPatterns && word == "||") {
                 words.removeFirst()
@@ -45,7 +45,7 @@ extension ShellUtilities {
             return holds
         }
 
-        private mutating func both() throws(ShellFailure) -> Bool {
+        private mutating func both() throws(ShellError) -> Bool {
             var holds = try one()
             while let word = words.first, word == "-a" || (hasPatterns && word == "&&") {
                 words.removeFirst()
@@ -61,7 +61,7 @@ extension ShellUtilities {
             "=~",
         ]
 
-        private mutating func one() throws(ShellFailure) -> Bool {
+        private mutating func one() throws(ShellError) -> Bool {
             guard let first = words.first else { return false }
             let rest = words.dropFirst()
             // Three arguments with a binary operator are a comparison, even if the first looks like
@@ -75,15 +75,15 @@ extension ShellUtilities {
             words = rest
             if first == "!" {
                 depth += 1
-                guard depth < 100 else { throw ShellFailure(message: "test: too many !", code: 2) }
+                guard depth < 100 else { throw ShellError(message: "test: too many !", code: 2) }
                 return !(try one())
             }
             if first == "(", !rest.isEmpty {
                 depth += 1
-                guard depth < 100 else { throw ShellFailure(message: "test: too many (", code: 2) }
+                guard depth < 100 else { throw ShellError(message: "test: too many (", code: 2) }
                 let holds = try either()
                 guard words.popFirst() == ")" else {
-                    throw ShellFailure(message: "test: closing paren expected", code: 2)
+                    throw ShellError(message: "test: closing paren expected", code: 2)
                 }
                 return holds
             }
@@ -141,7 +141,7 @@ extension ShellUtilities {
             _ left: String,
             _ symbol: String,
             _ right: String
-        ) throws(ShellFailure) -> Bool {
+        ) throws(ShellError) -> Bool {
             switch symbol {
             case "=", "==", "!=":
                 var pattern = ShellPattern()
@@ -176,10 +176,10 @@ extension ShellUtilities {
             }
         }
 
-        private func number(_ text: String) throws(ShellFailure) -> Int64 {
+        private func number(_ text: String) throws(ShellError) -> Int64 {
             let plain = text.drop { $0 == " " }.prefix { $0 != " " }
             guard let number = Int64(plain) else {
-                throw ShellFailure(message: "sh: \(text): bad number", code: 2)
+                throw ShellError(message: "sh: \(text): bad number", code: 2)
             }
             return number
         }
@@ -187,11 +187,11 @@ extension ShellUtilities {
 
     // MARK: - expr
 
-    mutating func expr(_ arguments: [String]) throws(ShellFailure) {
+    mutating func expr(_ arguments: [String]) throws(ShellError) {
         var argv = arguments[...]
         let result = try Self.expression(&argv, level: 0, depth: 0)
         guard argv.isEmpty, !arguments.isEmpty else {
-            throw ShellFailure(message: "expr: syntax error", code: 2)
+            throw ShellError(message: "expr: syntax error", code: 2)
         }
         write(result + "\n")
         output.code = result.isEmpty || result == "0" ? 1 : 0
@@ -205,17 +205,17 @@ extension ShellUtilities {
         _ arguments: inout ArraySlice<String>,
         level: Int,
         depth: Int
-    ) throws(ShellFailure) -> String {
-        guard depth < 200 else { throw ShellFailure(message: "expr: nested too deep", code: 2) }
+    ) throws(ShellError) -> String {
+        guard depth < 200 else { throw ShellError(message: "expr: nested too deep", code: 2) }
         guard level < symbols.count else {
             guard let word = arguments.popFirst() else {
-                throw ShellFailure(message: "expr: syntax error", code: 2)
+                throw ShellError(message: "expr: syntax error", code: 2)
             }
             if word == "length", let text = arguments.popFirst() { return "\(text.count)" }
             guard word == "(" else { return word }
             let inner = try expression(&arguments, level: 0, depth: depth + 10)
             guard arguments.popFirst() == ")" else {
-                throw ShellFailure(message: "expr: syntax error", code: 2)
+                throw ShellError(message: "expr: syntax error", code: 2)
             }
             return inner
         }
@@ -232,7 +232,7 @@ extension ShellUtilities {
         _ symbol: String,
         _ left: String,
         _ right: String
-    ) throws(ShellFailure) -> String {
+    ) throws(ShellError) -> String {
         let isNothing = left.isEmpty || left == "0"
         switch symbol {
         case "|": return isNothing ? right : left
@@ -272,7 +272,7 @@ extension ShellUtilities {
             return holds ? "1" : "0"
         default:
             guard let one = Int64(left), let other = Int64(right) else {
-                throw ShellFailure(message: "expr: non-numeric argument", code: 2)
+                throw ShellError(message: "expr: non-numeric argument", code: 2)
             }
             switch symbol {
             case "+": return "\(one &+ other)"
@@ -280,7 +280,7 @@ extension ShellUtilities {
             case "*": return "\(one &* other)"
             default:
                 guard other != 0 else {
-                    throw ShellFailure(message: "expr: division by zero", code: 2)
+                    throw ShellError(message: "expr: division by zero", code: 2)
                 }
                 if other == -1 { return symbol == "/" ? "\(0 &- one)" : "0" }
                 return symbol == "/" ? "\(one / other)" : "\(one % other)"

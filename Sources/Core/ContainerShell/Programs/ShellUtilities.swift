@@ -41,7 +41,7 @@ struct ShellUtilities {
     }
 
     mutating func run(_ program: ShellProgram, _ arguments: [String]) {
-        do throws(ShellFailure) {
+        do throws(ShellError) {
             try execute(program, arguments)
         } catch {
             complain(error.message)
@@ -52,11 +52,11 @@ struct ShellUtilities {
     private mutating func execute(
         _ program: ShellProgram,
         _ arguments: [String]
-    ) throws(ShellFailure) {
+    ) throws(ShellError) {
         switch program {
         case .basename:
             guard let path = arguments.first else {
-                throw ShellFailure(message: "basename: a path is missing")
+                throw ShellError(message: "basename: a path is missing")
             }
             let name = ContainerPath.name(of: path)
             let end = arguments.dropFirst().first ?? ""
@@ -95,14 +95,14 @@ struct ShellUtilities {
         if hasEnd, !read.isStopped { write("\n") }
     }
 
-    private mutating func seq(_ arguments: [String]) throws(ShellFailure) {
+    private mutating func seq(_ arguments: [String]) throws(ShellError) {
         let options = arguments.first == "-w" || arguments.first == "-s" ? arguments.first : nil
         let separator = options == "-s" ? arguments.dropFirst().first ?? "\n" : "\n"
         let rest = arguments.dropFirst(options == nil ? 0 : options == "-s" ? 2 : 1)
         let numbers = rest.compactMap { Int($0) }
         guard numbers.count == rest.count, (1...3).contains(numbers.count) else {
             let wrong = rest.first { Int($0) == nil } ?? ""
-            throw ShellFailure(message: "seq: invalid number '\(wrong)'")
+            throw ShellError(message: "seq: invalid number '\(wrong)'")
         }
         let first = numbers.count > 1 ? numbers[0] : 1
         let step = numbers.count > 2 ? numbers[1] : 1
@@ -110,7 +110,7 @@ struct ShellUtilities {
         guard step != 0, numbers.allSatisfy({ $0.magnitude < 1 << 53 }),
             (last - first) / step < 1_000_000
         else {
-            throw ShellFailure(
+            throw ShellError(
                 message: "seq: the simulated shell prints at most one million numbers"
             )
         }

@@ -18,7 +18,7 @@ extension TextTool {
     static func call(
         _ program: ShellProgram,
         _ arguments: [String]
-    ) throws(ShellFailure) -> Call? {
+    ) throws(ShellError) -> Call? {
         let name = program.rawValue
         switch program {
         case .cat, .nl:
@@ -90,7 +90,7 @@ extension TextTool {
     private static func grep(
         _ program: ShellProgram,
         _ arguments: [String]
-    ) throws(ShellFailure) -> Call {
+    ) throws(ShellError) -> Call {
         // `-e` may be repeated to give several patterns.
         var texts: [String] = []
         var rest: [String] = []
@@ -121,7 +121,7 @@ extension TextTool {
         var sources = options.rest
         if texts.isEmpty {
             guard !sources.isEmpty else {
-                throw ShellFailure(message: "grep: a pattern is missing", code: 2)
+                throw ShellError(message: "grep: a pattern is missing", code: 2)
             }
             texts = [sources.removeFirst()]
         }
@@ -134,7 +134,7 @@ extension TextTool {
                 isFixed: program == .fgrep || options.has("F")
             )
             guard let pattern else {
-                throw ShellFailure(message: "grep: bad regex '\(text)'", code: 2)
+                throw ShellError(message: "grep: bad regex '\(text)'", code: 2)
             }
             patterns.append(pattern)
         }
@@ -159,7 +159,7 @@ extension TextTool {
         return call
     }
 
-    private static func sed(_ arguments: [String]) throws(ShellFailure) -> Call {
+    private static func sed(_ arguments: [String]) throws(ShellError) -> Call {
         var scripts: [String] = []
         var rest: [String] = []
         var (isExtended, isSilent, isInPlace) = (false, false, false)
@@ -179,16 +179,16 @@ extension TextTool {
                 case "E", "r": isExtended = true
                 case "i": isInPlace = true
                 case "s", "u", "z": continue
-                default: throw ShellFailure(message: "sed: unrecognized option: \(letter)")
+                default: throw ShellError(message: "sed: unrecognized option: \(letter)")
                 }
             }
         }
         if scripts.isEmpty {
-            guard !rest.isEmpty else { throw ShellFailure(message: "sed: a command is missing") }
+            guard !rest.isEmpty else { throw ShellError(message: "sed: a command is missing") }
             scripts = [rest.removeFirst()]
         }
         guard let sed = Sed(scripts, isExtended: isExtended, isSilent: isSilent) else {
-            throw ShellFailure(
+            throw ShellError(
                 message: "sed: unsupported command \(scripts.joined(separator: " "))"
             )
         }
@@ -206,21 +206,21 @@ extension TextTool {
         }
     }
 
-    private static func number(_ text: String, _ name: String) throws(ShellFailure) -> Int {
+    private static func number(_ text: String, _ name: String) throws(ShellError) -> Int {
         let unit = text.last?.lowercased()
         let factor = unit == "k" ? 1_024 : unit == "m" ? 1_048_576 : 1
         guard let number = Int(factor == 1 ? text : String(text.dropLast())),
             number.magnitude < 1 << 32
-        else { throw ShellFailure(message: "\(name): invalid number '\(text)'") }
+        else { throw ShellError(message: "\(name): invalid number '\(text)'") }
         return number * factor
     }
 
-    private static func head(_ arguments: [String]) throws(ShellFailure) -> Call {
+    private static func head(_ arguments: [String]) throws(ShellError) -> Call {
         let options = try ProgramOptions("head", plainCounts(arguments), flags: "qv", valued: "nc")
-        let bytes = try options.values["c"].map { (text) throws(ShellFailure) in
+        let bytes = try options.values["c"].map { (text) throws(ShellError) in
             try number(text, "head")
         }
-        let lines = try options.values["n"].map { (text) throws(ShellFailure) in
+        let lines = try options.values["n"].map { (text) throws(ShellError) in
             try number(text, "head")
         }
         let left = max(0, bytes ?? lines ?? 10)
@@ -234,7 +234,7 @@ extension TextTool {
         return Call(tool: tool, sources: options.rest)
     }
 
-    private static func tail(_ arguments: [String]) throws(ShellFailure) -> Call {
+    private static func tail(_ arguments: [String]) throws(ShellError) -> Call {
         let options = try ProgramOptions(
             "tail",
             plainCounts(arguments),
@@ -254,11 +254,11 @@ extension TextTool {
         return call
     }
 
-    private static func cut(_ arguments: [String]) throws(ShellFailure) -> Call {
+    private static func cut(_ arguments: [String]) throws(ShellError) -> Call {
         let options = try ProgramOptions("cut", arguments, flags: "sn", valued: "fbcd")
         let list = options.values["f"] ?? options.values["c"] ?? options.values["b"] ?? ""
         guard let ranges = Cut.ranges(list), !list.isEmpty else {
-            throw ShellFailure(message: "cut: expected a list of bytes, characters, or fields")
+            throw ShellError(message: "cut: expected a list of bytes, characters, or fields")
         }
         let cut = Cut(
             ranges: ranges,
@@ -269,14 +269,14 @@ extension TextTool {
         return Call(tool: .init("cut", .cut(cut)), sources: options.rest)
     }
 
-    private static func tr(_ arguments: [String]) throws(ShellFailure) -> Call {
+    private static func tr(_ arguments: [String]) throws(ShellError) -> Call {
         let options = try ProgramOptions("tr", arguments, flags: "dscC", stopsEarly: true)
         guard let from = options.rest.first else {
-            throw ShellFailure(message: "tr: a set is missing")
+            throw ShellError(message: "tr: a set is missing")
         }
         let to = options.rest.dropFirst().first
         guard to != nil || options.has("d") || options.has("s") else {
-            throw ShellFailure(message: "tr: a second set is missing")
+            throw ShellError(message: "tr: a second set is missing")
         }
         let translation = Translation(
             from,

@@ -143,7 +143,9 @@ struct DotEnvFile {
         throw .environmentFile("unterminated quoted value", at: start)
     }
 
-    private static func message(for error: VariableTemplate.Failure, in text: String) -> String {
+    private static func message(for error: VariableTemplate.SubstitutionError, in text: String)
+        -> String
+    {
         switch error {
         case .limit(let message): message
         case .invalid: "invalid variable in \(Quoted.text(text))"

@@ -15,7 +15,7 @@ enum EnvironmentFile {
     ) throws(ComposeError) -> [(name: String, value: String)] {
         if file.bytes.starts(with: [0xFF, 0xFE]) || file.bytes.starts(with: [0xFE, 0xFF]) {
             throw .encoding(
-                TextFile.Problem(encoding: .utf8),
+                TextFile.EncodingError(encoding: .utf8),
                 at: FileLocation(file: file.path, line: 1)
             )
         }

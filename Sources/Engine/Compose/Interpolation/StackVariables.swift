@@ -11,7 +11,7 @@ import SwarmModel
 ///
 /// - Source: docker/cli `cli/compose/template/template.go`.
 struct StackVariables {
-    struct Failure: Error {
+    struct SubstitutionError: Error {
         /// The text for Docker's invalid template error: the string itself, or the message about a
         /// required variable.
         let template: String
@@ -28,11 +28,11 @@ struct StackVariables {
 
     init(environment: [String: String]) { self.environment = environment }
 
-    mutating func substitute(_ text: String) throws(Failure) -> String {
+    mutating func substitute(_ text: String) throws(SubstitutionError) -> String {
         guard text.utf8.contains(UInt8(ascii: "$")) else { return text }
         var result = String.UnicodeScalarView()
         var rest = text.unicodeScalars[...]
-        var failure: Failure?
+        var failure: SubstitutionError?
         // Searching for a missing `}` after every `${` would take quadratic time.
         let lastBrace = rest.lastIndex(of: "}") ?? rest.startIndex
         while let next = rest.popFirst() {
@@ -48,10 +48,10 @@ struct StackVariables {
             guard rest.first != "{" || rest.startIndex < lastBrace,
                 let expression = Self.expression(&rest)
             else {
-                failure = Failure(template: text)
+                failure = SubstitutionError(template: text)
                 continue
             }
-            do throws(Failure) {
+            do throws(SubstitutionError) {
                 let value = try value(of: expression)
                 failure = nil
                 length += value.utf8.count
@@ -97,7 +97,7 @@ struct StackVariables {
     ///
     /// The operators are tried in the order `:-`, `-`, `:?`, `?`, regardless of their position in
     /// the text.
-    private mutating func value(of expression: String) throws(Failure) -> String {
+    private mutating func value(of expression: String) throws(SubstitutionError) -> String {
         if let (name, text) = Self.parts(of: expression, at: ":-") {
             let value = lookup(name) ?? ""
             return value.isEmpty ? text : value
@@ -106,7 +106,9 @@ struct StackVariables {
         for symbol in [":?", "?"] {
             guard let (name, text) = Self.parts(of: expression, at: symbol) else { continue }
             if let value = lookup(name), !value.isEmpty || symbol == "?" { return value }
-            throw Failure(template: "required variable \(name) is missing a value: \(text)")
+            throw SubstitutionError(
+                template: "required variable \(name) is missing a value: \(text)"
+            )
         }
         if let value = lookup(expression) { return value }
         if unsetNames.insert(expression).inserted { unset.append(expression) }
@@ -171,7 +173,7 @@ struct StackInterpolation {
     ) throws(ComposeError) -> YAMLNode.Content {
         var name: String { path.joined(separator: ".") }
         let changed: String
-        do throws(StackVariables.Failure) {
+        do throws(StackVariables.SubstitutionError) {
             changed = try variables.substitute(text)
         } catch {
             throw .interpolation(error.template, path: name, at: location)

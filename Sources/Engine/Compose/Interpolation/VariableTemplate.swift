@@ -13,7 +13,7 @@ struct VariableTemplate {
     static let lengthMessage =
         "the file exceeds \(maximumLength) characters after expanding variables"
 
-    enum Failure: Error, Hashable {
+    enum SubstitutionError: Error, Hashable {
         case invalid
         case limit(String)
         case required(String, reason: String)
@@ -26,12 +26,12 @@ struct VariableTemplate {
     private var unsetNames: Set<String> = []
     private var length = 0
 
-    mutating func substitute(_ text: String, lookup: Lookup) throws(Failure) -> String {
+    mutating func substitute(_ text: String, lookup: Lookup) throws(SubstitutionError) -> String {
         guard text.utf8.contains(UInt8(ascii: "$")) else { return text }
         return try substitute(text.unicodeScalars[...], depth: 0, lookup: lookup)
     }
 
-    private mutating func count(_ value: String) throws(Failure) -> String {
+    private mutating func count(_ value: String) throws(SubstitutionError) -> String {
         length += value.utf8.count
         guard length <= Self.maximumLength else { throw .limit(Self.lengthMessage) }
         return value
@@ -41,7 +41,7 @@ struct VariableTemplate {
         _ scalars: Substring.UnicodeScalarView,
         depth: Int,
         lookup: Lookup
-    ) throws(Failure) -> String {
+    ) throws(SubstitutionError) -> String {
         guard depth <= Self.maximumDepth else {
             throw .limit("variables are nested deeper than \(Self.maximumDepth) levels")
         }
@@ -71,7 +71,7 @@ struct VariableTemplate {
     /// Consumes and returns the text between the next opening brace and its matching closing brace.
     private static func braced(
         _ rest: inout Substring.UnicodeScalarView
-    ) throws(Failure) -> Substring.UnicodeScalarView {
+    ) throws(SubstitutionError) -> Substring.UnicodeScalarView {
         var open = 0
         for index in rest.indices {
             if rest[index] == "{" { open += 1 }
@@ -106,7 +106,7 @@ struct VariableTemplate {
         _ inner: Substring.UnicodeScalarView,
         depth: Int,
         lookup: Lookup
-    ) throws(Failure) -> String {
+    ) throws(SubstitutionError) -> String {
         var rest = inner
         let name = Self.name(&rest)
         guard !name.isEmpty else { throw .invalid }

@@ -70,7 +70,7 @@ enum PortForms {
 enum VolumeForms {
     static func expand(_ node: YAMLNode, at path: TreePath) throws(ComposeError) -> YAMLNode {
         guard let text = node.text else { return node }
-        do throws(MountSpec.Failure) {
+        do throws(MountSpec.ParseError) {
             return ShortForms.mapping(fields(of: try MountSpec.parse(text)), like: node)
         } catch {
             throw .invalidValue(path: path.description, reason: error.reason, at: node.location)

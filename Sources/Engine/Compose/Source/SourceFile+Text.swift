@@ -9,7 +9,7 @@ extension SourceFile {
             guard bytes.count <= Self.maximumSize else {
                 throw .tooLarge(file: path, bytes: bytes.count, limit: Self.maximumSize)
             }
-            do throws(TextFile.Problem) { return try TextFile.text(of: bytes) } catch {
+            do throws(TextFile.EncodingError) { return try TextFile.text(of: bytes) } catch {
                 throw .encoding(error, at: FileLocation(file: path, line: error.line))
             }
         }

@@ -2,22 +2,22 @@
 ///
 /// - Source: docker/cli `cli/compose/loader/volume.go`.
 enum MountSpec {
-    struct Failure: Error { let reason: String }
+    struct ParseError: Error { let reason: String }
 
     private static let propagations = [
         "rprivate", "private", "rshared", "shared", "rslave", "slave",
     ]
 
-    static func parse(_ text: String) throws(Failure) -> StackMount {
+    static func parse(_ text: String) throws(ParseError) -> StackMount {
         var mount = StackMount()
         mount.kind = "volume"
-        if text.isEmpty { throw Failure(reason: "invalid empty volume spec") }
+        if text.isEmpty { throw ParseError(reason: "invalid empty volume spec") }
         if text.utf8.count <= 2 {
             mount.target = text
             return mount
         }
-        func failure(_ reason: String) -> Failure {
-            Failure(reason: "invalid spec: \(text): \(reason)")
+        func failure(_ reason: String) -> ParseError {
+            ParseError(reason: "invalid spec: \(text): \(reason)")
         }
         let sections = sections(of: text)
         for (index, section) in sections.enumerated() {

@@ -274,7 +274,7 @@ struct StackFileReading {
         for (index, item) in items.enumerated() {
             var mount: StackMount
             if let text = item.text {
-                do throws(MountSpec.Failure) {
+                do throws(MountSpec.ParseError) {
                     mount = try MountSpec.parse(text)
                 } catch {
                     throw FieldReader.failure(

@@ -12,13 +12,13 @@ func looked<Object>(
     up kind: String,
     _ reference: String,
     _ find: (String) throws(EngineError) -> Object
-) throws(CommandFailure) -> Object {
+) throws(DockerCommandError) -> Object {
     if reference.withoutOuterSpaces.isEmpty {
-        throw CommandFailure("invalid \(kind) name or ID: value is empty")
+        throw DockerCommandError("invalid \(kind) name or ID: value is empty")
     }
     do throws(EngineError) {
         return try find(reference)
     } catch {
-        throw CommandFailure(fromDaemon: error)
+        throw DockerCommandError(fromDaemon: error)
     }
 }

@@ -36,7 +36,7 @@ package enum DockerOutput {
         by engine: TargetEngineState,
         texts: [ObjectReference: String] = [:]
     ) -> ShellRun.Outcome? {
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             if InspectedKind.isFor(line) {
                 return try Inspection(line, engine: engine).response(texts)
             }

@@ -25,7 +25,7 @@ enum PrintingCommand: String {
         if line.isOn("rotate") { return nil }
     }
 
-    func output(_ line: Invocation, by engine: TargetEngineState) throws(CommandFailure)
+    func output(_ line: Invocation, by engine: TargetEngineState) throws(DockerCommandError)
         -> ShellRun.Outcome
     {
         let first = line.arguments.first ?? ""

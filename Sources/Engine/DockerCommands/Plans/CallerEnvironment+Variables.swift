@@ -7,14 +7,14 @@ extension CallerEnvironment {
     package func variables(
         files: [String],
         given: [String]
-    ) throws(CommandFailure) -> [String] {
+    ) throws(DockerCommandError) -> [String] {
         var all: [String] = []
         for path in files { all += try VariablesFile.read(path, in: self) }
         for text in given {
             do throws(InvalidValue) {
                 all.append(try KeyValueFlag.variable(text, in: self))
             } catch {
-                throw CommandFailure(
+                throw DockerCommandError(
                     "invalid argument \"\(text)\" for \"-e, --env\" flag: \(error.reason)"
                 )
             }

@@ -12,7 +12,7 @@ package struct CallerEnvironment: Sendable {
     /// Reads a file, or stdin for `-`.
     ///
     /// Errors use Go's wording, such as `open x: no such file or directory`.
-    package var file: @Sendable (String) throws(CommandFailure) -> [UInt8]
+    package var file: @Sendable (String) throws(DockerCommandError) -> [UInt8]
     /// Returns the value of an environment variable, or `nil` if it is not set.
     package var variable: @Sendable (String) -> String?
     /// The IDs, by name, of networks that the engine has but the swarm does not list, such as
@@ -27,7 +27,7 @@ package struct CallerEnvironment: Sendable {
         volumeNode: NodeID? = nil,
         directory: String = "/",
         unlistedNetworks: [String: NetworkID] = [:],
-        file: @escaping @Sendable (String) throws(CommandFailure) -> [UInt8] = Self.noFile,
+        file: @escaping @Sendable (String) throws(DockerCommandError) -> [UInt8] = Self.noFile,
         variable: @escaping @Sendable (String) -> String? = { _ in nil }
     ) {
         self.store = store
@@ -39,8 +39,8 @@ package struct CallerEnvironment: Sendable {
     }
 
     /// A file reader for callers that have no files.
-    @Sendable package static func noFile(_ path: String) throws(CommandFailure) -> [UInt8] {
-        throw CommandFailure("open \(path): no such file or directory")
+    @Sendable package static func noFile(_ path: String) throws(DockerCommandError) -> [UInt8] {
+        throw DockerCommandError("open \(path): no such file or directory")
     }
 
     var lookup: StoreLookup { StoreLookup(store: store) }

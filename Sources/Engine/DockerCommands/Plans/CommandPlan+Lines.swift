@@ -43,7 +43,7 @@ extension CommandPlan {
     package init(
         _ line: Invocation,
         in caller: CallerEnvironment
-    ) throws(CommandFailure) {
+    ) throws(DockerCommandError) {
         switch line.command.first {
         case "service": self = try Self.service(line, caller)
         case "swarm": self = try Self.swarm(line, caller)
@@ -54,7 +54,7 @@ extension CommandPlan {
     private static func object(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         switch line.command {
         case ["node", "update"]: return try NodePlans.update(line, caller)
         case ["node", "promote"]: return NodePlans.promote(line, caller)
@@ -80,7 +80,7 @@ extension CommandPlan {
     private static func service(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         switch line.command.last {
         case "create":
             var creation = ServiceCreation(line, caller)
@@ -98,7 +98,7 @@ extension CommandPlan {
     private static func swarm(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         switch line.command.last {
         case "update": return try SwarmPlans.update(line, caller)
         case "join-token": return try SwarmPlans.joinToken(line, caller)
@@ -106,15 +106,15 @@ extension CommandPlan {
         case "ca": return try SwarmPlans.authority(line, caller)
         case "leave": return try SwarmPlans.leave(line, caller)
         // The queried engine is the leader, so it is already unlocked.
-        case "unlock": throw CommandFailure("Error: swarm is not locked")
+        case "unlock": throw DockerCommandError("Error: swarm is not locked")
         case "init": return try SwarmPlans.begin(line, caller)
         case "join": return try SwarmPlans.join(line, caller)
         default: throw unknown(line)
         }
     }
 
-    private static func unknown(_ line: Invocation) -> CommandFailure {
-        CommandFailure(
+    private static func unknown(_ line: Invocation) -> DockerCommandError {
+        DockerCommandError(
             "docker \(line.command.joined(separator: " ")) is not supported as a cluster change"
         )
     }

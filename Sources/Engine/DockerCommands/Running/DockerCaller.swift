@@ -12,7 +12,7 @@ package protocol DockerCaller: Sendable {
     /// Changes the working directory.
     ///
     /// - Throws: An error if the directory cannot be entered.
-    func changeDirectory(to path: String) throws(CommandFailure)
+    func changeDirectory(to path: String) throws(DockerCommandError)
 
     /// Returns the value of an environment variable, or `nil` if it is not set.
     func variable(_ name: String) -> String?
@@ -20,17 +20,17 @@ package protocol DockerCaller: Sendable {
     /// Returns the contents of a file.
     ///
     /// - Throws: An error in Go's wording, such as `open x: no such file or directory`.
-    func contents(of path: String) throws(CommandFailure) -> [UInt8]
+    func contents(of path: String) throws(DockerCommandError) -> [UInt8]
 
     /// Writes or appends to a file.
     ///
     /// - Throws: An error if the file cannot be written.
-    func write(_ text: String, to path: String, isAppended: Bool) throws(CommandFailure)
+    func write(_ text: String, to path: String, isAppended: Bool) throws(DockerCommandError)
 
     /// Merges several Compose files into one.
     ///
     /// - Throws: The first error in the files, with its file and line.
-    func composeConfig(of files: [String]) throws(CommandFailure) -> String
+    func composeConfig(of files: [String]) throws(DockerCommandError) -> String
 
     /// Asks the user to confirm a plan, and returns the indexes of the confirmed commands.
     ///
@@ -47,13 +47,13 @@ package protocol DockerCaller: Sendable {
     func deployStack(
         _ line: Invocation,
         input: String?
-    ) async throws(CommandFailure) -> ShellRun.Outcome
+    ) async throws(DockerCommandError) -> ShellRun.Outcome
 
     /// Removes a stack after the user confirms.
     ///
     /// - Returns: Docker's output.
     /// - Throws: An error if the stack was not removed.
-    func removeStack(_ name: String) async throws(CommandFailure) -> ShellRun.Outcome
+    func removeStack(_ name: String) async throws(DockerCommandError) -> ShellRun.Outcome
 
     /// Displays the output of a command that is still running.
     func show(_ text: String)
@@ -61,7 +61,7 @@ package protocol DockerCaller: Sendable {
     /// Hands the terminal to a command in a task's container.
     ///
     /// - Throws: An error if the command cannot be started.
-    func openTerminal(in task: TaskID, command: [String]) async throws(CommandFailure)
+    func openTerminal(in task: TaskID, command: [String]) async throws(DockerCommandError)
 }
 
 extension DockerCaller {

@@ -25,7 +25,7 @@ package struct DockerLineRunner: Sendable {
     /// - Returns: The output that was not already displayed, and the exit code of the last command.
     package func run(_ line: String) async -> (pieces: [ShellRun.Piece], status: Int32) {
         var shell: ShellRun
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             shell = ShellRun(try ShellScript.read(line))
         } catch {
             return ([ShellRun.Piece(text: error.message + "\n", isError: true)], error.status)
@@ -35,7 +35,7 @@ package struct DockerLineRunner: Sendable {
             switch shell.next() {
             case .finished(let pieces, let status): return (pieces, status)
             case .write(let text, let file, let isAppended):
-                do throws(CommandFailure) {
+                do throws(DockerCommandError) {
                     try caller.write(text, to: file, isAppended: isAppended)
                     shell.respond(ShellRun.Outcome())
                 } catch {
@@ -62,7 +62,7 @@ package struct DockerLineRunner: Sendable {
 
     private func outcome(of call: ShellRun.Call) async -> ShellRun.Outcome {
         var line: Invocation?
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             if let directory = try directory(after: call.arguments) {
                 return ShellRun.Outcome(output: directory)
             }
@@ -82,11 +82,11 @@ package struct DockerLineRunner: Sendable {
     }
 
     /// Implements `cd` and `pwd`, and returns `nil` for any other program.
-    private func directory(after arguments: [String]) throws(CommandFailure) -> String? {
+    private func directory(after arguments: [String]) throws(DockerCommandError) -> String? {
         switch arguments.first {
         case "pwd": return caller.directory + "\n"
         case "cd":
-            if arguments.count > 2 { throw CommandFailure("cd: too many arguments") }
+            if arguments.count > 2 { throw DockerCommandError("cd: too many arguments") }
             try caller.changeDirectory(to: arguments.count > 1 ? arguments[1] : "~")
             return ""
         default: return nil
@@ -96,7 +96,7 @@ package struct DockerLineRunner: Sendable {
     private func outcome(
         of line: Invocation,
         in call: ShellRun.Call
-    ) async throws(CommandFailure) -> ShellRun.Outcome {
+    ) async throws(DockerCommandError) -> ShellRun.Outcome {
         if DockerOutput.covers(line) { return await output(to: line) }
         if CommandPlan.isFor(line) { return try await change(by: line, input: call.input) }
         switch line.command {
@@ -109,7 +109,7 @@ package struct DockerLineRunner: Sendable {
         case ["stack", "rm"]:
             var all = ShellRun.Outcome()
             for name in line.arguments {
-                do throws(CommandFailure) {
+                do throws(DockerCommandError) {
                     let outcome = try await caller.removeStack(name)
                     all.output += outcome.output
                     all.errors += outcome.errors
@@ -131,7 +131,7 @@ package struct DockerLineRunner: Sendable {
             return ShellRun.Outcome()
         default:
             let name = line.command.joined(separator: " ")
-            throw CommandFailure(
+            throw DockerCommandError(
                 "docker \(name) is not supported in skep: it applies to a single node's engine"
             )
         }
@@ -153,19 +153,19 @@ package struct DockerLineRunner: Sendable {
         return DockerOutput.output(line, by: engine, texts: texts) ?? ShellRun.Outcome()
     }
 
-    private func container(_ reference: String) async throws(CommandFailure) -> SwarmTask {
+    private func container(_ reference: String) async throws(DockerCommandError) -> SwarmTask {
         let store = await session.snapshot().store
         do throws(EngineError) {
             return try StoreLookup(store: store).container(reference).task
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
     }
 
     private func logs(
         of line: Invocation,
         isShown: Bool
-    ) async throws(CommandFailure) -> ShellRun.Outcome {
+    ) async throws(DockerCommandError) -> ShellRun.Outcome {
         let query = try DockerLogs(line, in: await session.snapshot())
         var request = query.request
         // Piped or captured output must end, so it cannot follow the logs.
@@ -184,7 +184,7 @@ package struct DockerLineRunner: Sendable {
     private func change(
         by line: Invocation,
         input: String?
-    ) async throws(CommandFailure) -> ShellRun.Outcome {
+    ) async throws(DockerCommandError) -> ShellRun.Outcome {
         let snapshot = await session.snapshot()
         let store = snapshot.store
         var networks: [String: NetworkID] = [:]
@@ -196,7 +196,7 @@ package struct DockerLineRunner: Sendable {
             volumeNode: TargetEngineState(snapshot).volumeNode,
             directory: caller.directory,
             unlistedNetworks: networks,
-            file: { [caller] path throws(CommandFailure) in
+            file: { [caller] path throws(DockerCommandError) in
                 if path == "-" { return Array((input ?? "").utf8) }
                 return try caller.contents(of: path)
             },

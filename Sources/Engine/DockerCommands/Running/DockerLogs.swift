@@ -14,7 +14,7 @@ struct DockerLogs {
     private let showsTimes: Bool
     private let snapshot: ClusterSnapshot
 
-    init(_ line: Invocation, in snapshot: ClusterSnapshot) throws(CommandFailure) {
+    init(_ line: Invocation, in snapshot: ClusterSnapshot) throws(DockerCommandError) {
         self.snapshot = snapshot
         let name = line.arguments.first ?? ""
         let store = snapshot.store
@@ -47,31 +47,31 @@ struct DockerLogs {
         _ name: String,
         _ kind: String,
         _ store: Store
-    ) throws(CommandFailure) -> (LogRequest.Target, [SwarmTask]) {
+    ) throws(DockerCommandError) -> (LogRequest.Target, [SwarmTask]) {
         let lookup = StoreLookup(store: store)
         if kind == "container" {
             do throws(EngineError) {
                 let task = try lookup.container(name).task
                 return (.task(task.id), [task])
             } catch {
-                throw CommandFailure(fromDaemon: error)
+                throw DockerCommandError(fromDaemon: error)
             }
         }
         do throws(EngineError) {
             let service = try lookup.service(name)
             return (.service(service.id), store.tasks(of: service.id))
         } catch {
-            if error.status != 404 { throw CommandFailure(fromDaemon: error) }
+            if error.status != 404 { throw DockerCommandError(fromDaemon: error) }
         }
         if let id = TaskID(name), let task = store.task(id) { return (.task(id), [task]) }
-        throw CommandFailure("no such task or service: \(name)")
+        throw DockerCommandError("no such task or service: \(name)")
     }
 
     /// Parses a relative time such as `10m`, a date, or a Unix timestamp in seconds.
     private static func moment(
         _ text: String?,
         in snapshot: ClusterSnapshot
-    ) throws(CommandFailure) -> Moment? {
+    ) throws(DockerCommandError) -> Moment? {
         guard let text, !text.isEmpty else { return nil }
         if let duration = GoDuration.parse(text) { return snapshot.now - duration }
         let wall =
@@ -79,7 +79,7 @@ struct DockerLogs {
             ?? Double(text).flatMap { Int64(exactly: ($0 * 1_000_000_000).rounded()) }
             .map { WallTime(nanoseconds: $0) }
         guard let wall else {
-            throw CommandFailure("invalid time value: \(text)")
+            throw DockerCommandError("invalid time value: \(text)")
         }
         return .zero + (wall - snapshot.epoch)
     }

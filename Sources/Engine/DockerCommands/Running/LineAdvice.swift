@@ -9,7 +9,7 @@ enum LineAdvice {
     ///   - directory: The working directory for relative paths.
     /// - Returns: A line of advice, or `nil` if the error is sufficient.
     static func text(
-        after failure: CommandFailure,
+        after failure: DockerCommandError,
         of line: Invocation?,
         in directory: String
     ) -> String? {

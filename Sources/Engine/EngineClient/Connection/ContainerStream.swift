@@ -74,7 +74,7 @@ extension EngineConnection {
             // Bytes sent before the engine responds are lost (moby: httputils.HijackConnection).
             while !frames.hasBegun {
                 guard let piece = try await pieces.next() else {
-                    let failure = NIODeadline.now() < deadline ? HTTPFailure.closed : .silent
+                    let failure = NIODeadline.now() < deadline ? HTTPError.closed : .silent
                     throw EngineError(
                         status: 0,
                         message: "engine connection failed: \(self.text(for: failure))"
@@ -156,7 +156,7 @@ extension EngineConnection {
                     for bytes in frames.output() { output += bytes.readableBytesView }
                     if output.count > Self.longestOutput { break }
                 }
-                guard frames.hasBegun else { throw HTTPFailure.silent }
+                guard frames.hasBegun else { throw HTTPError.silent }
                 return String(decoding: output, as: UTF8.self)
             }
         } catch let error as EngineError {

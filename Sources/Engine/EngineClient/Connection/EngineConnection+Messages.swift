@@ -9,7 +9,7 @@ import TLS
 // Error messages for failed requests.
 extension EngineConnection {
     /// Converts an error from the first request into a failure that suggests a fix.
-    func failure(for error: any Error) -> AttachFailure {
+    func failure(for error: any Error) -> AttachError {
         let address = "\(target.address)"
         let message = text(for: error)
         if case .ssh = target.address { return .noShell(address, message) }
@@ -18,7 +18,7 @@ extension EngineConnection {
         case EACCES, EPERM: return .notAllowed(address)
         default: break
         }
-        return switch error as? TLSFailure {
+        return switch error as? TLSError {
         case .noTLS: .speaksPlainly(address)
         case nil, .cutOff: .unreachable(address, message)
         default: .refusedCertificate(address, message + ". " + target.certificateAdvice)
@@ -53,12 +53,12 @@ extension EngineConnection {
         if let number = number(of: error) { return String(cString: strerror(number)).lowercased() }
         switch error {
         case _ where isConnectTimeout(error): return "no answer within 5 s"
-        case HTTPFailure.silent: return "no answer in time"
-        case HTTPFailure.closed: return "the server closed the connection"
-        case HTTPFailure.tooLong: return "the response is too large"
+        case HTTPError.silent: return "no answer in time"
+        case HTTPError.closed: return "the server closed the connection"
+        case HTTPError.tooLong: return "the response is too large"
         case is CancellationError: return "the request was canceled"
         case is HTTPParserError: return "the response is not HTTP"
-        case let error as TLSFailure: return text(for: error)
+        case let error as TLSError: return text(for: error)
         default: return "\(error)"
         }
     }
@@ -84,14 +84,14 @@ extension EngineConnection {
 
     /// Whether the request failed before a connection was established.
     static func isUnsent(_ error: any Error) -> Bool {
-        if error is NIOConnectionError || error is HTTPProxy.Failure { return true }
-        if let error = error as? TLSFailure { return error != .cutOff }
+        if error is NIOConnectionError || error is HTTPProxy.ProxyError { return true }
+        if let error = error as? TLSError { return error != .cutOff }
         if isConnectTimeout(error) { return true }
         let rejections = [ENOENT, ECONNREFUSED, EACCES, EPERM, ENETUNREACH, EHOSTUNREACH]
         return number(of: error).map { rejections.contains($0) } ?? false
     }
 
-    static func text(for error: TLSFailure) -> String {
+    static func text(for error: TLSError) -> String {
         switch error {
         case .distrusted(let why):
             "the engine's certificate is not signed by a trusted CA (\(why))"

@@ -52,7 +52,7 @@ extension EngineConnection {
                 let body = response.firstMatch(of: #/\{.*\}/#).map { Array($0.0.utf8) }
                 throw Self.rejection(status, body ?? Array(response.utf8))
             }
-            if let error = failure ?? (status == nil ? HTTPFailure.closed : nil) {
+            if let error = failure ?? (status == nil ? HTTPError.closed : nil) {
                 throw error as? EngineError ?? EngineError(status: 0, message: text(for: error))
             }
         }

@@ -35,7 +35,7 @@ package struct EngineConnection: Sendable {
 
     /// Connects to the engine and negotiates an API version.
     ///
-    /// - Throws: ``AttachFailure`` with a user-facing message.
+    /// - Throws: ``AttachError`` with a user-facing message.
     /// - Parameters:
     ///   - target: the engine.
     ///   - isQuick: whether requests time out after a few seconds.
@@ -43,10 +43,10 @@ package struct EngineConnection: Sendable {
     package static func open(
         _ target: EngineTarget,
         isQuick: Bool = false
-    ) async throws(AttachFailure) -> Self {
+    ) async throws(AttachError) -> Self {
         var connection = try EngineConnection(target)
         if isQuick { connection.limit = quickTimeout }
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             try await connection.negotiate()
         } catch {
             await connection.close()
@@ -55,7 +55,7 @@ package struct EngineConnection: Sendable {
         return connection
     }
 
-    private init(_ target: EngineTarget) throws(AttachFailure) {
+    private init(_ target: EngineTarget) throws(AttachError) {
         self.target = target
         var relay: SSHRelay?
         let location: EngineTransport.Location
@@ -69,7 +69,7 @@ package struct EngineConnection: Sendable {
             do { proxy = try HTTPProxy(for: host, port: port, isSecure: target.tls != nil) } catch {
                 throw .unreachable("\(target.address)", error.description)
             }
-            security = try target.tls.map { material throws(AttachFailure) in
+            security = try target.tls.map { material throws(AttachError) in
                 .init(context: try Self.context(material, target), host: host)
             }
         case .ssh(let destination):
@@ -85,8 +85,8 @@ package struct EngineConnection: Sendable {
     private static func context(
         _ tls: TLSMaterial,
         _ target: EngineTarget
-    ) throws(AttachFailure) -> TLSContext {
-        do throws(TLSFailure) {
+    ) throws(AttachError) -> TLSContext {
+        do throws(TLSError) {
             return try TLSContext(
                 .client(verifies: tls.verifies),
                 authority: tls.authority,
@@ -103,7 +103,7 @@ package struct EngineConnection: Sendable {
     ///
     /// - Source: `/_ping` is unversioned and returns the newest version. Only `/version` returns
     ///   the oldest (moby: daemon/server/middleware/version.go).
-    mutating func negotiate() async throws(AttachFailure) {
+    mutating func negotiate() async throws(AttachError) {
         let address = "\(target.address)"
         let response: HTTPReply
         do {
@@ -186,7 +186,7 @@ package struct EngineConnection: Sendable {
     package var hasFailed: Bool { use.hasFailed }
 
     /// Sets the timeout for subsequent requests.
-    package mutating func give(_ time: Duration) {
+    package mutating func setTimeout(_ time: Duration) {
         limit = .nanoseconds(Int64(time / .nanoseconds(1)))
     }
 
@@ -230,13 +230,13 @@ extension EngineConnection {
     /// - Throws: ``EngineError`` with the engine's error, or with status 0 if the engine is
     ///   unreachable.
     package func send(_ request: EngineRequest) async throws(EngineError) -> [UInt8] {
-        do throws(DeliveryFailure) { return try await deliver(request) } catch { throw error.error }
+        do throws(DeliveryError) { return try await deliver(request) } catch { throw error.error }
     }
 
     /// Like ``send(_:)``, but the error also indicates whether the request may have been applied.
-    func deliver(_ request: EngineRequest) async throws(DeliveryFailure) -> [UInt8] {
+    func deliver(_ request: EngineRequest) async throws(DeliveryError) -> [UInt8] {
         do throws(EngineError) { try await admit(request) } catch {
-            throw DeliveryFailure(error: error, leavesDoubt: false)
+            throw DeliveryError(error: error, leavesDoubt: false)
         }
         do {
             let response = try await send(request, timeout: limit)
@@ -247,11 +247,11 @@ extension EngineConnection {
             }
             return bytes
         } catch let rejection as EngineError {
-            throw DeliveryFailure(error: rejection, leavesDoubt: rejection.isLossOfLeader)
+            throw DeliveryError(error: rejection, leavesDoubt: rejection.isLossOfLeader)
         } catch {
             use.note(hasFailed: !(error is CancellationError))
             let message = "the engine at \(target.address) is unreachable: \(text(for: error))"
-            throw DeliveryFailure(
+            throw DeliveryError(
                 error: EngineError(status: 0, message: message),
                 leavesDoubt: !Self.isUnsent(error)
             )

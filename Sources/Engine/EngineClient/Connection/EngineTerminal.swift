@@ -260,7 +260,7 @@ private final class HijackHandler: ChannelDuplexHandler {
     func channelActive(context: ChannelHandlerContext) {
         context.writeAndFlush(wrapOutboundOut(ByteBuffer(bytes: head)), promise: nil)
         context.eventLoop.assumeIsolated().scheduleTask(in: timeout) {
-            if self.pieces == nil { self.fail(HTTPFailure.silent, context) }
+            if self.pieces == nil { self.fail(HTTPError.silent, context) }
         }
         context.fireChannelActive()
     }
@@ -270,7 +270,7 @@ private final class HijackHandler: ChannelDuplexHandler {
         guard pieces == nil else { return yield(bytes, context) }
         waiting += bytes
         guard let end = waiting.firstRange(of: Array("\r\n\r\n".utf8)) else {
-            if waiting.count > Self.longestHead { fail(HTTPFailure.tooLong, context) }
+            if waiting.count > Self.longestHead { fail(HTTPError.tooLong, context) }
             return
         }
         let status = String(decoding: waiting.prefix { $0 != 13 }, as: UTF8.self)
@@ -320,7 +320,7 @@ private final class HijackHandler: ChannelDuplexHandler {
         if pieces == nil {
             let end = waiting.firstRange(of: Array("\r\n\r\n".utf8))
             let error = end.map { EngineConnection.rejection(0, Array(waiting[$0.upperBound...])) }
-            begun.fail(error ?? HTTPFailure.closed)
+            begun.fail(error ?? HTTPError.closed)
         }
         pieces?.finish()
         context.fireChannelInactive()

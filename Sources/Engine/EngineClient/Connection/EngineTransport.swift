@@ -77,7 +77,7 @@ struct EngineTransport: Sendable {
             return try await bootstrap(prepare).connect(host: proxy.host, port: proxy.port).get()
         } catch {
             let reason = EngineConnection.text(for: error)
-            throw HTTPProxy.Failure(
+            throw HTTPProxy.ProxyError(
                 description: "cannot connect to the proxy \(proxy.host):\(proxy.port): \(reason)"
             )
         }

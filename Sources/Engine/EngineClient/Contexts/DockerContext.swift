@@ -73,8 +73,8 @@ package struct DockerContexts: Sendable {
     ///   - host: the address that the user specified.
     ///   - context: the Docker context that the user specified.
     /// - Returns: the engine and its connection settings.
-    /// - Throws: ``AttachFailure`` with a user-facing message.
-    package func target(host: String?, context: String?) throws(AttachFailure) -> EngineTarget {
+    /// - Throws: ``AttachError`` with a user-facing message.
+    package func target(host: String?, context: String?) throws(AttachError) -> EngineTarget {
         var target = try found(host: host, context: context)
         target.environment = environment
         let config = FileManager.default.contents(atPath: directory + "/config.json")
@@ -100,7 +100,7 @@ package struct DockerContexts: Sendable {
     /// Resolves the engine with the Docker CLI's order of precedence.
     ///
     /// - Source: docker/cli: cli/command/cli.go (`resolveContextName`).
-    private func found(host: String?, context: String?) throws(AttachFailure) -> EngineTarget {
+    private func found(host: String?, context: String?) throws(AttachError) -> EngineTarget {
         if let host { return try fromEnvironment(host) }
         if let context, !context.isEmpty { return try named(context) }
         if environment["DOCKER_HOST"]?.isEmpty == false { return try named(Self.standard) }
@@ -114,7 +114,7 @@ package struct DockerContexts: Sendable {
     private static let standard = "default"
 
     /// Returns the engine at an address, with TLS settings from the environment.
-    private func fromEnvironment(_ host: String) throws(AttachFailure) -> EngineTarget {
+    private func fromEnvironment(_ host: String) throws(AttachError) -> EngineTarget {
         var tls = environmentTLS
         var address = try EngineAddress(host)
         // TLS without a host means the local engine's TCP port instead of its socket.
@@ -129,7 +129,7 @@ package struct DockerContexts: Sendable {
         return EngineTarget(address: address, name: address.description, tls: tls)
     }
 
-    private func named(_ name: String) throws(AttachFailure) -> EngineTarget {
+    private func named(_ name: String) throws(AttachError) -> EngineTarget {
         if name == Self.standard {
             let host = environment["DOCKER_HOST"] ?? ""
             var target = try fromEnvironment(host)
@@ -168,7 +168,7 @@ package struct DockerContexts: Sendable {
         of context: String,
         _ host: String,
         isPlain: Bool
-    ) throws(AttachFailure) -> EngineAddress {
+    ) throws(AttachError) -> EngineAddress {
         guard host.isEmpty || host.contains("://") else {
             throw .brokenContext(context, "unable to parse docker host `\(host)`")
         }
@@ -195,7 +195,7 @@ package struct DockerContexts: Sendable {
     }
 
     /// Throws if the file is damaged, because the default context may be another cluster.
-    private func currentContext() throws(AttachFailure) -> String? {
+    private func currentContext() throws(AttachError) -> String? {
         let path = directory + "/config.json"
         guard let data = FileManager.default.contents(atPath: path),
             data.contains(where: { $0 > UInt8(ascii: " ") })

@@ -33,8 +33,8 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
     /// - Parameters:
     ///   - text: the address.
     ///   - port: the default port.
-    /// - Throws: ``AttachFailure`` with Docker's error message and the valid formats.
-    package init(_ text: String, port: Int = Self.usualPort) throws(AttachFailure) {
+    /// - Throws: ``AttachError`` with Docker's error message and the valid formats.
+    package init(_ text: String, port: Int = Self.usualPort) throws(AttachError) {
         let text = text.trimmed
         if text.isEmpty {
             self = .standard
@@ -60,7 +60,7 @@ package enum EngineAddress: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    private static func tcp(_ rest: String, _ usual: Int) throws(AttachFailure) -> EngineAddress {
+    private static func tcp(_ rest: String, _ usual: Int) throws(AttachError) -> EngineAddress {
         let authority = String(rest.prefix { $0 != "/" })
         var path = String(rest.dropFirst(authority.count))
         while path.hasSuffix("/") { path.removeLast() }

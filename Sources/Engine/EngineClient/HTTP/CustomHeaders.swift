@@ -10,7 +10,7 @@ enum CustomHeaders {
     private static let reserved = ["host", "user-agent", "content-length", "transfer-encoding"]
 
     /// Returns the headers of the variable if it is set, and otherwise those of `config.json`.
-    static func read(environment: [String: String], config: JSONValue?) throws(AttachFailure)
+    static func read(environment: [String: String], config: JSONValue?) throws(AttachError)
         -> [String: String]
     {
         var pairs: [(key: String, value: String?)] = []

@@ -37,7 +37,7 @@ final class HTTPConnections: Sendable {
     ///   - body: the request body, or `nil`.
     ///   - timeout: the read timeout, or `nil` for no timeout.
     /// - Returns: the response, as soon as its head arrives.
-    /// - Throws: the connection's error, or ``HTTPFailure``.
+    /// - Throws: the connection's error, or ``HTTPError``.
     func send(
         _ head: HTTPRequestHead,
         body: [UInt8]?,
@@ -68,7 +68,7 @@ final class HTTPConnections: Sendable {
     }
 
     private static func isSilence(_ error: any Error) -> Bool {
-        if case HTTPFailure.silent = error { true } else { false }
+        if case HTTPError.silent = error { true } else { false }
     }
 
     private static func response(
@@ -130,7 +130,7 @@ final class HTTPConnections: Sendable {
         }
         guard isDesired else {
             channel.close(promise: nil)
-            throw HTTPFailure.closed
+            throw HTTPError.closed
         }
         channel.closeFuture.whenComplete { _ in
             _ = self.state.withLock { $0.open.removeValue(forKey: ObjectIdentifier(channel)) }
@@ -157,7 +157,7 @@ final class HTTPConnections: Sendable {
 }
 
 /// A request failure that has no underlying error.
-enum HTTPFailure: Error {
+enum HTTPError: Error {
     /// The read timed out.
     case silent
     /// The connection closed before the response was complete.
@@ -185,7 +185,7 @@ struct HTTPReply: Sendable {
         let length = headers.first(name: "Content-Length").flatMap { Int($0) } ?? 0
         bytes.reserveCapacity(max(0, min(length, limit)))
         for try await piece in body {
-            guard bytes.count + piece.readableBytes <= limit else { throw HTTPFailure.tooLong }
+            guard bytes.count + piece.readableBytes <= limit else { throw HTTPError.tooLong }
             bytes += piece.readableBytesView
         }
         // A canceled read looks like the end of the body.
@@ -350,7 +350,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
             guard NIODeadline.now() >= self.lastHeard + timeout else {
                 return self.watch(context, timeout)
             }
-            self.fail(HTTPFailure.silent, context)
+            self.fail(HTTPError.silent, context)
         }
     }
 
@@ -366,7 +366,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
     func errorCaught(context: ChannelHandlerContext, error: any Error) { fail(error, context) }
 
     func channelInactive(context: ChannelHandlerContext) {
-        fail(HTTPFailure.closed, context)
+        fail(HTTPError.closed, context)
         context.fireChannelInactive()
     }
 

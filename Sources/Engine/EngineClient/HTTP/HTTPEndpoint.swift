@@ -7,7 +7,7 @@ import TLS
 
 /// An `http://` or `https://` URL that the user has named.
 package struct HTTPEndpoint: Sendable {
-    package struct Failure: Error, Hashable, Sendable, CustomStringConvertible {
+    package struct RequestError: Error, Hashable, Sendable, CustomStringConvertible {
         package let description: String
         /// The HTTP status, or `nil` if the server did not respond.
         package var status: Int?
@@ -27,11 +27,11 @@ package struct HTTPEndpoint: Sendable {
     ///   - address: `https://HOST[:PORT]/PATH`, or the same with `http`.
     ///   - noun: the URL's purpose, for error messages.
     /// - Throws: an error if the address is invalid.
-    package init(_ address: String, for noun: String) throws(Failure) {
+    package init(_ address: String, for noun: String) throws(RequestError) {
         let parts = address.split(separator: "://", maxSplits: 1).map(String.init)
         let scheme = parts.first?.lowercased() ?? ""
         guard parts.count == 2, scheme == "http" || scheme == "https" else {
-            throw Failure(
+            throw RequestError(
                 description: "invalid \(noun) URL: use http://HOST/PATH or https://HOST/PATH"
             )
         }
@@ -40,7 +40,7 @@ package struct HTTPEndpoint: Sendable {
         guard isPlain, !authority.contains("@"),
             let (host, port) = EngineAddress.hostAndPort(String(authority)), !host.isEmpty
         else {
-            throw Failure(description: "the \(noun) URL has no valid host")
+            throw RequestError(description: "the \(noun) URL has no valid host")
         }
         let rest = parts[1].dropFirst(authority.count).prefix { $0 != "#" }
         location = String(authority)
@@ -50,13 +50,13 @@ package struct HTTPEndpoint: Sendable {
         do {
             proxy = try HTTPProxy(for: self.host, port: self.port, isSecure: scheme == "https")
         } catch {
-            throw Failure(description: error.description)
+            throw RequestError(description: error.description)
         }
         guard scheme == "https" else {
             security = nil
             return
         }
-        do throws(TLSFailure) {
+        do throws(TLSError) {
             security = try TLSContext(
                 .client(verifies: true),
                 authority: nil,
@@ -64,7 +64,7 @@ package struct HTTPEndpoint: Sendable {
                 key: nil
             )
         } catch {
-            throw Failure(description: EngineConnection.text(for: error))
+            throw RequestError(description: EngineConnection.text(for: error))
         }
     }
 

@@ -45,7 +45,7 @@ package final class HTTPProbe: Sendable {
         let head = endpoint.head(.GET, ["Connection": keepsAlive ? "keep-alive" : "close"])
         do {
             let response = try await connections.send(head, body: nil, timeout: nil)
-            do { _ = try await response.bytes(atMost: Self.responseLimit) } catch HTTPFailure
+            do { _ = try await response.bytes(atMost: Self.responseLimit) } catch HTTPError
                 .tooLong
             {}
             return .status(response.status)

@@ -6,7 +6,7 @@ import SwarmModel
 ///
 /// - Source: Go, `golang.org/x/net/http/httpproxy`, which the docker CLI uses.
 struct HTTPProxy: Hashable, Sendable {
-    struct Failure: Error, CustomStringConvertible {
+    struct ProxyError: Error, CustomStringConvertible {
         let description: String
     }
 
@@ -21,7 +21,7 @@ struct HTTPProxy: Hashable, Sendable {
         port serverPort: Int,
         isSecure: Bool,
         environment: [String: String] = ProcessInfo.processInfo.environment
-    ) throws(Failure) {
+    ) throws(ProxyError) {
         func value(_ name: String) -> String? {
             [environment[name], environment[name.lowercased()]].compactMap(\.self).first {
                 !$0.isEmpty
@@ -43,7 +43,7 @@ struct HTTPProxy: Hashable, Sendable {
             ),
             url.scheme?.lowercased() == "http", let host = url.host, !host.isEmpty
         else {
-            throw Failure(
+            throw ProxyError(
                 description:
                     "\(name) is not of the form http://HOST:PORT. Correct it, or add \(server) to NO_PROXY"
             )

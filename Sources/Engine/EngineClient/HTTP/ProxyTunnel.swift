@@ -52,7 +52,7 @@ final class ProxyTunnel: ChannelInboundHandler {
         guard response != nil else { return }
         response = nil
         context.fireErrorCaught(
-            HTTPProxy.Failure(description: "the proxy \(proxy.host):\(proxy.port) \(reason)")
+            HTTPProxy.ProxyError(description: "the proxy \(proxy.host):\(proxy.port) \(reason)")
         )
         context.close(promise: nil)
     }

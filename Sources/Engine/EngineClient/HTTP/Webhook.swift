@@ -4,7 +4,7 @@ import NIOHTTP1
 /// An HTTP endpoint that receives notifications by POST.
 package struct Webhook: Sendable {
     /// The reason why a notification was not delivered.
-    package typealias Failure = HTTPEndpoint.Failure
+    package typealias RequestError = HTTPEndpoint.RequestError
 
     private let endpoint: HTTPEndpoint
     /// The host and port, without the path, which may contain a secret.
@@ -16,7 +16,7 @@ package struct Webhook: Sendable {
 
     /// - Parameter address: `https://HOST[:PORT]/PATH`, or the same with `http`.
     /// - Throws: an error if the address is invalid.
-    package init(_ address: String) throws(Failure) {
+    package init(_ address: String) throws(RequestError) {
         endpoint = try HTTPEndpoint(address, for: "webhook")
     }
 
@@ -26,26 +26,26 @@ package struct Webhook: Sendable {
     ///   - body: the request body.
     ///   - type: the media type of the body.
     /// - Throws: an error if the server is unreachable or does not return a 2xx status.
-    package func post(_ body: [UInt8], type: String) async throws(Failure) {
+    package func post(_ body: [UInt8], type: String) async throws(RequestError) {
         let calls = endpoint.connections()
         let head = endpoint.head(
             .POST,
             ["Content-Type": type, "Content-Length": "\(body.count)", "Connection": "close"]
         )
-        let outcome: Result<(Int, String), Failure>
+        let outcome: Result<(Int, String), RequestError>
         do {
             let response = try await calls.send(head, body: body, timeout: Self.timeout)
             let text = (try? await response.bytes(atMost: Self.responseLimit)) ?? []
             outcome = .success((response.status, String(decoding: text, as: UTF8.self)))
         } catch {
             let message = EngineConnection.text(for: error)
-            outcome = .failure(Failure(description: "cannot post to \(location): \(message)"))
+            outcome = .failure(RequestError(description: "cannot post to \(location): \(message)"))
         }
         await calls.close()
         let (status, message) = try outcome.get()
         guard (200..<300).contains(status) else {
             let quote = message.isEmpty ? "" : ": \(message.prefix(Self.quoteLength))"
-            throw Failure(
+            throw RequestError(
                 description: "\(location) returned HTTP \(status)\(quote)",
                 status: status
             )

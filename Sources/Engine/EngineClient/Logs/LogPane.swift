@@ -38,11 +38,11 @@ final class LogPane: Sendable {
 
     private let state = Mutex(State())
     private let request: LogRequest
-    private let give: @Sendable ([LogLine]) -> Void
+    private let deliver: @Sendable ([LogLine]) -> Void
 
-    init(request: LogRequest, give: @escaping @Sendable ([LogLine]) -> Void) {
+    init(request: LogRequest, deliver: @escaping @Sendable ([LogLine]) -> Void) {
         self.request = request
-        self.give = give
+        self.deliver = deliver
     }
 
     /// The number of lines delivered.
@@ -65,7 +65,7 @@ final class LogPane: Sendable {
                 return text.parts(frame.payload, of: task).compactMap { whole($0, &state) }
             }
         }
-        if !lines.isEmpty { give(lines) }
+        if !lines.isEmpty { deliver(lines) }
         awaitEnds()
     }
 
@@ -89,13 +89,13 @@ final class LogPane: Sendable {
             return over.values.map(\.line).sorted { $0.moment < $1.moment }
                 .filter { record($0, &state) }
         }
-        if !rest.isEmpty { give(rest) }
+        if !rest.isEmpty { deliver(rest) }
     }
 
     /// Delivers a message that does not come from a container, at most once.
     func report(_ message: String) {
         let lines = state.withLock { self.summary(Array(message.utf8), &$0) }
-        if !lines.isEmpty { give(lines) }
+        if !lines.isEmpty { deliver(lines) }
     }
 
     // MARK: - Lines

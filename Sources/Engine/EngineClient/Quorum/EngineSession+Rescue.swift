@@ -141,7 +141,7 @@ extension EngineSession {
         connection = found
         connection.writeGate = last.writeGate
         connection.identityCheck = last.identityCheck
-        connection.give(timeout * 10)
+        connection.setTimeout(timeout * 10)
         take(status)
         rescue = nil
         schedule = ReadSchedule(now: .now)

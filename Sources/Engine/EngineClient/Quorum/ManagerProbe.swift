@@ -72,7 +72,7 @@ struct ManagerProbe {
         of connection: EngineConnection
     ) async -> Set<String>? {
         var connection = connection
-        connection.give(timeout)
+        connection.setTimeout(timeout)
         let request = EngineRequest(.get, "/networks/\(percentEncoded(network))")
         guard let bytes = try? await connection.send(request),
             let peers = (try? JSONValue(bytes: bytes))?["Peers"]?.elements

@@ -16,9 +16,9 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
 
     /// Creates a destination from any host name that `ssh` accepts.
     ///
-    /// - Throws: ``AttachFailure`` if `ssh` would read the name as an option, or a shell as more
+    /// - Throws: ``AttachError`` if `ssh` would read the name as an option, or a shell as more
     ///   than one word. Nodes choose their own names, and a name may be passed to a `ProxyCommand`.
-    package init(host: String, user: String? = nil) throws(AttachFailure) {
+    package init(host: String, user: String? = nil) throws(AttachError) {
         let isWord = host.utf8.allSatisfy { $0 > 0x20 && !Self.shellCharacters.contains($0) }
         guard !host.isEmpty, isWord, !host.hasPrefix("-"), user?.hasPrefix("-") != true else {
             throw Self.rejection("invalid host \"\(host)\"")
@@ -33,7 +33,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     private static let shellCharacters = Set("'`\"$\\;&<>|(){}".utf8)
 
     /// Parses the text after `ssh://`.
-    init(_ rest: String) throws(AttachFailure) {
+    init(_ rest: String) throws(AttachError) {
         if let mark = rest.firstIndex(of: "#") {
             let fragment = rest[rest.index(after: mark)...]
             throw Self.rejection("fragments are not allowed: \"\(fragment)\"")
@@ -65,7 +65,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         socket = path.allSatisfy { $0 == "/" } ? nil : path
     }
 
-    private static func rejection(_ message: String) -> AttachFailure {
+    private static func rejection(_ message: String) -> AttachError {
         .badAddress("ssh host connection is not valid: invalid SSH URL: \(message)")
     }
 

@@ -31,7 +31,7 @@ final class SSHRelay: Sendable {
         to destination: SSHDestination,
         environment: [String: String],
         toward goal: String? = nil
-    ) throws(AttachFailure) -> SSHRelay {
+    ) throws(AttachError) -> SSHRelay {
         let address = "ssh://\(destination)"
         guard let program = SpawnedProcess.find("ssh", on: environment["PATH"] ?? "/usr/bin:/bin")
         else { throw .noShell(address, "ssh is not installed on this machine") }

@@ -8,7 +8,7 @@ extension EngineSession {
     /// The call waits for a slow manager and for a leader election. Attaching to a locked engine
     /// succeeds only without `needsState`. Use ``unlock(key:)`` to unlock it.
     ///
-    /// - Throws: ``AttachFailure`` with a suggested fix.
+    /// - Throws: ``AttachError`` with a suggested fix.
     /// - Parameters:
     ///   - target: the engine and its connection settings.
     ///   - timeout: the longest time that a healthy engine takes to respond.
@@ -23,9 +23,9 @@ extension EngineSession {
         needsState: Bool = true,
         findRoutes: @escaping RouteFinder = { _, _ in [] },
         onDelay: @Sendable (String) -> Void = { _ in }
-    ) async throws(AttachFailure) -> EngineSession {
+    ) async throws(AttachError) -> EngineSession {
         let session = EngineSession(try await EngineConnection.open(target), timeout, findRoutes)
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             try await session.begin(needsState: needsState, onDelay: onDelay)
         } catch {
             await session.close()
@@ -34,7 +34,7 @@ extension EngineSession {
         return session
     }
 
-    private func begin(needsState: Bool, onDelay: (String) -> Void) async throws(AttachFailure) {
+    private func begin(needsState: Bool, onDelay: (String) -> Void) async throws(AttachError) {
         work = Task {
             let start = await readFirstState()
             guard !Task.isCancelled else { return }
@@ -80,7 +80,7 @@ extension EngineSession {
     /// Returns the engine's time before the first list was read, if the engine reports it.
     private func readFirstState() async -> WallTime? {
         var start: WallTime?
-        do throws(AttachFailure) {
+        do throws(AttachError) {
             // On a manager, `/info` also waits for a leader.
             let watch = watchForSilence(timeout * 2 / 3)
             defer { watch.cancel() }

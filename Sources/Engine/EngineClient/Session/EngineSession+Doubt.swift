@@ -22,7 +22,7 @@ extension EngineSession {
     ) async throws(EngineError) -> [UInt8] {
         let trace = ChangeTrace(request, before: before, known: knownID)
         let generation = generation
-        do throws(DeliveryFailure) {
+        do throws(DeliveryError) {
             return try await connection.deliver(request)
         } catch {
             guard error.leavesDoubt else { throw error.error.beforeChange }
@@ -97,7 +97,7 @@ extension EngineSession {
 }
 
 /// A request that did not get a successful response.
-struct DeliveryFailure: Error {
+struct DeliveryError: Error {
     let error: EngineError
     /// Whether the request may have been applied despite the error.
     let leavesDoubt: Bool

@@ -39,7 +39,7 @@ package actor EngineSession: ClusterSession {
     /// Whether every list has been read at least once.
     var hasLoaded = false
     /// The error that ends the wait for the first state.
-    var startFailure: AttachFailure?
+    var startFailure: AttachError?
     /// The status of the managers while the engine reports that it has no leader.
     var quorum: QuorumReport?
     var knownManagers: KnownManagers
@@ -76,7 +76,7 @@ package actor EngineSession: ClusterSession {
         attached = connection.target
         knownManagers = KnownManagers(cachedFor: connection.target)
         self.connection = connection
-        self.connection.give(timeout * 10)
+        self.connection.setTimeout(timeout * 10)
         self.connection.identityCheck = { [pin] connection throws(EngineError) in
             try await pin.verify(connection)
         }

@@ -22,8 +22,8 @@ struct EngineStatus: Sendable {
 
     /// Loads the status from the engine.
     ///
-    /// - Throws: ``AttachFailure`` if the engine is not a swarm manager or is unreachable.
-    init(of connection: EngineConnection) async throws(AttachFailure) {
+    /// - Throws: ``AttachError`` if the engine is not a swarm manager or is unreachable.
+    init(of connection: EngineConnection) async throws(AttachError) {
         let address = "\(connection.target.address)"
         let asked = ContinuousClock.now
         let bytes: [UInt8]

@@ -24,7 +24,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
     private enum State {
         case idle
         case reading(HTTPRequestHead)
-        case answering(Task<Void, Never>, isStream: Bool)
+        case responding(Task<Void, Never>, isStream: Bool)
         /// The request was rejected, and further input is discarded.
         case closing
         /// The connection has been hijacked.
@@ -43,7 +43,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         let scheduled: Scheduled<Void>
     }
 
-    private let answerer: @Sendable (APIRequest) async -> APIResponse
+    private let responder: @Sendable (APIRequest) async -> APIResponse
     private let limits: ServerLimits
     private let brief: InlineResponses?
     private var timeout: Timeout?
@@ -58,11 +58,11 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
     init(
         _ limits: ServerLimits,
         _ brief: InlineResponses?,
-        _ answerer: @escaping @Sendable (APIRequest) async -> APIResponse
+        _ responder: @escaping @Sendable (APIRequest) async -> APIResponse
     ) {
         self.limits = limits
         self.brief = brief
-        self.answerer = answerer
+        self.responder = responder
     }
 
     // MARK: - Timeouts
@@ -109,7 +109,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         let part = unwrapInboundIn(data)
-        guard case .answering = state else { return take(part, context) }
+        guard case .responding = state else { return take(part, context) }
         waiting.append(part)
         // Pause reading so that pipelined requests cannot exhaust memory.
         if waiting.count == Self.waitingMaximum { setReading(false, context) }
@@ -182,8 +182,8 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         let brief = brief.flatMap { $0.covers(request) ? $0 : nil }
         let start = NIODeadline.now()
         // Use a lower priority than the interactive console.
-        let task = Task(executorPreference: brief?.executor, priority: .utility) { [answerer] in
-            let response = await answerer(request)
+        let task = Task(executorPreference: brief?.executor, priority: .utility) { [responder] in
+            let response = await responder(request)
             let send = { @Sendable in
                 handler.value.send(
                     response,
@@ -195,7 +195,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
             brief?.record(NIODeadline.now() - start)
             if loop.inEventLoop { send() } else { loop.execute(send) }
         }
-        state = .answering(task, isStream: false)
+        state = .responding(task, isStream: false)
     }
 
     // MARK: - Output
@@ -232,7 +232,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
             let isWhole = await writer.send(response)
             loop.execute { handler.value.finish(staysOpen: isWhole && staysOpen, bound.value) }
         }
-        state = .answering(task, isStream: true)
+        state = .responding(task, isStream: true)
         if isInputClosed { task.cancel() }
     }
 
@@ -272,7 +272,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         let parts = waiting
         waiting = []
         for part in parts {
-            if case .answering = state { waiting.append(part) } else { take(part, context) }
+            if case .responding = state { waiting.append(part) } else { take(part, context) }
         }
         if parts.count >= Self.waitingMaximum, waiting.count < Self.waitingMaximum {
             setReading(true, context)
@@ -291,7 +291,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
             }
             guard case .idle = state else { return }
             limit(limits.idle, context) { _, context in context.close(promise: nil) }
-        case .answering, .closing, .handedOver: return
+        case .responding, .closing, .handedOver: return
         }
     }
 
@@ -348,8 +348,8 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         }
         isInputClosed = true
         switch state {
-        case .answering(let task, isStream: true): task.cancel()
-        case .answering: break
+        case .responding(let task, isStream: true): task.cancel()
+        case .responding: break
         case .idle, .reading: context.close(promise: nil)
         case .closing: break
         case .handedOver: context.fireUserInboundEventTriggered(event)
@@ -358,7 +358,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
 
     func channelInactive(context: ChannelHandlerContext) {
         endTime()
-        if case .answering(let task, _) = state { task.cancel() }
+        if case .responding(let task, _) = state { task.cancel() }
         context.fireChannelInactive()
     }
 
@@ -373,7 +373,7 @@ final class RequestHandler: ChannelInboundHandler, RemovableChannelHandler {
         switch state {
         case .idle, .reading: refuse(rejection, context)
         // Finish the response to the previous request first.
-        case .answering: problem = rejection
+        case .responding: problem = rejection
         case .closing, .handedOver: break
         }
     }

@@ -18,7 +18,7 @@ package struct ServerTLS: Hashable, Sendable {
     ///
     /// - Throws: ``ListenError`` naming the unusable file.
     func context() throws(ListenError) -> TLSContext {
-        do throws(TLSFailure) {
+        do throws(TLSError) {
             return try TLSContext(
                 .server,
                 authority: authority,

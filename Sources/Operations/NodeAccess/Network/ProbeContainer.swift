@@ -129,7 +129,7 @@ struct ProbeContainer {
 
     private func output(of command: [String]) async throws(EngineError) -> String {
         var engine = engine
-        engine.give(.seconds(20))
+        engine.setTimeout(.seconds(20))
         await removeLeftovers()
         // If skep is killed, the container exits after a minute and the engine removes it.
         let config: JSONValue = [

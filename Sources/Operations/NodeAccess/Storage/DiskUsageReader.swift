@@ -17,9 +17,9 @@ struct DiskUsageReader {
     let engine: EngineConnection
 
     init(engine: EngineConnection) {
-        var patient = engine
-        patient.give(Self.timeout)
-        self.engine = patient
+        var slowEngine = engine
+        slowEngine.setTimeout(Self.timeout)
+        self.engine = slowEngine
     }
 
     /// Returns the disk usage without volume sizes.

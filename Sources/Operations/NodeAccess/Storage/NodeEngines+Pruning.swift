@@ -18,10 +18,10 @@ extension NodeEngines {
         var outcome = PruneOutcome()
         let engine: EngineConnection
         do throws(EngineError) {
-            var patient = try await answeringEngine(of: share.node)
+            var slowEngine = try await reachableEngine(of: share.node)
             // Deleting large images and volumes is slow.
-            patient.give(.seconds(120))
-            engine = patient
+            slowEngine.setTimeout(.seconds(120))
+            engine = slowEngine
         } catch {
             outcome.failures.append(error.message)
             return outcome

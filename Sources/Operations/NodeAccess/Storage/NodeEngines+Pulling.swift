@@ -10,24 +10,26 @@ import SwarmStore
 extension NodeEngines {
     /// Pulls an image on several nodes with limited parallelism.
     nonisolated func pull(
-        _ order: ImagePullRequest,
+        _ imagePull: ImagePullRequest,
         report: @escaping @Sendable (NodeID, PullStep) -> Void
     ) async {
-        guard let image = ImageReference(order.image) else {
-            for node in order.nodes { report(node, .failed("invalid reference format")) }
+        guard let image = ImageReference(imagePull.image) else {
+            for node in imagePull.nodes { report(node, .failed("invalid reference format")) }
             return
         }
         let credentials: RegistryCredentials?
         do throws(EngineError) {
             credentials = try await (session as? EngineSession)?.credentials(for: image)
         } catch {
-            for node in order.nodes { report(node, .failed(error.message)) }
+            for node in imagePull.nodes { report(node, .failed(error.message)) }
             return
         }
-        let refused = await rejections(of: order)
-        for node in order.nodes { if let why = refused[node] { report(node, .passedOver(why)) } }
-        let nodes = order.nodes.filter { refused[$0] == nil }
-        await nodes.forEachAtOnce(atMost: order.parallelism) { node in
+        let refused = await rejections(of: imagePull)
+        for node in imagePull.nodes {
+            if let why = refused[node] { report(node, .passedOver(why)) }
+        }
+        let nodes = imagePull.nodes.filter { refused[$0] == nil }
+        await nodes.forEachAtOnce(atMost: imagePull.parallelism) { node in
             await self.pull(image, on: node, as: credentials) { report(node, $0) }
         }
     }
@@ -35,8 +37,8 @@ extension NodeEngines {
     /// Returns the nodes that the scheduler rules out for the service, with the reasons.
     ///
     /// Nodes that are merely full are not ruled out, because they may have room during the update.
-    private nonisolated func rejections(of order: ImagePullRequest) async -> [NodeID: String] {
-        guard let service = order.service,
+    private nonisolated func rejections(of imagePull: ImagePullRequest) async -> [NodeID: String] {
+        guard let service = imagePull.service,
             let response = try? await session.placement(of: .next(service))
         else { return [:] }
         var rejections: [NodeID: String] = [:]
@@ -59,7 +61,7 @@ extension NodeEngines {
         report(.pulling(done: 0, total: 0))
         let engine: EngineConnection
         do throws(EngineError) {
-            engine = try await answeringEngine(of: node)
+            engine = try await reachableEngine(of: node)
         } catch {
             await pullByTask(image, on: node, since: error, report: report)
             return

@@ -20,7 +20,7 @@ extension NodeEngines {
             await query.nodes.forEachAtOnce(atMost: Self.parallelism) { node in
                 await self.list(query, of: node) { report(.diskUsage(node, $0)) }
             }
-        case .pull(let order): await pull(order) { report(.pull($0, $1)) }
+        case .pull(let imagePull): await pull(imagePull) { report(.pull($0, $1)) }
         case .prune(let plan):
             // A service that was deployed after planning may need some of the items.
             let store = await session.snapshot().store
@@ -41,7 +41,7 @@ extension NodeEngines {
     ) async {
         guard !Task.isCancelled else { return }
         do throws(EngineError) {
-            let reader = DiskUsageReader(engine: try await answeringEngine(of: node))
+            let reader = DiskUsageReader(engine: try await reachableEngine(of: node))
             var diskUsage = try await reader.diskUsage()
             diskUsage.disk = await DiskReader(engine: reader.engine)
                 .space(diskUsage, runsCommands: query.runsCommands)

@@ -187,7 +187,7 @@ extension NodeEngines {
     func copyingEngine(of node: Node) async throws(EngineError) -> EngineConnection {
         var engine = try await engine(of: node.id)
         // Some storage drivers copy the image for each container.
-        engine.give(.seconds(120))
+        engine.setTimeout(.seconds(120))
         return engine
     }
 }

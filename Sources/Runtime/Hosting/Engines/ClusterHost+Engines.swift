@@ -50,7 +50,7 @@ extension ClusterHost {
 
     /// The standalone containers on all machines that are currently nodes of the swarm.
     var singleContainers: [StandaloneContainerInfo] {
-        let containers = board.containers
+        let containers = stateCache.containers
         guard !containers.isEmpty else { return [] }
         return world.store.nodes.filter { !world.agents.hasLeft($0.id) }.flatMap { node in
             (containers[node.description.hostname] ?? []).map { container in
@@ -90,6 +90,6 @@ extension HostSession: EngineSource {
     }
 
     package func machineEvents() async -> AsyncStream<EngineEvent> {
-        host.board.listen()
+        host.stateCache.listen()
     }
 }

@@ -9,7 +9,7 @@ extension EngineHost {
         let (stream, continuation) = AsyncStream.makeStream(of: BuildEvent.self)
         let work = Task {
             var build = ImageBuild(engine: self, order, context, continuation)
-            do throws(BuildFailure) {
+            do throws(BuildError) {
                 try await build.run()
             } catch {
                 continuation.yield(.failure(error.message, code: error.code))
@@ -21,7 +21,7 @@ extension EngineHost {
     }
 }
 
-struct BuildFailure: Error {
+struct BuildError: Error {
     var message: String
     var code: Int32?
 
@@ -78,7 +78,7 @@ struct ImageBuild {
     private func write(_ text: String) { output.yield(.text(text)) }
     private func short(_ id: String) -> String { String(id.dropFirst(7).prefix(12)) }
 
-    mutating func run() async throws(BuildFailure) {
+    mutating func run() async throws(BuildError) {
         var lines = order.lines
         if !order.labels.isEmpty {
             let pairs = order.labels.sorted { $0.key < $1.key }.map {
@@ -91,7 +91,7 @@ struct ImageBuild {
         }
         var isDesired = true
         for (index, line) in lines.enumerated() where isDesired || line.number == 0 {
-            if Task.isCancelled { throw BuildFailure("context canceled") }
+            if Task.isCancelled { throw BuildError("context canceled") }
             if line.name == "FROM", isTarget(stageCount) {
                 isDesired = false
                 continue
@@ -101,9 +101,9 @@ struct ImageBuild {
             try await execute(line)
         }
         if !order.target.isEmpty, !isTarget(stageCount) {
-            throw BuildFailure("failed to reach build target \(order.target) in Dockerfile")
+            throw BuildError("failed to reach build target \(order.target) in Dockerfile")
         }
-        if image.isEmpty { throw BuildFailure("No image was generated. Is your Dockerfile empty?") }
+        if image.isEmpty { throw BuildError("No image was generated. Is your Dockerfile empty?") }
         let unknown = order.arguments.keys.filter { !used.contains($0) && !Self.isProxy($0) }
             .sorted()
         if !unknown.isEmpty {
@@ -131,11 +131,11 @@ struct ImageBuild {
 
     private func change<Result: Sendable>(
         _ act: @Sendable (inout MachineEngine, WallTime) throws(EngineError) -> Result
-    ) async throws(BuildFailure) -> Result {
+    ) async throws(BuildError) -> Result {
         do throws(EngineError) {
             return try await engine.change(act)
         } catch {
-            throw BuildFailure(error)
+            throw BuildError(error)
         }
     }
 
@@ -162,7 +162,7 @@ struct ImageBuild {
 
     // MARK: - Instructions
 
-    private mutating func execute(_ line: DockerfileLine) async throws(BuildFailure) {
+    private mutating func execute(_ line: DockerfileLine) async throws(BuildError) {
         switch line.name {
         case "FROM": try await from(line)
         case "ARG":
@@ -175,22 +175,22 @@ struct ImageBuild {
             do throws(EngineError) {
                 text = try ImageSettings.apply(line, words, to: &config, &hasCommand)
             } catch {
-                throw BuildFailure(error)
+                throw BuildError(error)
             }
-            guard let text else { throw BuildFailure("unknown instruction: \(line.name)") }
+            guard let text else { throw BuildError("unknown instruction: \(line.name)") }
             try await settle(text)
         }
     }
 
-    private mutating func from(_ line: DockerfileLine) async throws(BuildFailure) {
+    private mutating func from(_ line: DockerfileLine) async throws(BuildError) {
         let scope = DockerfileWords(global, escape: order.escape)
         let parts = scope.arguments(line.text)
         let name = parts.first ?? ""
         guard parts.count == 1 || (parts.count == 3 && parts[1].lowercased() == "as") else {
-            throw BuildFailure("FROM requires either one or three arguments")
+            throw BuildError("FROM requires either one or three arguments")
         }
         if let platform = line.flags["platform"], !["linux", "linux/amd64"].contains(platform) {
-            throw BuildFailure("no matching manifest for \(platform) in the manifest list entries")
+            throw BuildError("no matching manifest for \(platform) in the manifest list entries")
         }
         let base = stages["image of " + name.lowercased()] ?? name
         arguments = [:]
@@ -217,7 +217,7 @@ struct ImageBuild {
                 do throws(EngineError) {
                     reader = try DockerfileReader(triggers.joined(separator: "\n"))
                 } catch {
-                    throw BuildFailure(error)
+                    throw BuildError(error)
                 }
                 for trigger in reader.lines { try await execute(trigger) }
             }
@@ -233,12 +233,12 @@ struct ImageBuild {
     }
 
     /// Returns the machine's local image, or else pulls it from skep's catalog of simulated images.
-    private func find(_ name: String) async throws(BuildFailure) -> EngineImage {
+    private func find(_ name: String) async throws(BuildError) -> EngineImage {
         if let image = await engine.reading().images.lookUp(name) { return image }
         guard let host = context.host, ImageReference(name) != nil,
             let info = await HostSession(host).image(named: name)
         else {
-            throw BuildFailure(
+            throw BuildError(
                 "pull access denied for \(name), repository does not exist or may require "
                     + "'docker login': skep's catalog has no such image"
             )
@@ -251,7 +251,7 @@ struct ImageBuild {
     }
 
     /// Commits a configuration change as a new image.
-    private mutating func settle(_ text: String) async throws(BuildFailure) {
+    private mutating func settle(_ text: String) async throws(BuildError) {
         if image.isEmpty { return try await make("#(nop) " + text, .empty) }
         if try await useCache("#(nop) " + text) { return }
         write(" ---> Running in \(String(StableDigits.text(of: image + text).prefix(12)))\n")
@@ -270,7 +270,7 @@ struct ImageBuild {
         try await make("#(nop) " + text, files)
     }
 
-    private mutating func useCache(_ step: String) async throws(BuildFailure) -> Bool {
+    private mutating func useCache(_ step: String) async throws(BuildError) -> Bool {
         guard usesCache else { return false }
         let key = stepKey(step)
         guard
@@ -295,7 +295,7 @@ struct ImageBuild {
         return values.joined(separator: " ") + "|" + step
     }
 
-    private mutating func make(_ step: String, _ files: FileTree) async throws(BuildFailure) {
+    private mutating func make(_ step: String, _ files: FileTree) async throws(BuildError) {
         var request = MachineEngine.Commit()
         request.step = stepKey(step)
         let shell = (config["Shell"]?.elements.compactMap(\.text) ?? ["/bin/sh", "-c"]).joined(
@@ -312,16 +312,16 @@ struct ImageBuild {
 
     // MARK: - Files
 
-    private mutating func copy(_ line: DockerfileLine) async throws(BuildFailure) {
+    private mutating func copy(_ line: DockerfileLine) async throws(BuildError) {
         let parts = line.list?.map { words.word($0) } ?? words.arguments(line.text)
         guard parts.count > 1, let target = parts.last else {
-            throw BuildFailure(
+            throw BuildError(
                 "\(line.name) requires at least two arguments, but only one was provided."
             )
         }
         let sources = Array(parts.dropLast())
         if line.name == "ADD", let address = sources.first(where: { $0.contains("://") }) {
-            throw BuildFailure("ADD failed: skep does not download from URLs: \(address)")
+            throw BuildError("ADD failed: skep does not download from URLs: \(address)")
         }
         let directory = config["WorkingDir"]?.text ?? ""
         let base = directory.isEmpty ? "/" : directory
@@ -345,7 +345,7 @@ struct ImageBuild {
         let old = await engine.reading().images[parent]?.files ?? .empty
         if let owner {
             guard let person = old.person(owner) else {
-                throw BuildFailure(
+                throw BuildError(
                     "unable to convert uid/gid chown string to host mapping: can't find uid for user \(owner)"
                 )
             }
@@ -359,12 +359,12 @@ struct ImageBuild {
             try copy.execute(from: source, into: &files, at: await context.now)
             try await made(step, files)
         } catch {
-            throw BuildFailure(error)
+            throw BuildError(error)
         }
     }
 
     private mutating func cached(_ step: String) async throws(EngineError) -> Bool {
-        do throws(BuildFailure) {
+        do throws(BuildError) {
             return try await useCache(step)
         } catch {
             throw EngineError(status: 500, message: error.message)
@@ -372,7 +372,7 @@ struct ImageBuild {
     }
 
     private mutating func made(_ step: String, _ files: FileTree) async throws(EngineError) {
-        do throws(BuildFailure) {
+        do throws(BuildError) {
             try await make(step, files)
         } catch {
             throw EngineError(status: 500, message: error.message)
@@ -381,7 +381,7 @@ struct ImageBuild {
 
     // MARK: - Commands
 
-    private mutating func run(_ line: DockerfileLine) async throws(BuildFailure) {
+    private mutating func run(_ line: DockerfileLine) async throws(BuildError) {
         let shell = config["Shell"]?.elements.compactMap(\.text) ?? ["/bin/sh", "-c"]
         let command = line.list ?? shell + [line.text]
         let shown = command.joined(separator: " ")
@@ -412,7 +412,7 @@ struct ImageBuild {
             if order.removesContainers {
                 try? await engine.remove(id, isForced: true, withVolumes: true)
             }
-            throw BuildFailure(
+            throw BuildError(
                 "The command '\(shown)' returned a non-zero code: \(code)",
                 code: code
             )
@@ -426,7 +426,7 @@ struct ImageBuild {
     }
 
     /// Runs a container until it exits and forwards its output.
-    private func finish(_ id: ContainerID) async throws(BuildFailure) -> Int32 {
+    private func finish(_ id: ContainerID) async throws(BuildError) -> Int32 {
         let lines = await engine.output(
             of: id,
             showsOld: true,
@@ -437,7 +437,7 @@ struct ImageBuild {
             _ = try await engine.start(id)
         } catch {
             try? await engine.remove(id, isForced: true, withVolumes: true)
-            throw BuildFailure(error)
+            throw BuildError(error)
         }
         for await line in lines {
             let text = String(decoding: line.bytes, as: UTF8.self)

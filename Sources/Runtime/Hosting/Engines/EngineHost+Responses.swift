@@ -77,7 +77,7 @@ extension EngineHost {
         if address.hasPrefix("127.") { return true }
         guard isConnected(id), let owner = engine.networkOwner(of: id) else { return false }
         let networks = Set(owner.endpoints.map(\.networkID))
-        let others = context.host?.board.containers.values.flatMap { $0 } ?? []
+        let others = context.host?.stateCache.containers.values.flatMap { $0 } ?? []
         let isNeighbour = others.contains { container in
             container.endpoints.contains {
                 $0.address == address && networks.contains($0.networkID)
@@ -134,7 +134,7 @@ extension EngineHost {
         if address.hasPrefix("127.") { return client }
         guard !address.isEmpty, let host = context.host else { return nil }
         let networks = Set(client.endpoints.map(\.networkID))
-        let all = host.board.containers
+        let all = host.stateCache.containers
         let neighbour = all.values.flatMap { $0 }.first { container in
             container.endpoints.contains {
                 $0.address == address && networks.contains($0.networkID)
@@ -192,7 +192,7 @@ extension ClusterHost {
         let desired = name.lowercased()
         for network in networks.map(\.description) {
             var records: [NameAnswer.Record] = []
-            for container in board.containers.values.flatMap({ $0 }) {
+            for container in stateCache.containers.values.flatMap({ $0 }) {
                 for endpoint in container.endpoints
                 where endpoint.networkID == network && !endpoint.id.isEmpty {
                     let names = MachineEngine.names(of: container, on: endpoint)

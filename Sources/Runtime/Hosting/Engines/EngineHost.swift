@@ -13,7 +13,7 @@ package actor EngineHost: RunningEngine {
     let context: EngineContext
     private(set) var engine: MachineEngine
     let files: EngineFiles?
-    private let board: EngineStateCache
+    private let stateCache: EngineStateCache
 
     var processes = ProcessTable()
     var execs: [String: EngineExec] = [:]
@@ -37,12 +37,12 @@ package actor EngineHost: RunningEngine {
         _ engine: MachineEngine,
         _ context: EngineContext,
         _ files: EngineFiles?,
-        _ board: EngineStateCache
+        _ stateCache: EngineStateCache
     ) {
         self.engine = engine
         self.context = context
         self.files = files
-        self.board = board
+        self.stateCache = stateCache
     }
 
     package func reading() -> MachineEngine { engine }
@@ -51,8 +51,8 @@ package actor EngineHost: RunningEngine {
 
     /// Notifies observers of a change and saves it.
     func changed(_ container: ContainerID? = nil) {
-        board.report(engine.takeEvents(), of: engine.machine)
-        board.show(engine.listed, of: engine.machine)
+        stateCache.report(engine.takeEvents(), of: engine.machine)
+        stateCache.show(engine.listed, of: engine.machine)
         if let container {
             if let whole = engine.containers[container] {
                 files?.save(whole, of: engine.machine)

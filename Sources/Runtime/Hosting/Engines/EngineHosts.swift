@@ -7,19 +7,19 @@ import SwarmModel
 /// Each engine is created on demand or restored from disk.
 actor EngineHosts {
     private let files: EngineFiles?
-    private let board: EngineStateCache
+    private let stateCache: EngineStateCache
     private var engines: [String: EngineHost] = [:]
     private var isClosed = false
 
-    init(_ files: EngineFiles?, _ board: EngineStateCache) {
+    init(_ files: EngineFiles?, _ stateCache: EngineStateCache) {
         self.files = files
-        self.board = board
+        self.stateCache = stateCache
     }
 
     /// Restores the saved engines and restarts containers according to their restart policies.
     func comeUp(_ context: EngineContext) async {
         for kept in files?.load() ?? [] {
-            let engine = EngineHost(kept, context, files, board)
+            let engine = EngineHost(kept, context, files, stateCache)
             engines[kept.machine] = engine
             await engine.comeUp()
         }
@@ -34,7 +34,7 @@ actor EngineHosts {
         )
         // Another caller may have created the engine during the await.
         if let engine = engines[machine] { return engine }
-        let engine = EngineHost(fresh, context, files, board)
+        let engine = EngineHost(fresh, context, files, stateCache)
         engines[machine] = engine
         return engine
     }
@@ -51,6 +51,6 @@ actor EngineHosts {
         guard !isClosed else { return }
         isClosed = true
         for engine in all { await engine.close() }
-        board.close()
+        stateCache.close()
     }
 }

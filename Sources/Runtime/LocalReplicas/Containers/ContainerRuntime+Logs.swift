@@ -8,29 +8,30 @@ extension ContainerRuntime {
     package func lines(of task: TaskID, follow: Bool, tail: Int?) async -> AsyncStream<
         [ReplicaLine]
     > {
-        guard let name = localReplicas[task]?.name else { return AsyncStream { $0.finish() } }
+        guard let replica = localReplicas[task] else { return AsyncStream { $0.finish() } }
         let (start, reader) = AsyncStream.makeStream(of: Never.self)
         // The log stream of a container that has not started ends immediately.
-        let waits = follow && localReplicas[task]?.life.stage ?? .created == .created
-        if waits { localReplicas[task]?.life.readers.append(reader) } else { reader.finish() }
+        let stage = replica.instance.stage ?? .created
+        let waits = follow && stage == .created
+        if waits { localReplicas[task]?.instance.readers.append(reader) } else { reader.finish() }
         let query = [
             ("stdout", "1"), ("stderr", "1"), ("timestamps", "1"), ("follow", "\(follow)"),
             ("tail", waits ? "all" : tail.map { "\($0)" } ?? "all"),
         ]
-        let request = EngineRequest(.get, "/containers/\(name)/logs", query: query)
-        return .paced { [engine] handover in
+        let request = EngineRequest(.get, "/containers/\(replica.name)/logs", query: query)
+        return .paced { [engine] channel in
             for await _ in start {}
-            try? await Self.read(engine.connection.stream(request), into: handover)
+            try? await Self.read(engine.connection.stream(request), into: channel)
         }
     }
 
-    private static func read(_ log: EngineStream, into handover: SingleValueChannel<[ReplicaLine]>)
+    private static func read(_ log: EngineStream, into channel: SingleValueChannel<[ReplicaLine]>)
         async throws
     {
         var bytes = LogBytes()
         for try await piece in log {
             let lines = bytes.feed(piece).map(line)
-            if !lines.isEmpty { await handover.put(lines) }
+            if !lines.isEmpty { await channel.put(lines) }
         }
     }
 

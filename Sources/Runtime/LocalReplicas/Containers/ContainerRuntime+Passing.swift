@@ -24,9 +24,9 @@ extension ContainerRuntime {
                 return Self.joined(to: try await engine.connection.upgrade(request))
             }
             let response = try await engine.connection.stream(request)
-            let body = AsyncStream<[UInt8]>.paced { handover in
+            let body = AsyncStream<[UInt8]>.paced { channel in
                 var pieces = response.makeAsyncIterator()
-                while let piece = try? await pieces.next() { await handover.put(piece) }
+                while let piece = try? await pieces.next() { await channel.put(piece) }
             }
             return .reply(status: response.status, headers: response.headers, body: body)
         } catch {

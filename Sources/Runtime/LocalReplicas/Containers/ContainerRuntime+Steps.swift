@@ -59,18 +59,18 @@ extension ContainerRuntime {
         else { return }
         if let found { report(found, of: replica) }
         switch (found?.stage, goal) {
-        case (nil, _) where localReplica.life.stage != nil:
+        case (nil, _) where localReplica.instance.stage != nil:
             end(task, .ended(code: Self.killed, error: ""))
         case (nil, .stopped), (.created, .stopped): end(task, .ended(code: 0, error: ""))
         case (.running, .stopped(let signal, let grace)):
-            if localReplica.life.isGraceOver || grace <= .zero {
+            if localReplica.instance.isGraceOver || grace <= .zero {
                 return try await engine.send("KILL", to: localReplica.name)
             }
-            guard localReplica.life.stop != goal, let found else { return }
+            guard localReplica.instance.stop != goal, let found else { return }
             try await engine.send(signal.map { "\($0)" } ?? found.stopSignal, to: localReplica.name)
-            localReplicas[task]?.life.stop = goal
+            localReplicas[task]?.instance.stop = goal
             grant(grace, to: task)
-        case _ where localReplica.life.isRefused: return
+        case _ where localReplica.instance.isRefused: return
         case (nil, _):
             do { try await create(replica) } catch {
                 // The name is in use if a previous run was killed after requesting the container.
@@ -87,10 +87,10 @@ extension ContainerRuntime {
     }
 
     private func grant(_ grace: Duration, to task: TaskID) {
-        localReplicas[task]?.life.grace?.cancel()
-        localReplicas[task]?.life.grace = Task {
+        localReplicas[task]?.instance.grace?.cancel()
+        localReplicas[task]?.instance.grace = Task {
             guard (try? await Task.sleep(for: grace)) != nil else { return }
-            localReplicas[task]?.life.isGraceOver = true
+            localReplicas[task]?.instance.isGraceOver = true
             look(at: task)
         }
     }
@@ -99,9 +99,9 @@ extension ContainerRuntime {
         try await starts.take { [engine] () throws(EngineError) in try await engine.remove(name) }
         removeFiles(of: task)
         guard let localReplica = localReplicas[task] else { return }
-        localReplica.life.end()
+        localReplica.instance.end()
         guard localReplica.request == nil else {
-            localReplicas[task]?.life = Life()
+            localReplicas[task]?.instance = ContainerInstance()
             localReplicas[task]?.isDiscarded = false
             return look(at: task)
         }
@@ -120,7 +120,7 @@ extension ContainerRuntime {
                 BridgeAddress.pin(ofGateway: network.value["Gateway"]?.text ?? "")
             }
         }
-        localReplicas[task]?.life.stage = container.stage
+        localReplicas[task]?.instance.stage = container.stage
         let check = HealthCount(
             container.healthCheck(under: replica.container.healthCheck),
             isHealthy: nil
@@ -131,7 +131,7 @@ extension ContainerRuntime {
         if container.stage == .created { return announce(task, .ready) }
         if container.startedAt != nil { announce(task, container.started(plan(of: replica))) }
         if container.stage == .ended { return end(task, container.ended) }
-        for reader in localReplicas[task]?.life.readers ?? [] { reader.finish() }
+        for reader in localReplicas[task]?.instance.readers ?? [] { reader.finish() }
         if !engine.traits.checksHealth {
             if let check { watchHealth(of: container, task, check) }
         } else if let health = container.health {
@@ -140,8 +140,10 @@ extension ContainerRuntime {
     }
 
     func note(_ record: HealthRecord, of task: TaskID) {
-        guard !record.log.isEmpty, localReplicas[task]?.life.healthRecord != record else { return }
-        localReplicas[task]?.life.healthRecord = record
+        guard !record.log.isEmpty, localReplicas[task]?.instance.healthRecord != record else {
+            return
+        }
+        localReplicas[task]?.instance.healthRecord = record
         // Health reports bypass `reported`, which would keep every one of them.
         guard localReplicas[task]?.isDiscarded == false else { return }
         let event = ReplicaReport.Event.health(isHealthy: record.isHealthy, record: record)
@@ -149,12 +151,12 @@ extension ContainerRuntime {
     }
 
     func refuse(_ task: TaskID, _ message: String) {
-        localReplicas[task]?.life.isRefused = true
+        localReplicas[task]?.instance.isRefused = true
         end(task, .refused(message))
     }
 
     private func end(_ task: TaskID, _ event: ReplicaReport.Event) {
-        localReplicas[task]?.life.end()
+        localReplicas[task]?.instance.end()
         localReplicas[task]?.request?.replica.files = []
         removeFiles(of: task)
         announce(task, event)
@@ -162,7 +164,7 @@ extension ContainerRuntime {
 
     private func announce(_ task: TaskID, _ event: ReplicaReport.Event) {
         guard localReplicas[task]?.isDiscarded == false,
-            localReplicas[task]?.life.reported.insert(event).inserted == true
+            localReplicas[task]?.instance.reported.insert(event).inserted == true
         else { return }
         events.continuation.yield(ReplicaReport(task: task, event: event, time: .now))
     }

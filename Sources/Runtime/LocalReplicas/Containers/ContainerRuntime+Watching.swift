@@ -64,10 +64,10 @@ extension ContainerRuntime {
 
     /// Starts running a container's health check, for engines that do not run it themselves.
     func watchHealth(of container: InspectedContainer, _ task: TaskID, _ check: HealthCount) {
-        guard localReplicas[task]?.life.health == nil else { return }
+        guard localReplicas[task]?.instance.health == nil else { return }
         let session = HealthCheckSession(check, in: container.id, on: engine.connection)
         let start = container.startedAt ?? .now
-        localReplicas[task]?.life.health = Task.detached { [self] in
+        localReplicas[task]?.instance.health = Task.detached { [self] in
             await check.watch {
                 WallTime.now - start
             } probe: {

@@ -20,11 +20,11 @@ package actor ContainerRuntime: ReplicaEngine {
         var isDiscarded = false
         var needsLook = false
         var work: Task<Void, Never>?
-        var life = Life()
+        var instance = ContainerInstance()
     }
 
     /// The state that is reset when the container is replaced.
-    struct Life {
+    struct ContainerInstance {
         /// The container's last observed state, or `nil` if the engine has never reported it.
         var stage: InspectedContainer.Stage?
         var isRefused = false
@@ -98,7 +98,7 @@ package actor ContainerRuntime: ReplicaEngine {
             localReplicas[task] = LocalReplica(
                 name: String(name),
                 bridges: bridges,
-                life: Life(stage: .created)
+                instance: ContainerInstance(stage: .created)
             )
         }
         removeStrayFiles()
@@ -190,7 +190,7 @@ package actor ContainerRuntime: ReplicaEngine {
         hasLeft = true
         let all = watches + pulls.values.map(\.work) + localReplicas.values.compactMap(\.work)
         for work in all { work.cancel() }
-        for localReplica in localReplicas.values { localReplica.life.end() }
+        for localReplica in localReplicas.values { localReplica.instance.end() }
         events.continuation.finish()
         silence.continuation.finish()
     }

@@ -14,14 +14,14 @@ struct Account: Equatable {
     ///
     /// - Throws: an error if the user or group is unknown on this host, or if switching to it is
     ///   not permitted.
-    static func of(_ container: ContainerSpec) throws(ReplicaRejection) -> Account? {
+    static func of(_ container: ContainerSpec) throws(ReplicaError) -> Account? {
         if container.user.isEmpty, container.groups.isEmpty { return nil }
         let parts = container.user.split(separator: ":", maxSplits: 1).map(String.init)
         var account = try user(parts.first ?? "\(geteuid())")
         if parts.count > 1 { account.group = try group(parts[1]) }
         for name in container.groups { account.groups.append(try group(name)) }
         guard geteuid() == 0 || account.user == geteuid() && container.groups.isEmpty else {
-            throw ReplicaRejection(
+            throw ReplicaError(
                 "user \(container.user): only root can run a process as another user"
             )
         }
@@ -29,12 +29,12 @@ struct Account: Equatable {
     }
 
     /// - Source: runc's messages, from moby/sys: user/user.go, `GetExecUser`.
-    private static func user(_ text: String) throws(ReplicaRejection) -> Account {
+    private static func user(_ text: String) throws(ReplicaError) -> Account {
         let number = uid_t(text)
         let found = if let number { getpwuid(number) } else { getpwnam(text) }
         guard let entry = found else {
             guard let number else {
-                throw ReplicaRejection(
+                throw ReplicaError(
                     "unable to find user \(text): no matching entries in passwd file"
                 )
             }
@@ -55,10 +55,10 @@ struct Account: Equatable {
         )
     }
 
-    private static func group(_ text: String) throws(ReplicaRejection) -> gid_t {
+    private static func group(_ text: String) throws(ReplicaError) -> gid_t {
         if let number = gid_t(text) { return number }
         guard let entry = getgrnam(text) else {
-            throw ReplicaRejection(
+            throw ReplicaError(
                 "unable to find group \(text): no matching entries in group file"
             )
         }

@@ -54,7 +54,7 @@ struct ControlGroups {
     /// Creates a replica's cgroup and sets its limits.
     ///
     /// - Returns: the names of the limits that cannot be enforced.
-    func make(_ task: TaskID, _ resources: ResourceRequirements) throws(ReplicaRejection)
+    func make(_ task: TaskID, _ resources: ResourceRequirements) throws(ReplicaError)
         -> [String]
     {
         let location = location(of: task)

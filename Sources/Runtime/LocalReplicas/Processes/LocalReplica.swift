@@ -52,13 +52,13 @@ struct LocalReplica {
     ///
     /// Returns the pipe's write end for a shim that is about to start. The caller must close it.
     mutating func listen(_ events: AsyncStream<ProcessEvent>.Continuation, as task: TaskID)
-        throws(ReplicaRejection) -> Int32
+        throws(ReplicaError) -> Int32
     {
         let pipe = directory.path + "/life"
         let reading = open(pipe, O_RDONLY | O_NONBLOCK | O_CLOEXEC)
         let writing = reading < 0 ? -1 : open(pipe, O_WRONLY | O_NONBLOCK | O_CLOEXEC)
         guard writing >= 0 else {
-            let rejection = ReplicaRejection.last(pipe)
+            let rejection = ReplicaError.last(pipe)
             if reading >= 0 { close(reading) }
             throw rejection
         }

@@ -12,11 +12,11 @@ struct MemoryDirectory {
     /// Atomically creates the directory with these files.
     ///
     /// An existing directory is left unchanged.
-    func fill(_ files: [ReplicaFile], for account: Account?) throws(ReplicaRejection) {
+    func fill(_ files: [ReplicaFile], for account: Account?) throws(ReplicaError) {
         if Files.isDirectory(path) { return }
         let draft = MemoryDirectory(path: path + ".draft")
         Files.remove(draft.path)
-        do throws(ReplicaRejection) {
+        do throws(ReplicaError) {
             try Files.makeDirectory(draft.path)
             for file in files { try draft.write(file) }
             if let account, geteuid() == 0 { chown(draft.path, account.user, account.group) }
@@ -27,7 +27,7 @@ struct MemoryDirectory {
         }
     }
 
-    private func write(_ file: ReplicaFile) throws(ReplicaRejection) {
+    private func write(_ file: ReplicaFile) throws(ReplicaError) {
         let location = try location(of: file.path)
         guard let slash = location.lastIndex(of: "/") else { return }
         try Files.makeDirectory(String(location[..<slash]), mode: 0o755)
@@ -37,10 +37,10 @@ struct MemoryDirectory {
     }
 
     /// Maps a container path to its location in this directory.
-    func location(of target: String) throws(ReplicaRejection) -> String {
+    func location(of target: String) throws(ReplicaError) -> String {
         let parts = target.split(separator: "/").filter { $0 != "." }
         guard !parts.isEmpty, !parts.contains("..") else {
-            throw ReplicaRejection("\(target) is not a valid file path")
+            throw ReplicaError("\(target) is not a valid file path")
         }
         return path + "/" + parts.joined(separator: "/")
     }

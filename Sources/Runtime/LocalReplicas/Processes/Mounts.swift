@@ -23,7 +23,7 @@ struct Mounts {
         !name.contains("/") && !["", ".", ".."].contains(name)
     }
 
-    func prepare(_ mounts: [Mount], for account: Account?) throws(ReplicaRejection)
+    func prepare(_ mounts: [Mount], for account: Account?) throws(ReplicaError)
         -> [MountedDirectory]
     {
         var directories: [MountedDirectory] = []
@@ -36,13 +36,13 @@ struct Mounts {
         return directories
     }
 
-    private func path(of mount: Mount, index: Int, for account: Account?) throws(ReplicaRejection)
+    private func path(of mount: Mount, index: Int, for account: Account?) throws(ReplicaError)
         -> String
     {
         switch mount.kind {
         case .bind:
             guard Files.exists(mount.source) else {
-                throw ReplicaRejection(
+                throw ReplicaError(
                     "invalid mount config for type \"bind\": "
                         + "bind source path does not exist: \(mount.source)"
                 )
@@ -51,7 +51,7 @@ struct Mounts {
         case .volume:
             let name = mount.source
             guard name.isEmpty || Self.isName(name) else {
-                throw ReplicaRejection("\(name) is not a valid volume name")
+                throw ReplicaError("\(name) is not a valid volume name")
             }
             let volume = name.isEmpty ? "\(own)/\(index)" : "\(volumes)/\(name)"
             try Self.make(volume, for: account)
@@ -61,7 +61,7 @@ struct Mounts {
             try Self.make(location, for: account)
             return location
         case .npipe, .cluster:
-            throw ReplicaRejection(
+            throw ReplicaError(
                 """
                 mounts of type \(mount.kind.rawValue) are not supported for replicas that run \
                 as processes
@@ -73,7 +73,7 @@ struct Mounts {
     /// Creates a directory.
     ///
     /// An existing directory and its files keep their owner.
-    static func make(_ path: String, for account: Account?) throws(ReplicaRejection) {
+    static func make(_ path: String, for account: Account?) throws(ReplicaError) {
         if Files.isDirectory(path) { return }
         try Files.makeDirectory(path)
         if let account, geteuid() == 0 { chown(path, account.user, account.group) }

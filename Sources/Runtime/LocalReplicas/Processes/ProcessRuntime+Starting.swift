@@ -7,9 +7,9 @@ extension ProcessRuntime {
     /// Prepares a replica for starting and returns whether that succeeded.
     func make(_ replica: Replica) -> Bool {
         let container = replica.container
-        do throws(ReplicaRejection) {
+        do throws(ReplicaError) {
             guard !(container.command + container.args).isEmpty else {
-                throw ReplicaRejection(
+                throw ReplicaError(
                     "\(replica.name) has no command: a replica that runs as a process does "
                         + "not use the image, so set a command on the service"
                 )
@@ -17,7 +17,7 @@ extension ProcessRuntime {
             let directory = directory(of: replica.task)
             let seed = replica.task.seed
             let home = try addressAllocator.home(on: replica.node, ports: replica.ports, seed: seed)
-            do throws(ReplicaRejection) {
+            do throws(ReplicaError) {
                 try Mounts.make(directory.workPath, for: try furnish(replica).account)
                 try directory.make(home)
             } catch {
@@ -41,7 +41,7 @@ extension ProcessRuntime {
         if localReplicas[task]?.desired == nil { localReplicas[task]?.desired = replica }
         if case .running = localReplicas[task]?.stage { return watchHealth(of: replica) }
         guard var localReplica = localReplicas[task], localReplica.stage == .ready else { return }
-        do throws(ReplicaRejection) {
+        do throws(ReplicaError) {
             let order = try order(for: replica, in: localReplica)
             let pipe = try localReplica.listen(events, as: task)
             defer { close(pipe) }
@@ -78,13 +78,13 @@ extension ProcessRuntime {
     }
 
     /// Creates a replica's files and directories, unless they already exist.
-    private func furnish(_ replica: Replica) throws(ReplicaRejection) -> ReplicaHostSetup {
+    private func furnish(_ replica: Replica) throws(ReplicaError) -> ReplicaHostSetup {
         let account = try Account.of(replica.container)
         let mounts = replica.container.mounts
         var files: MemoryDirectory?
         if !replica.files.isEmpty || mounts.contains(where: { $0.kind == .tmpfs }) {
             guard let memory else {
-                throw ReplicaRejection(
+                throw ReplicaError(
                     "this host has no in-memory directory for secrets and configs"
                 )
             }
@@ -101,7 +101,7 @@ extension ProcessRuntime {
         return ReplicaHostSetup(account: account, files: files, directories: directories)
     }
 
-    private func order(for replica: Replica, in localReplica: LocalReplica) throws(ReplicaRejection)
+    private func order(for replica: Replica, in localReplica: LocalReplica) throws(ReplicaError)
         -> ShimRequest
     {
         let container = replica.container
@@ -126,7 +126,7 @@ extension ProcessRuntime {
 
     /// Creates the cgroup that enforces a replica's limits, and logs the limits that cannot be
     /// enforced.
-    private func limit(_ replica: Replica, in localReplica: LocalReplica) throws(ReplicaRejection) {
+    private func limit(_ replica: Replica, in localReplica: LocalReplica) throws(ReplicaError) {
         let limits = replica.resources
         let unheld =
             try groups?.make(replica.task, limits) ?? ControlGroups.settings(limits).map(\.text)
@@ -143,7 +143,7 @@ extension ProcessRuntime {
         in localReplica: LocalReplica,
         pid: Int32
     )
-        throws(ReplicaRejection) -> ShimRequest
+        throws(ReplicaError) -> ShimRequest
     {
         var order = command(arguments, of: replica, in: localReplica, with: try furnish(replica))
         order.add("beside", pid)

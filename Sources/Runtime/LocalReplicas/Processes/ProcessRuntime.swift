@@ -34,14 +34,14 @@ package actor ProcessRuntime: ReplicaRuntime {
 
     /// Finds the replicas left by a previous run.
     ///
-    /// - Throws: a ``ReplicaRejection`` if the directory is unusable.
+    /// - Throws: a ``ReplicaError`` if the directory is unusable.
     package init(_ settings: ProcessSettings) throws {
         self.settings = settings
         try Files.makeDirectory(settings.directory + "/replicas")
         chmod(settings.directory, 0o700)
         let name = RuntimePaths.name(of: settings.directory)
         let location = settings.memory ?? RuntimePaths.memory
-        memory = try location.map { location throws(ReplicaRejection) in
+        memory = try location.map { location throws(ReplicaError) in
             try RuntimePaths.shared(at: location, name: name)
         }
         let base = settings.cgroup ?? ControlGroups.base ?? ""

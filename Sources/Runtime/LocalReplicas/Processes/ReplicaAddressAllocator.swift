@@ -26,7 +26,7 @@ struct ReplicaAddressAllocator {
     ///
     /// The same seed gives the same result if they are free.
     mutating func home(on node: String, ports desired: [UInt32], seed: UInt64)
-        throws(ReplicaRejection)
+        throws(ReplicaError)
         -> ReplicaAssignment
     {
         var generator = SeededGenerator(seed: seed)
@@ -50,14 +50,14 @@ struct ReplicaAddressAllocator {
         }
     }
 
-    private func freePort(_ generator: inout SeededGenerator) throws(ReplicaRejection) -> UInt32 {
+    private func freePort(_ generator: inout SeededGenerator) throws(ReplicaError) -> UInt32 {
         let count = UInt32(Self.localPorts.count)
         let first = UInt32(generator.next() % UInt64(count))
         for step in 0..<count {
             let port = Self.localPorts.lowerBound + (first + step) % count
             if !ports.contains(port), Self.isFree(port) { return port }
         }
-        throw ReplicaRejection("no free port between 20000 and 31999 on this host")
+        throw ReplicaError("no free port between 20000 and 31999 on this host")
     }
 
     /// Returns whether a program could bind the port on all addresses now.

@@ -34,7 +34,7 @@ struct ReplicaDirectory: Sendable {
     private var claimPath: String { path + "/claim" }
 
     /// Creates the directory and the pipes that connect the runtime and the shim.
-    func make(_ home: ReplicaAssignment) throws(ReplicaRejection) {
+    func make(_ home: ReplicaAssignment) throws(ReplicaError) {
         try Files.makeDirectory(path)
         for pipe in ["life", "orders"] where mkfifo("\(path)/\(pipe)", 0o600) != 0 {
             guard errno == EEXIST else { throw .last("\(path)/\(pipe)") }
@@ -75,7 +75,7 @@ struct ReplicaDirectory: Sendable {
         return End(code: code, time: WallTime(nanoseconds: time), text: String(error))
     }
 
-    func record(_ end: End) throws(ReplicaRejection) {
+    func record(_ end: End) throws(ReplicaError) {
         let text = "\(end.code) \(end.time.nanoseconds) \(end.text)\n"
         try Files.replace(path + "/ended", with: text)
     }

@@ -15,7 +15,7 @@ struct ReplicaProbe: Sendable {
 
     func run() async -> HealthRecord.Probe {
         let start = WallTime.now
-        func failure(_ error: ReplicaRejection) -> HealthRecord.Probe {
+        func failure(_ error: ReplicaError) -> HealthRecord.Probe {
             HealthRecord.Probe(start: start, end: .now, exitCode: -1, output: error.message)
         }
         var ends: [Int32] = [-1, -1]

@@ -22,9 +22,9 @@ struct ShimRequest {
         for group in account.groups { add("also", group) }
     }
 
-    mutating func add(_ limit: Ulimit) throws(ReplicaRejection) {
+    mutating func add(_ limit: Ulimit) throws(ReplicaError) {
         guard let number = Self.resources.firstIndex(of: limit.name.lowercased()) else {
-            throw ReplicaRejection("invalid ulimit type: \(limit.name)")
+            throw ReplicaError("invalid ulimit type: \(limit.name)")
         }
         add("limit", "\(number) \(limit.soft) \(limit.hard)")
     }
@@ -45,11 +45,11 @@ struct ShimRequest {
     /// Starts a shim with this request and returns its PID, which the caller must wait for.
     ///
     /// `output` becomes the shim's stdout and stays open in this process.
-    func start(_ program: String, output: Int32) throws(ReplicaRejection) -> pid_t {
+    func start(_ program: String, output: Int32) throws(ReplicaError) -> pid_t {
         let whole = bytes + Array("end".utf8) + [0, 0]
         let pid = creplica_shim_start(program, whole, whole.count, output)
         guard pid > 0 else {
-            throw ReplicaRejection("\(program): \(String(cString: strerror(-pid)))")
+            throw ReplicaError("\(program): \(String(cString: strerror(-pid)))")
         }
         return pid
     }

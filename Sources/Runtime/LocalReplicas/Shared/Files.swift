@@ -4,8 +4,7 @@ package import Glibc
 /// The file operations for running replicas as processes or containers.
 package enum Files {
     /// Creates a directory and any missing parents, all with this mode.
-    package static func makeDirectory(_ path: String, mode: mode_t = 0o700) throws(ReplicaRejection)
-    {
+    package static func makeDirectory(_ path: String, mode: mode_t = 0o700) throws(ReplicaError) {
         if mkdir(path, mode) == 0 { return }
         if errno == ENOENT, let slash = path.lastIndex(of: "/"), slash != path.startIndex {
             try makeDirectory(String(path[..<slash]), mode: mode)
@@ -49,7 +48,7 @@ package enum Files {
 
     /// Creates a file that must not exist yet.
     package static func create(_ path: String, _ bytes: [UInt8], mode: mode_t = 0o600)
-        throws(ReplicaRejection)
+        throws(ReplicaError)
     {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard file >= 0 else { throw .last(path) }
@@ -59,7 +58,7 @@ package enum Files {
     }
 
     /// Atomically replaces a file.
-    package static func replace(_ path: String, with text: String) throws(ReplicaRejection) {
+    package static func replace(_ path: String, with text: String) throws(ReplicaError) {
         let draft = path + ".draft"
         unlink(draft)
         try create(draft, Array(text.utf8))

@@ -26,14 +26,13 @@ package enum RuntimePaths {
 
     /// Creates the directory for a runtime's replicas and checks its owner, because any user could
     /// have created it first.
-    package static func shared(at location: String, name: String) throws(ReplicaRejection) -> String
-    {
+    package static func shared(at location: String, name: String) throws(ReplicaError) -> String {
         let path = "\(location)/\(name)-\(geteuid())"
         if mkdir(path, 0o711) != 0, errno != EEXIST { throw .last(path) }
         var status = stat()
         guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFDIR,
             status.st_uid == geteuid()
-        else { throw ReplicaRejection("\(path) is owned by another user") }
+        else { throw ReplicaError("\(path) is owned by another user") }
         // A replica's user must be able to reach its own subdirectory.
         chmod(path, 0o711)
         return path

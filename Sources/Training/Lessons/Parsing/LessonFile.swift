@@ -132,7 +132,7 @@ package struct LessonFile {
             return .keys(text)
         }
         if text.hasPrefix(":"), text.count > 1 { return .console(String(text.dropFirst())) }
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             try ShellCheck.check(text)
         } catch {
             field.complain(error.message.split(separator: "\n").first.map(String.init) ?? "")

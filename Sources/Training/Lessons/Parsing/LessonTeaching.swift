@@ -76,7 +76,7 @@ enum ShellCheck {
     ]
 
     /// - Throws: Docker's error message if the line cannot be parsed.
-    static func check(_ line: String) throws(CommandFailure) {
+    static func check(_ line: String) throws(DockerCommandError) {
         let script = try ShellScript.read(line)
         for stage in script.pipelines.flatMap(\.stages) {
             // Skip commands that use command substitution, whose output is not known yet.

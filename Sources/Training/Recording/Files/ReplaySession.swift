@@ -49,7 +49,7 @@ package actor ReplaySession: ClusterSession {
     ///   - name: the display name.
     ///   - describe: renders a snapshot's object as JSON.
     ///   - clock: a monotonic clock. The default is the system's, and tests may override it.
-    /// - Throws: ``RecordingFailure``, or the source's error.
+    /// - Throws: ``RecordingError``, or the source's error.
     package init(
         _ source: any RecordedBytes,
         name: String,

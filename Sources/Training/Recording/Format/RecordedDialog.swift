@@ -16,7 +16,7 @@ package struct RecordedDialog: Hashable, Codable, Sendable {
             var runs: [(text: String, role: StyleRole)] = []
             for cell in grid.row(row) {
                 guard let character = cell.character else { continue }
-                if runs.last?.role != cell.slot { runs.append(("", cell.slot)) }
+                if runs.last?.role != cell.role { runs.append(("", cell.role)) }
                 runs[runs.count - 1].text.append(character)
             }
             return runs.map { Run(text: $0.text, role: $0.role.name) }
@@ -34,7 +34,7 @@ package struct RecordedDialog: Hashable, Codable, Sendable {
                     SafeText(sanitizing: run.text),
                     row: row,
                     column: column,
-                    slot: StyleRole(name: run.role) ?? .text,
+                    role: StyleRole(name: run.role) ?? .text,
                     in: area
                 )
             }

@@ -16,7 +16,7 @@ package struct BytesInMemory: RecordedBytes {
 }
 
 /// The reason why a file cannot be replayed, shown to the user.
-package enum RecordingFailure: Error, Hashable, Sendable, CustomStringConvertible {
+package enum RecordingError: Error, Hashable, Sendable, CustomStringConvertible {
     case noRecording
     case otherVersion(String)
     /// The recording is truncated or damaged before its first snapshot.
@@ -80,19 +80,19 @@ package struct RecordingIndex: Sendable {
 
     /// Builds the index by reading the entire recording.
     ///
-    /// - Throws: ``RecordingFailure`` if there is nothing to replay.
+    /// - Throws: ``RecordingError`` if there is nothing to replay.
     package init(_ source: some RecordedBytes) throws {
         let start = try source.bytes(in: 0..<RecordingFormat.magic.count)
         guard RecordingFormat.readable.contains(start) else {
             guard start.starts(with: RecordingFormat.family) else {
-                throw RecordingFailure.noRecording
+                throw RecordingError.noRecording
             }
             let version = start.dropFirst(RecordingFormat.family.count).prefix { $0 != 10 }
-            throw RecordingFailure.otherVersion(String(decoding: version, as: UTF8.self))
+            throw RecordingError.otherVersion(String(decoding: version, as: UTF8.self))
         }
         header = RecordingHeader(program: "", startedAt: WallTime(nanoseconds: 0))
         try read(source, from: start.count)
-        guard !locations.isEmpty else { throw RecordingFailure.empty }
+        guard !locations.isEmpty else { throw RecordingError.empty }
     }
 
     private mutating func read(_ source: some RecordedBytes, from start: Int) throws {

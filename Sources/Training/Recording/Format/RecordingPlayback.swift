@@ -43,7 +43,7 @@ package struct RecordingPlayback: Sendable {
             try feed(key)
         }
         while let position, position < target { try feed(position + 1) }
-        guard let store, let frame else { throw RecordingFailure.empty }
+        guard let store, let frame else { throw RecordingError.empty }
         return frame.snapshot(of: store)
     }
 
@@ -60,7 +60,7 @@ package struct RecordingPlayback: Sendable {
             store = key.store
         } else {
             let change = try BinaryCoder.decode(RecordedChange.self, from: payload)
-            guard var new = store else { throw RecordingFailure.empty }
+            guard var new = store else { throw RecordingError.empty }
             // Apply the change to a copy, so that an unreadable change is never partly applied.
             change.apply(to: &new)
             store = new

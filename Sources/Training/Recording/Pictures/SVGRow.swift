@@ -105,7 +105,7 @@ package struct SVGColors: Hashable, Sendable {
 extension Theme {
     /// Returns a cell's style in true color.
     func style(of cell: Cell) -> ResolvedStyle {
-        var style = style(for: cell.slot, depth: .trueColor)
+        var style = style(for: cell.role, depth: .trueColor)
         style.attributes.formUnion(cell.attributes)
         if let index = cell.foreground { style.foreground = .palette(index) }
         if let index = cell.background { style.background = .palette(index) }

@@ -181,7 +181,7 @@ struct ThemePickerTests {
     }
 
     @Test func `the theme preview shows every style role`() {
-        let shown = Set(Painter.sample.flatMap(\.spans).map(\.slot))
+        let shown = Set(Painter.sample.flatMap(\.spans).map(\.role))
         #expect(Set(StyleRole.allCases).subtracting(shown) == [])
     }
 }

@@ -180,7 +180,7 @@ struct CommandLineTests {
         #expect(try names.service(demo.web.description).id == demo.web)
         #expect(try names.service(demo.web.short).id == demo.web)
         #expect(try names.task("worker.4").state == .starting)
-        #expect(throws: CommandRejection("missing service name")) { try names.service("") }
+        #expect(throws: PromptError("missing service name")) { try names.service("") }
     }
 
     @Test func `prefers an exact name to a prefix match`() throws {

@@ -24,7 +24,7 @@ struct DockerLineTests {
         let store = try #require(driver.model.cluster?.store)
         let arguments = line.split(separator: " ").map(String.init)
         guard case .call(let call) = try DockerGrammar.read(arguments) else {
-            throw CommandFailure("it is no call")
+            throw DockerCommandError("it is no call")
         }
         return try CommandPlan(call, in: CallerEnvironment(store: store))
     }

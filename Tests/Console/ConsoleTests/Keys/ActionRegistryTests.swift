@@ -65,8 +65,8 @@ struct ActionRegistryTests {
         ]
         let lines = line.wrapped(toWidth: 20)
         #expect(lines.map(\.text.string) == ["  update none → 1 at", "  a time one"])
-        #expect(lines.last?.spans.map(\.slot).contains(.bad) == true)
-        #expect(lines.flatMap(\.spans).filter { $0.slot == .accent }.count > 1)
+        #expect(lines.last?.spans.map(\.role).contains(.bad) == true)
+        #expect(lines.flatMap(\.spans).filter { $0.role == .accent }.count > 1)
         let long = Line("abcdefghij klm").wrapped(toWidth: 4)
         #expect(long.map(\.text.string) == ["abcd", "efgh", "ij", "klm"])
         #expect(line.wrapped(toWidth: 40) == [line])

@@ -62,7 +62,7 @@ struct GuardTests {
                     driver.model.settings.keymap.actions(on: driver.model.surface)
                         .contains(where: { $0.id == id })
                 else { continue }
-                #expect(action.whyNot(in: driver.model.situation)?.english == reason)
+                #expect(action.unavailableReason(in: driver.model.situation)?.english == reason)
                 driver.type(key)
                 #expect(driver.prompt == nil)
                 #expect(driver.text.contains(reason))

@@ -216,7 +216,7 @@ struct LogScreenTests {
         driver.type("/error<enter>")
         #expect(driver.text.contains("/error 3 of 3 matches"))
         #expect(body(driver).contains { $0.contains("an ERROR here") })
-        let slots = (0..<driver.grid().rows).flatMap { row in driver.grid().row(row).map(\.slot) }
+        let slots = (0..<driver.grid().rows).flatMap { row in driver.grid().row(row).map(\.role) }
         #expect(slots.filter { $0 == .match }.count >= 5)
         driver.type("N")
         guard case .logs(let page) = driver.model.pages.top.body else {

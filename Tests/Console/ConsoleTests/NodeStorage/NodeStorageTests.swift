@@ -121,15 +121,17 @@ import Testing
         #expect(driver.text.contains("Pull first"))
         for _ in 0..<4 where driver.dialog?.focus != .alternative { driver.type("<tab>") }
         driver.type("<enter>")
-        for (call, id) in calls(&driver) { if case .pull(let order) = call { return (order, id) } }
-        throw CommandRejection("nothing is pulled")
+        for (call, id) in calls(&driver) {
+            if case .pull(let imagePull) = call { return (imagePull, id) }
+        }
+        throw PromptError("nothing is pulled")
     }
 
     @Test func `can pull a new image before starting the update`() throws {
         var driver = ConsoleDriver(demo.builder)
-        let (order, id) = try pullFirst(&driver)
-        #expect(order.nodes.count == 5 && order.service == demo.web)
-        for node in order.nodes {
+        let (imagePull, id) = try pullFirst(&driver)
+        #expect(imagePull.nodes.count == 5 && imagePull.service == demo.web)
+        for node in imagePull.nodes {
             driver.send(.nodes(id, .storage(.pull(node, .there(isNew: true)))))
         }
         #expect(driver.takeCommands().isEmpty)

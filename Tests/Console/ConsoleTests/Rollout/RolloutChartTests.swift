@@ -76,7 +76,7 @@ struct RolloutChartTests {
             let grid = live.driver.grid()
             // The map's legend has an entry in each color.
             let rows = (0..<grid.rows).map(grid.row).filter { !$0.contains { $0.character == "✗" } }
-            let marked = rows.dropFirst().joined().filter { [.warn, .bad].contains($0.slot) }
+            let marked = rows.dropFirst().joined().filter { [.warn, .bad].contains($0.role) }
             #expect(marked.isEmpty, "\(grid.text)")
             #expect(!live.text.contains(#/ [78]/6 /#))
         }
@@ -91,7 +91,7 @@ struct RolloutChartTests {
         let new = builder.task(web, slot: 1, on: nil, .pending, ago: .zero)
         builder.change(new) { $0.status.error = "no suitable node (host-mode port already in use)" }
         driver.show(builder)
-        #expect(driver.model.shownEvents.map(\.slot) == [.progress])
+        #expect(driver.model.shownEvents.map(\.role) == [.progress])
         #expect(driver.text.contains("web.1 is pending while its old task stops"))
     }
 

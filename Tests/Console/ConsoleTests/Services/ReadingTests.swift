@@ -127,7 +127,7 @@ struct EventTests {
                     moment: .zero,
                     subject: .service(id),
                     phrase: "\(number)",
-                    slot: .text
+                    role: .text
                 )
             ])
         }

@@ -72,7 +72,7 @@ struct KoreanTests {
         let row = try #require(
             driver.text.split(separator: "\n").firstIndex { $0.contains("가용성") }
         )
-        #expect(grid.row(row).filter { $0.slot == .match }.count == "active".count)
+        #expect(grid.row(row).filter { $0.role == .match }.count == "active".count)
     }
 
     @Test func `shows the sort order with the translated column title`() {

@@ -110,10 +110,10 @@ struct FilterTests {
         for row in 0..<grid.rows {
             let cells = grid.row(row)
             let text = String(cells.compactMap(\.character))
-            guard text.contains("● running"), !cells.contains(where: { $0.slot == .cursor }) else {
+            guard text.contains("● running"), !cells.contains(where: { $0.role == .cursor }) else {
                 continue
             }
-            let found = cells.filter { $0.slot == .match }.compactMap(\.character)
+            let found = cells.filter { $0.role == .match }.compactMap(\.character)
             #expect(String(found) == "running", "\(text)")
         }
         #expect(driver.text.contains("● running"))

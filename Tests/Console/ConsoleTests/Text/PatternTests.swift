@@ -22,7 +22,7 @@ struct PatternTests {
 
     @Test(arguments: ["(", ")", "[a", "*a", "a{200}", "\\", "[b-a]", "[é]", "(a{90}){90}"])
     func `rejects an invalid pattern with an error`(pattern: String) {
-        #expect(throws: Pattern.Problem.self) { try Pattern(pattern) }
+        #expect(throws: Pattern.SyntaxError.self) { try Pattern(pattern) }
     }
 
     @Test func `returns leftmost-longest matches`() throws {

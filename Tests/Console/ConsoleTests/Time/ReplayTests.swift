@@ -105,7 +105,7 @@ struct ReplayTests {
         }
         #expect(late.nanoseconds == midnight + day - 2_000_000_000)
         for word in ["", "x", "1:99", "25:00:00", "+1:00:00", "-", "9999999999"] {
-            #expect(throws: CommandRejection.self) { try driver.model.readSeek(word) }
+            #expect(throws: PromptError.self) { try driver.model.readSeek(word) }
         }
     }
 

@@ -9,17 +9,17 @@ struct DockerGrammarTests {
             String.init
         )
         guard case .call(let call) = try DockerGrammar.read(["docker"] + arguments) else {
-            throw CommandFailure("help")
+            throw DockerCommandError("help")
         }
         return call
     }
 
-    private static func failure(_ line: String) -> CommandFailure? {
+    private static func failure(_ line: String) -> DockerCommandError? {
         do {
             _ = try read(line)
             return nil
         } catch {
-            return error as? CommandFailure
+            return error as? DockerCommandError
         }
     }
 
@@ -218,7 +218,7 @@ struct DockerGrammarTests {
         ),
     ])
     func `invalid usage produces docker's error`(line: String, status: Int32, message: String) {
-        #expect(Self.failure(line) == CommandFailure(message, status: status))
+        #expect(Self.failure(line) == DockerCommandError(message, status: status))
     }
 
     @Test(arguments: [

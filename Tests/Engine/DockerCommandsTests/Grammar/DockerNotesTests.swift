@@ -119,14 +119,14 @@ struct DockerNotesTests {
         response: String,
         meant: String
     ) throws {
-        let failure = #expect(throws: CommandFailure.self) { try Self.calls(line) }
+        let failure = #expect(throws: DockerCommandError.self) { try Self.calls(line) }
         #expect(failure?.message.hasPrefix(response + "\n\nUsage:  docker ") == true)
         #expect(failure?.message.hasSuffix("\n\nDid you mean \(meant)?") == true)
         #expect(failure?.status == 125)
     }
 
     @Test func `rejects a shell variable and names it in the error`() {
-        let failure = #expect(throws: CommandFailure.self) {
+        let failure = #expect(throws: DockerCommandError.self) {
             try Self.calls("docker swarm init --advertise-addr $ip")
         }
         #expect(

@@ -115,7 +115,7 @@ struct ShellScriptTests {
         (String(repeating: "$(", count: 10_000), "nesting $(…) this deeply"),
     ])
     func `rejects unsupported shell syntax and names it in the error`(line: String, form: String) {
-        let failure = #expect(throws: CommandFailure.self) { try ShellScript.read(line) }
+        let failure = #expect(throws: DockerCommandError.self) { try ShellScript.read(line) }
         #expect(failure?.message.hasPrefix("\(form) is not supported") == true)
     }
 
@@ -129,7 +129,7 @@ struct ShellScriptTests {
         ("docker a >", "missing file name after >"),
     ])
     func `reports the missing part of an incomplete line`(line: String, message: String) {
-        let failure = #expect(throws: CommandFailure.self) { try ShellScript.read(line) }
+        let failure = #expect(throws: DockerCommandError.self) { try ShellScript.read(line) }
         #expect(failure?.message == message)
     }
 

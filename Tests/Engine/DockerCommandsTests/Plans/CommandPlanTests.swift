@@ -12,9 +12,9 @@ import Testing
         return try CommandPlan(TypedLine.read(line), in: ExampleCluster.caller(store))
     }
 
-    private func failure(_ line: String) throws -> CommandFailure? {
+    private func failure(_ line: String) throws -> DockerCommandError? {
         let caller = ExampleCluster.caller(try ObjectExampleTests.cluster())
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             _ = try CommandPlan(TypedLine.read(line), in: caller)
             return nil
         } catch {
@@ -130,7 +130,7 @@ import Testing
         let store = try ObjectExampleTests.cluster()
         #expect(CommandPlan.unlistedNetworks(of: line, in: store) == ["host"])
         var caller = CallerEnvironment(store: store)
-        #expect(throws: CommandFailure("Error response from daemon: network host not found")) {
+        #expect(throws: DockerCommandError("Error response from daemon: network host not found")) {
             try CommandPlan(line, in: caller)
         }
         let host = try #require(NetworkID(String(repeating: "1", count: 25)))

@@ -10,7 +10,7 @@ struct DockerExample: Sendable, CustomTestStringConvertible {
     enum Result: Hashable, Sendable {
         /// The difference between the new spec and the previous spec.
         case spec(JSONValue)
-        case failure(CommandFailure)
+        case failure(DockerCommandError)
         /// Docker sends the request, and the managers reject it.
         case managersRefuse
     }
@@ -39,7 +39,7 @@ struct DockerExample: Sendable, CustomTestStringConvertible {
         if text.hasPrefix("?") { return .managersRefuse }
         if text.hasPrefix("!") {
             let parts = text.split(separator: " ", maxSplits: 2)
-            return .failure(CommandFailure(String(parts[2]), status: Int32(parts[1]) ?? 0))
+            return .failure(DockerCommandError(String(parts[2]), status: Int32(parts[1]) ?? 0))
         }
         return .spec((try? JSONValue(bytes: Array(text.utf8))) ?? .null)
     }
@@ -120,7 +120,7 @@ enum ExampleCluster {
         CallerEnvironment(
             store: store,
             directory: "/srv/app",
-            file: { path throws(CommandFailure) in
+            file: { path throws(DockerCommandError) in
                 if let text = files[path] { return Array(text.utf8) }
                 return try CallerEnvironment.noFile(path)
             },
@@ -134,7 +134,7 @@ enum ExampleCluster {
         in store: Store
     ) throws -> (DockerExample.Result, String?) {
         let plan: CommandPlan
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             plan = try CommandPlan(TypedLine.read(line), in: caller(store))
         } catch {
             return (.failure(error), nil)

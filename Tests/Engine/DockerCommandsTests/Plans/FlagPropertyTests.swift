@@ -84,7 +84,7 @@ import Testing
                 } catch {
                     refused += 1
                     let reason =
-                        (error as? InvalidValue)?.reason ?? (error as? CommandFailure)?.message
+                        (error as? InvalidValue)?.reason ?? (error as? DockerCommandError)?.message
                     #expect(reason?.isEmpty == false)
                 }
             }

@@ -83,10 +83,10 @@ import Testing
     }
 
     /// Runs a command line against a cluster that accepts every request.
-    static func run(_ line: String) throws -> (CommandRun, CommandFailure?) {
+    static func run(_ line: String) throws -> (CommandRun, DockerCommandError?) {
         let store = try cluster()
         let plan: CommandPlan
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             plan = try CommandPlan(TypedLine.read(line), in: ExampleCluster.caller(store))
         } catch {
             return (CommandRun(CommandPlan(), for: store), error)

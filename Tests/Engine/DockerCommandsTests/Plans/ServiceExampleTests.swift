@@ -16,11 +16,13 @@ import Testing
     private enum ExampleError: Error { case noSpec }
 
     /// Appends the usage text that Docker prints after an invalid flag value.
-    private static func complaint(_ failure: CommandFailure, _ command: String) -> CommandFailure {
+    private static func complaint(_ failure: DockerCommandError, _ command: String)
+        -> DockerCommandError
+    {
         guard failure.status == 125 else { return failure }
         let usage =
             command == "create" ? "[OPTIONS] IMAGE [COMMAND] [ARG...]" : "[OPTIONS] SERVICE"
-        return CommandFailure(
+        return DockerCommandError(
             failure.message + "\n\nUsage:  docker service \(command) \(usage)"
                 + "\n\nRun 'docker service \(command) --help' for more information",
             status: 125

@@ -4,10 +4,10 @@ import SwarmModel
 
 /// Parses example commands with the Docker grammar.
 enum TypedLine {
-    static func read(_ line: String) throws(CommandFailure) -> Invocation {
+    static func read(_ line: String) throws(DockerCommandError) -> Invocation {
         let arguments = (try? CommandLineSplitter.split(line)) ?? []
         guard case .call(let call) = try DockerGrammar.read(arguments) else {
-            throw CommandFailure("a group has no plan: \(line)")
+            throw DockerCommandError("a group has no plan: \(line)")
         }
         return call
     }

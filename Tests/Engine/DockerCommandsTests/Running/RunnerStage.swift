@@ -84,22 +84,22 @@ final class StageCaller: DockerCaller {
 
     private func note(_ text: String) { state.withLock { $0.notes.append(text) } }
 
-    func changeDirectory(to path: String) throws(CommandFailure) {
-        if path == "nowhere" { throw CommandFailure("cd: nowhere: No such file or directory") }
+    func changeDirectory(to path: String) throws(DockerCommandError) {
+        if path == "nowhere" { throw DockerCommandError("cd: nowhere: No such file or directory") }
         state.withLock { $0.directory = path }
     }
 
     func variable(_ name: String) -> String? { nil }
 
-    func contents(of path: String) throws(CommandFailure) -> [UInt8] {
-        throw CommandFailure("open \(path): no such file or directory")
+    func contents(of path: String) throws(DockerCommandError) -> [UInt8] {
+        throw DockerCommandError("open \(path): no such file or directory")
     }
 
-    func write(_ text: String, to path: String, isAppended: Bool) throws(CommandFailure) {
+    func write(_ text: String, to path: String, isAppended: Bool) throws(DockerCommandError) {
         note("write \(path)")
     }
 
-    func composeConfig(of files: [String]) throws(CommandFailure) -> String {
+    func composeConfig(of files: [String]) throws(DockerCommandError) -> String {
         "services: \(files)\n"
     }
 
@@ -110,13 +110,13 @@ final class StageCaller: DockerCaller {
     func deployStack(
         _ line: Invocation,
         input: String?
-    ) async throws(CommandFailure) -> ShellRun.Outcome {
+    ) async throws(DockerCommandError) -> ShellRun.Outcome {
         if !agrees { throw .notDone }
         note("deploy \(line.arguments) \(line.values("compose-file")) \(input ?? "nothing")")
         return ShellRun.Outcome(output: "Creating service \(line.arguments[0])_web\n")
     }
 
-    func removeStack(_ name: String) async throws(CommandFailure) -> ShellRun.Outcome {
+    func removeStack(_ name: String) async throws(DockerCommandError) -> ShellRun.Outcome {
         if name == "kept" { throw .notDone }
         note("remove \(name)")
         return ShellRun.Outcome(output: "Removing service \(name)_web\n")
@@ -124,5 +124,5 @@ final class StageCaller: DockerCaller {
 
     func show(_ text: String) { note("show \(text)") }
 
-    func openTerminal(in task: TaskID, command: [String]) async throws(CommandFailure) {}
+    func openTerminal(in task: TaskID, command: [String]) async throws(DockerCommandError) {}
 }

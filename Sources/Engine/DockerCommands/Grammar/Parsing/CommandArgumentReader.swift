@@ -13,7 +13,7 @@ struct CommandArgumentReader {
 
     private var messages: CommandMessages { CommandMessages(path: path, table: table) }
 
-    mutating func read(width: Int) throws(CommandFailure) -> DockerReading {
+    mutating func read(width: Int) throws(DockerCommandError) -> DockerReading {
         if let reading = try GlobalFlags.read(&rest, width: width) { return reading }
         if rest.first == "help" { return try help(rest.dropFirst(), width: width) }
         while let word = rest.popFirst() {
@@ -50,15 +50,16 @@ struct CommandArgumentReader {
     private func help(
         _ topic: ArraySlice<String>,
         width: Int
-    ) throws(CommandFailure) -> DockerReading {
+    ) throws(DockerCommandError) -> DockerReading {
         let path = table.written(Array(topic))
         guard let help = CommandHelp(path, table: table, width: width) else {
-            throw CommandFailure("unknown help topic: \(topic.joined(separator: " "))")
+            throw DockerCommandError("unknown help topic: \(topic.joined(separator: " "))")
         }
         return .help(help.text)
     }
 
-    private func read(_ command: DockerCommand, width: Int) throws(CommandFailure) -> DockerReading
+    private func read(_ command: DockerCommand, width: Int) throws(DockerCommandError)
+        -> DockerReading
     {
         var arguments = FlagReader(rest, of: command)
         do {
@@ -82,7 +83,7 @@ struct CommandArgumentReader {
         )
     }
 
-    private func unknown(_ word: String) -> CommandFailure {
+    private func unknown(_ word: String) -> DockerCommandError {
         let hint = CommandSuggestions.command(for: word, in: path, rest: rest, table: table)
         return table.elsewhere[path]?.contains(word) == true
             ? messages.elsewhere(word, hint: hint)

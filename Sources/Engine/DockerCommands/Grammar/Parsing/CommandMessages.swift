@@ -20,19 +20,19 @@ struct CommandMessages {
         "\(message)\n\nUsage:  \(useLine)\n\n\(verb) '\(name) --help' for more information"
     }
 
-    func flagFailure(_ reason: String, hint: String? = nil) -> CommandFailure {
-        CommandFailure(withUsage(reason) + Self.written(hint), status: 125)
+    func flagFailure(_ reason: String, hint: String? = nil) -> DockerCommandError {
+        DockerCommandError(withUsage(reason) + Self.written(hint), status: 125)
     }
 
-    func unknownCommand(_ word: String, hint: String?) -> CommandFailure {
+    func unknownCommand(_ word: String, hint: String?) -> DockerCommandError {
         let message = "docker: unknown command: \(name) \(word)"
         let plain = message + "\n\nRun 'docker --help' for more information"
-        return CommandFailure((path.isEmpty ? plain : withUsage(message)) + Self.written(hint))
+        return DockerCommandError((path.isEmpty ? plain : withUsage(message)) + Self.written(hint))
     }
 
     /// Returns the error for a Docker command that skep does not support.
-    func elsewhere(_ word: String, hint: String?) -> CommandFailure {
-        CommandFailure(
+    func elsewhere(_ word: String, hint: String?) -> DockerCommandError {
+        DockerCommandError(
             """
             docker: '\(name) \(word)' is not supported in skep
 
@@ -46,7 +46,7 @@ struct CommandMessages {
         _ count: Int,
         of command: DockerCommand,
         hint: @autoclosure () -> String? = nil
-    ) throws(CommandFailure) {
+    ) throws(DockerCommandError) {
         let required = command.arguments.count { !$0.isOptional }
         let isOpen = command.arguments.contains(where: \.isRepeated)
         let most = isOpen ? Int.max : command.arguments.count
@@ -66,7 +66,7 @@ struct CommandMessages {
             } else {
                 withUsage("\(start) requires at least \(required) and at most \(most) \(noun)")
             }
-        throw CommandFailure(message + Self.written(hint()))
+        throw DockerCommandError(message + Self.written(hint()))
     }
 
     private static func written(_ hint: String?) -> String {

@@ -24,20 +24,22 @@ enum ComposeArguments {
         "exec": "docker exec CONTAINER COMMAND", "scale": "docker service scale SERVICE=REPLICAS",
     ]
 
-    static func read(_ arguments: ArraySlice<String>) throws(CommandFailure) -> Invocation {
+    static func read(_ arguments: ArraySlice<String>) throws(DockerCommandError) -> Invocation {
         let name = "docker-compose"
-        guard let command else { throw CommandFailure("\(name): command not found", status: 127) }
+        guard let command else {
+            throw DockerCommandError("\(name): command not found", status: 127)
+        }
         var reader = FlagReader(arguments, of: command)
         do {
             try reader.read()
         } catch {
             let hint = CommandSuggestions.flag(for: reader.word, of: command)
-            throw CommandFailure(error.text + (hint.map { "\n\nDid you mean \($0)?" } ?? ""))
+            throw DockerCommandError(error.text + (hint.map { "\n\nDid you mean \($0)?" } ?? ""))
         }
         guard reader.arguments == ["config"] else {
             let typed = reader.arguments.first
             let instead = typed.flatMap { meant[$0] } ?? "docker stack config -c FILE"
-            throw CommandFailure(
+            throw DockerCommandError(
                 """
                 \(name): only the config command is supported in skep
 

@@ -17,9 +17,9 @@ package enum DockerGrammar {
     package static func read(
         _ arguments: [String],
         width: Int = 80
-    ) throws(CommandFailure) -> DockerReading {
+    ) throws(DockerCommandError) -> DockerReading {
         guard let program = arguments.first, knows(program) else {
-            throw CommandFailure("\(arguments.first ?? ""): command not found", status: 127)
+            throw DockerCommandError("\(arguments.first ?? ""): command not found", status: 127)
         }
         let rest = arguments.dropFirst()
         if program == "docker-compose" || rest.first == "compose" {
@@ -42,7 +42,7 @@ package enum DockerGrammar {
         for flag: String,
         in call: Invocation,
         because reason: String
-    ) -> CommandFailure {
+    ) -> DockerCommandError {
         let fullName = CommandTable.docker.command(call.command)?.flag(flag)?.fullName
         return CommandMessages(path: call.command).flagFailure(
             FlagValueError.value(value, flag: fullName ?? "--\(flag)", reason: reason).text

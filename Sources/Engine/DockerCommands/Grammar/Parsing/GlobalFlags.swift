@@ -23,7 +23,7 @@ enum GlobalFlags {
     static func read(
         _ arguments: inout ArraySlice<String>,
         width: Int
-    ) throws(CommandFailure) -> DockerReading? {
+    ) throws(DockerCommandError) -> DockerReading? {
         guard let command else { return nil }
         var reader = FlagReader(arguments, of: command)
         do {
@@ -34,7 +34,7 @@ enum GlobalFlags {
         if reader.wantsHelp { return DockerGrammar.help(for: [], width: width).map { .help($0) } }
         if reader.flags["version"] == ["true"] { return .call(Invocation(command: ["version"])) }
         if let name = reader.flags.keys.min() {
-            throw CommandFailure(
+            throw DockerCommandError(
                 """
                 docker: --\(name) is not supported in skep: commands always run against the \
                 current cluster

@@ -4,7 +4,7 @@ extension ShellScript {
     /// - Parameter line: The line as typed.
     /// - Returns: The parsed script.
     /// - Throws: An error for unsupported or incomplete syntax.
-    package static func read(_ line: String) throws(CommandFailure) -> ShellScript {
+    package static func read(_ line: String) throws(DockerCommandError) -> ShellScript {
         var reader = ShellScriptReader(line)
         return try reader.script(isInner: false)
     }
@@ -22,20 +22,20 @@ private struct ShellScriptReader {
 
     init(_ line: String) { rest = line[...] }
 
-    private static func unknown(_ form: String, _ instead: String = "") -> CommandFailure {
-        CommandFailure("\(form) is not supported" + instead, status: 2)
+    private static func unknown(_ form: String, _ instead: String = "") -> DockerCommandError {
+        DockerCommandError("\(form) is not supported" + instead, status: 2)
     }
 
-    private static func open(_ symbol: String) -> CommandFailure {
-        CommandFailure("missing closing \(symbol)", status: 2)
+    private static func open(_ symbol: String) -> DockerCommandError {
+        DockerCommandError("missing closing \(symbol)", status: 2)
     }
 
-    private static func stray(_ symbol: String) -> CommandFailure {
-        CommandFailure("missing command before or after \(symbol)", status: 2)
+    private static func stray(_ symbol: String) -> DockerCommandError {
+        DockerCommandError("missing command before or after \(symbol)", status: 2)
     }
 
     /// Parses to the end of the line, or to the parenthesis that closes a `$(`.
-    mutating func script(isInner: Bool) throws(CommandFailure) -> ShellScript {
+    mutating func script(isInner: Bool) throws(DockerCommandError) -> ShellScript {
         var script = ShellScript()
         var link = ShellScript.Link.always
         while true {
@@ -57,7 +57,7 @@ private struct ShellScriptReader {
 
     private mutating func link(
         beginningWith symbol: Character?
-    ) throws(CommandFailure) -> ShellScript.Link {
+    ) throws(DockerCommandError) -> ShellScript.Link {
         guard symbol == "&" || symbol == "|" else { return .always }
         guard rest.popFirst() == symbol else {
             throw Self.unknown(
@@ -68,7 +68,7 @@ private struct ShellScriptReader {
         return symbol == "&" ? .ifSucceeded : .ifFailed
     }
 
-    private mutating func pipeline() throws(CommandFailure) -> ShellScript.Pipeline {
+    private mutating func pipeline() throws(DockerCommandError) -> ShellScript.Pipeline {
         var pipeline = ShellScript.Pipeline()
         var words: [ShellWord] = []
         while true {
@@ -94,7 +94,7 @@ private struct ShellScriptReader {
                 skipBlanks()
                 let file = try word()
                 if file.parts.isEmpty {
-                    throw CommandFailure("missing file name after >", status: 2)
+                    throw DockerCommandError("missing file name after >", status: 2)
                 }
                 pipeline.target = ShellScript.Target(file: file, isAppended: isAppended)
             case "<": throw Self.unknown("<", ": pass the file as an argument")
@@ -114,7 +114,7 @@ private struct ShellScriptReader {
     }
 
     /// Rejects shell keywords, unsupported built-ins and assignments at the start of a command.
-    private static func checkCommand(_ word: ShellWord) throws(CommandFailure) {
+    private static func checkCommand(_ word: ShellWord) throws(DockerCommandError) {
         guard case .text(let text)? = word.parts.first else { return }
         switch text {
         case "for", "while", "until": throw unknown("a loop (\(text))")
@@ -135,7 +135,7 @@ private struct ShellScriptReader {
         if rest.first == "#" { rest = rest.drop { !$0.isNewline } }
     }
 
-    private mutating func word() throws(CommandFailure) -> ShellWord {
+    private mutating func word() throws(DockerCommandError) -> ShellWord {
         var word = ShellWord()
         while let character = rest.first, !character.isNewline, !" \t;&|<>)".contains(character) {
             rest.removeFirst()
@@ -157,7 +157,7 @@ private struct ShellScriptReader {
         return word
     }
 
-    private mutating func quoted(_ word: inout ShellWord) throws(CommandFailure) {
+    private mutating func quoted(_ word: inout ShellWord) throws(DockerCommandError) {
         word.append("")
         while let character = rest.popFirst() {
             switch character {
@@ -176,7 +176,7 @@ private struct ShellScriptReader {
     private mutating func dollar(
         _ word: inout ShellWord,
         isQuoted: Bool
-    ) throws(CommandFailure) {
+    ) throws(DockerCommandError) {
         if rest.hasPrefix("((") { throw Self.unknown("$((…))") }
         if rest.first == "(" {
             rest.removeFirst()

@@ -15,7 +15,7 @@ struct EngineInfo {
     let engine: TargetEngineState
     private var isSimulated: Bool { engine.snapshot.source.isSimulated }
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let format = line.value("format") ?? ""
         guard !format.isEmpty else { return ShellRun.Outcome(output: text, errors: warning + "\n") }
         return try EngineFormat(format, type: "system.dockerInfo").output(json)

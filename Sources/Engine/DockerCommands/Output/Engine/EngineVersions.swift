@@ -9,7 +9,7 @@ struct EngineVersions {
     let engine: TargetEngineState
     private var isSimulated: Bool { engine.snapshot.source.isSimulated }
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let format = line.value("format") ?? ""
         guard !format.isEmpty else { return ShellRun.Outcome(output: text) }
         return try EngineFormat(format, type: "system.versionInfo", name: "version").output(json)

@@ -5,14 +5,16 @@ import SwarmStore
 struct SwarmKeys {
     let engine: TargetEngineState
 
-    func joinToken(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func joinToken(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let role = line.arguments.first ?? ""
         guard let desired = NodeRole(rawValue: role) else {
-            throw CommandFailure("unknown role \(role)")
+            throw DockerCommandError("unknown role \(role)")
         }
         try check()
         guard let tokens = engine.store.cluster.joinTokens else {
-            throw CommandFailure("Error response from daemon: the join tokens are not available")
+            throw DockerCommandError(
+                "Error response from daemon: the join tokens are not available"
+            )
         }
         let token = desired == .worker ? tokens.worker : tokens.manager
         if line.isOn("quiet") { return ShellRun.Outcome(output: token + "\n") }
@@ -21,18 +23,18 @@ struct SwarmKeys {
         )
     }
 
-    func unlockKey(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func unlockKey(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         try check()
         guard let key = engine.store.cluster.unlockKey, !key.isEmpty else {
-            throw CommandFailure("no unlock key is set")
+            throw DockerCommandError("no unlock key is set")
         }
         if line.isOn("quiet") { return ShellRun.Outcome(output: key + "\n") }
         return ShellRun.Outcome(output: CommandReply.advice(on: key))
     }
 
-    private func check() throws(CommandFailure) {
+    private func check() throws(DockerCommandError) {
         do throws(EngineError) { try engine.requireManager() } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
     }
 }

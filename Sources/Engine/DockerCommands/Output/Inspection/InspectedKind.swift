@@ -20,13 +20,13 @@ enum InspectedKind: String, CaseIterable {
     /// Returns the object types that `--type` selects.
     ///
     /// - Throws: An error if the type is unknown.
-    static func kinds(typed word: String?) throws(CommandFailure) -> [InspectedKind] {
+    static func kinds(typed word: String?) throws(DockerCommandError) -> [InspectedKind] {
         guard let word else { return allCases }
         if let kind = Self(rawValue: word) { return [kind] }
         if word == "plugin" { return [] }
         let all = (allCases.map(\.rawValue) + ["plugin"]).sorted().map(goQuoted)
         let start = word.isEmpty ? "type is empty" : "unknown type: \(goQuoted(word))"
-        throw CommandFailure("\(start): must be one of \(all.joined(separator: ", "))")
+        throw DockerCommandError("\(start): must be one of \(all.joined(separator: ", "))")
     }
 
     /// The Go type that templates receive.
@@ -72,17 +72,17 @@ enum InspectedKind: String, CaseIterable {
 
 extension InspectedKind {
     /// Returns Docker's error for a name that matches no object.
-    func failure(missing name: String) -> CommandFailure {
+    func failure(missing name: String) -> DockerCommandError {
         switch self {
-        case .service: CommandFailure("Error: no such service: \(name)")
-        case .volume: CommandFailure(fromDaemon: .noVolume(name))
-        case .container: CommandFailure(fromDaemon: .noContainer(name))
+        case .service: DockerCommandError("Error: no such service: \(name)")
+        case .volume: DockerCommandError(fromDaemon: .noVolume(name))
+        case .container: DockerCommandError(fromDaemon: .noContainer(name))
         case .image:
-            CommandFailure(
+            DockerCommandError(
                 "Error response from daemon: no such image: \(name): No such image: "
                     + (ImageReference(name)?.tagged ?? name)
             )
-        default: CommandFailure(fromDaemon: .notFound(rawValue, name))
+        default: DockerCommandError(fromDaemon: .notFound(rawValue, name))
         }
     }
 }
@@ -94,7 +94,7 @@ struct InspectedObject {
         /// The JSON of an object that is not swarm state, such as a container or an engine's
         /// predefined network.
         case text(JSONValue)
-        case missing(CommandFailure)
+        case missing(DockerCommandError)
     }
 
     var kind: InspectedKind
@@ -109,7 +109,7 @@ extension ObjectFinder {
         if let only = kinds.first, kinds.count == 1 {
             var found = inspected(name, only)
             if only == .service, case .missing = found {
-                found = .missing(CommandFailure(fromDaemon: .notFound("service", name)))
+                found = .missing(DockerCommandError(fromDaemon: .notFound("service", name)))
             }
             return InspectedObject(kind: only, finding: found)
         }
@@ -119,15 +119,17 @@ extension ObjectFinder {
         }
         let failure =
             kinds.isEmpty
-            ? CommandFailure("Error response from daemon: plugin \(goQuoted(name)) not found")
-            : CommandFailure("Error: No such object: \(name)")
+            ? DockerCommandError("Error response from daemon: plugin \(goQuoted(name)) not found")
+            : DockerCommandError("Error: No such object: \(name)")
         return InspectedObject(kind: .service, finding: .missing(failure))
     }
 
     /// Looks up a name as the queried engine would.
     func inspected(_ name: String, _ kind: InspectedKind) -> InspectedObject.Finding {
         if name.allSatisfy(\.isWhitespace) {
-            return .missing(CommandFailure("invalid \(kind.rawValue) name or ID: value is empty"))
+            return .missing(
+                DockerCommandError("invalid \(kind.rawValue) name or ID: value is empty")
+            )
         }
         do throws(EngineError) {
             if !kind.isOfMachine { try engine.requireManager() }
@@ -135,7 +137,7 @@ extension ObjectFinder {
         } catch  where error.status == 404 {
             return .missing(kind.failure(missing: name))
         } catch {
-            return .missing(CommandFailure(fromDaemon: error))
+            return .missing(DockerCommandError(fromDaemon: error))
         }
     }
 

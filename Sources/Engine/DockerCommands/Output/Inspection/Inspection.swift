@@ -14,19 +14,19 @@ struct Inspection {
     private let format: String
 
     /// - Throws: Docker's error for conflicting formats or an unknown type.
-    init(_ line: Invocation, engine: TargetEngineState) throws(CommandFailure) {
+    init(_ line: Invocation, engine: TargetEngineState) throws(DockerCommandError) {
         self.engine = engine
         let kind = line.command.count > 1 ? InspectedKind(rawValue: line.command[0]) : nil
         self.kind = kind
         let isPretty = line.isOn("pretty")
         var format = line.value("format") ?? ""
         if kind == .service, isPretty, !format.isEmpty {
-            throw CommandFailure("--format is incompatible with human friendly format")
+            throw DockerCommandError("--format is incompatible with human friendly format")
         }
         if isPretty { format = "pretty" }
         if let kind, kind.isPretty, format.hasPrefix("pretty"), format != "pretty" {
             let start = kind == .service ? "Cannot" : "cannot"
-            throw CommandFailure(
+            throw DockerCommandError(
                 "\(start) supply extra formatting options to the pretty template"
             )
         }
@@ -48,13 +48,14 @@ struct Inspection {
     /// - Parameter texts: The JSON of the objects. An object without JSON is treated as not found.
     /// - Returns: The output for the objects found, followed by errors for the missing objects.
     /// - Throws: An error that prevents any output.
-    func response(_ texts: [ObjectReference: String]) throws(CommandFailure) -> ShellRun.Outcome {
+    func response(_ texts: [ObjectReference: String]) throws(DockerCommandError) -> ShellRun.Outcome
+    {
         if format == "pretty", kind?.isPretty == true { return try prettyResponse(texts) }
         let template: DockerTemplate?
         do throws(TemplateError) {
             template = ["", "json"].contains(format) ? nil : try DockerTemplate(format)
         } catch {
-            throw CommandFailure(
+            throw DockerCommandError(
                 "template parsing error: \(error)",
                 status: kind?.templateStatus ?? 64
             )
@@ -63,7 +64,7 @@ struct Inspection {
         var values: [JSONValue] = []
         var failures: [String] = []
         for object in objects {
-            do throws(CommandFailure) {
+            do throws(DockerCommandError) {
                 let value = try value(of: object, texts)
                 if let template {
                     output += try text(of: value, object.kind, template) + "\n"
@@ -77,13 +78,13 @@ struct Inspection {
         if template == nil { output = list(values) + "\n" }
         if output.isEmpty { output = "\n" }
         if failures.isEmpty { return ShellRun.Outcome(output: output) }
-        return ShellRun.Outcome(CommandFailure(failures.joined(separator: "\n")), after: output)
+        return ShellRun.Outcome(DockerCommandError(failures.joined(separator: "\n")), after: output)
     }
 
     private func value(
         of object: InspectedObject,
         _ texts: [ObjectReference: String]
-    ) throws(CommandFailure) -> JSONValue {
+    ) throws(DockerCommandError) -> JSONValue {
         switch object.finding {
         case .missing(let failure): throw failure
         case .text(let value): return value
@@ -102,14 +103,14 @@ struct Inspection {
         of value: JSONValue,
         _ kind: InspectedKind,
         _ template: DockerTemplate
-    ) throws(CommandFailure) -> String {
+    ) throws(DockerCommandError) -> String {
         do throws(TemplateError) {
             let (text, failure) = template.attempt(.data(value, kind.type))
             guard let failure else { return text }
             if !keepsText(kind) { throw failure }
             return try template.text(of: .data(value, .any))
         } catch {
-            throw CommandFailure("template parsing error: \(error)")
+            throw DockerCommandError("template parsing error: \(error)")
         }
     }
 
@@ -129,7 +130,7 @@ struct Inspection {
 
     private func prettyResponse(
         _ texts: [ObjectReference: String]
-    ) throws(CommandFailure) -> ShellRun.Outcome {
+    ) throws(DockerCommandError) -> ShellRun.Outcome {
         var output = ""
         for object in objects {
             switch object.finding {

@@ -25,7 +25,7 @@ struct ContainerList {
 
     let engine: TargetEngineState
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try line.filters()
         var request = ListForm.Request(line, prefersQuiet: true)
         var warning = ""
@@ -38,7 +38,7 @@ struct ContainerList {
         do throws(EngineError) {
             containers = try shown(line, filters)
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         var form = Self.form
         if line.isOn("size") { form.columns.append("Size") }
@@ -50,17 +50,17 @@ struct ContainerList {
     ///
     /// Docker validates the template before it lists containers, so the errors differ from those of
     /// other lists.
-    private func check(_ format: String) throws(CommandFailure) {
+    private func check(_ format: String) throws(DockerCommandError) {
         let template: DockerTemplate
         do throws(TemplateError) { template = try DockerTemplate(format) } catch {
-            throw CommandFailure("failed to parse template: \(error)")
+            throw DockerCommandError("failed to parse template: \(error)")
         }
         let fields = Dictionary(
             uniqueKeysWithValues: Self.form.titles.keys.map { ($0, JSONValue.string("")) }
         )
         let trial = TemplateRow("*formatter.ContainerContext", labels: [:], fields)
         do throws(TemplateError) { _ = try template.text(of: .row(trial)) } catch {
-            throw CommandFailure("failed to execute template: \(error)")
+            throw DockerCommandError("failed to execute template: \(error)")
         }
     }
 

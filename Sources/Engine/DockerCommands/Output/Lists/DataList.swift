@@ -19,7 +19,7 @@ struct DataList {
 
     let engine: TargetEngineState
 
-    func respondToConfigs(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func respondToConfigs(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try filters(line)
         let rows = engine.store.configs(keptBy: filters).sorted {
             NaturalOrder.isLess($0.name, $1.name)
@@ -33,7 +33,7 @@ struct DataList {
         return ShellRun.Outcome(output: try Self.configs.text(rows, ListForm.Request(line)))
     }
 
-    func respondToSecrets(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func respondToSecrets(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try filters(line)
         let rows = engine.store.secrets(keptBy: filters).sorted {
             NaturalOrder.isLess($0.name, $1.name)
@@ -45,13 +45,13 @@ struct DataList {
         return ShellRun.Outcome(output: try Self.secrets.text(rows, ListForm.Request(line)))
     }
 
-    private func filters(_ line: Invocation) throws(CommandFailure) -> DataFilters {
+    private func filters(_ line: Invocation) throws(DockerCommandError) -> DataFilters {
         let filters = try line.filters()
         do throws(EngineError) {
             try engine.requireManager()
             return try DataFilters(engine: filters)
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
     }
 

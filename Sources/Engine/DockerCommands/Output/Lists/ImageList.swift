@@ -25,11 +25,11 @@ struct ImageList {
 
     let engine: TargetEngineState
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         var filters = try line.filters()
         filters.values["reference", default: []] += line.arguments.prefix(1)
         do throws(EngineError) { try filters.check(accepted: Self.known) } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         let shown = images.filter { image in
             filters["reference"].allow { Self.isImage(image.reference, $0) }

@@ -6,7 +6,7 @@ extension Invocation {
     /// Parses the `--filter` options.
     ///
     /// - Throws: Docker's error for a filter that is not in the form `NAME=VALUE`.
-    func filters() throws(CommandFailure) -> EngineFilters {
+    func filters() throws(DockerCommandError) -> EngineFilters {
         var filters = EngineFilters()
         for text in values("filter") where !text.isEmpty {
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)

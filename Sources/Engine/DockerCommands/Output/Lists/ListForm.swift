@@ -56,7 +56,7 @@ struct ListForm {
     /// Returns the list as newline-terminated text.
     ///
     /// - Throws: A template error.
-    func text(_ rows: [TemplateRow], _ request: Request) throws(CommandFailure) -> String {
+    func text(_ rows: [TemplateRow], _ request: Request) throws(DockerCommandError) -> String {
         var source = template(for: request)
         let isTable = source.hasPrefix("table")
         if isTable { source.removeFirst("table".count) }
@@ -69,7 +69,7 @@ struct ListForm {
             guard isTable else { return output }
             return Tabulated.text(template.attempt(.titles(titles)).text + "\n" + output)
         } catch {
-            throw CommandFailure("template parsing error: \(error)")
+            throw DockerCommandError("template parsing error: \(error)")
         }
     }
 }

@@ -32,7 +32,7 @@ struct NetworkList {
 
     let engine: TargetEngineState
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try line.filters()
         do throws(EngineError) {
             try filters.check(
@@ -42,7 +42,7 @@ struct NetworkList {
                 throw EngineError(status: 400, message: "invalid filter: 'type'='\(type)'")
             }
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         let rows = entries.filter { keeps($0, filters) }.sorted {
             NaturalOrder.isLess($0.name, $1.name)

@@ -23,14 +23,14 @@ struct NodeList {
 
     let engine: TargetEngineState
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try line.filters()
         let nodes: [Node]
         do throws(EngineError) {
             try engine.requireManager()
             nodes = engine.store.nodes(keptBy: try NodeFilters(engine: filters))
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         let rows = nodes.sorted {
             NaturalOrder.isLess($0.description.hostname, $1.description.hostname)

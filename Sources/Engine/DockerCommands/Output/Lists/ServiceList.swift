@@ -19,13 +19,13 @@ struct ServiceList {
 
     let engine: TargetEngineState
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let services = try services(line.filters())
         return ShellRun.Outcome(output: try text(services, line))
     }
 
     /// Lists the services of one stack.
-    func output(_ line: Invocation, stack: String) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation, stack: String) throws(DockerCommandError) -> ShellRun.Outcome {
         var filters = try line.filters()
         filters.values["label", default: []].append("\(StackLabel.namespace)=\(stack)")
         let services = try services(filters)
@@ -35,17 +35,19 @@ struct ServiceList {
         return ShellRun.Outcome(output: try text(services, line))
     }
 
-    private func services(_ filters: EngineFilters) throws(CommandFailure) -> [Service] {
+    private func services(_ filters: EngineFilters) throws(DockerCommandError) -> [Service] {
         do throws(EngineError) {
             try engine.requireManager()
             return engine.store.services(keptBy: try ServiceFilters(engine: filters))
                 .sorted { NaturalOrder.isLess($0.name, $1.name) }
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
     }
 
-    private func text(_ services: [Service], _ line: Invocation) throws(CommandFailure) -> String {
+    private func text(_ services: [Service], _ line: Invocation) throws(DockerCommandError)
+        -> String
+    {
         try Self.form.text(services.map(row), ListForm.Request(line))
     }
 

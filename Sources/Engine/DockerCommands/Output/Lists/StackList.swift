@@ -12,9 +12,9 @@ struct StackList {
 
     let engine: TargetEngineState
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         do throws(EngineError) { try engine.requireManager() } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         var counts: [String: Int] = [:]
         for service in engine.store.services {

@@ -26,10 +26,10 @@ struct TaskList {
 
     // MARK: - Task selection
 
-    func respondToServices(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func respondToServices(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try line.filters()
         do throws(EngineError) { try engine.requireManager() } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         var services: [ServiceID] = []
         var missing: [String] = []
@@ -40,7 +40,7 @@ struct TaskList {
                 missing.append("no such service: \(name)")
             }
         }
-        let failure = CommandFailure(missing.joined(separator: "\n"))
+        let failure = DockerCommandError(missing.joined(separator: "\n"))
         if services.isEmpty { throw failure }
         let tasks = try tasks(filters, services: services)
         let text = try text(tasks, line, isCut: !line.isOn("no-trunc") && !line.isOn("quiet"))
@@ -50,18 +50,18 @@ struct TaskList {
 
     /// Looks up a service on the client side, as the Docker CLI does here, with the CLI's own error
     /// message.
-    private func service(_ name: String) throws(CommandFailure) -> Service? {
+    private func service(_ name: String) throws(DockerCommandError) -> Service? {
         let all = engine.store.services
         let exact = all.first { $0.id.description == name } ?? all.first { $0.name == name }
         if let exact { return exact }
         let found = all.filter { $0.id.description.hasPrefix(name) }
         if found.count > 1 {
-            throw CommandFailure("multiple services found with provided prefix: \(name)")
+            throw DockerCommandError("multiple services found with provided prefix: \(name)")
         }
         return found.first
     }
 
-    func respondToNodes(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func respondToNodes(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try line.filters()
         var nodes: [NodeID] = []
         var tasks: [SwarmTask] = []
@@ -70,10 +70,10 @@ struct TaskList {
             do throws(EngineError) {
                 nodes.append(try finder.node(name).id)
             } catch {
-                failures.append(CommandFailure(fromDaemon: error).message)
+                failures.append(DockerCommandError(fromDaemon: error).message)
                 continue
             }
-            do throws(CommandFailure) {
+            do throws(DockerCommandError) {
                 // Docker queries the nodes one at a time but accumulates the node filter, so the
                 // tasks of earlier nodes are listed again.
                 tasks += try self.tasks(filters, nodes: nodes)
@@ -86,19 +86,19 @@ struct TaskList {
             output = try text(tasks, line, isCut: !line.isOn("no-trunc"))
         }
         if failures.isEmpty { return ShellRun.Outcome(output: output) }
-        return ShellRun.Outcome(CommandFailure(failures.joined(separator: "\n")), after: output)
+        return ShellRun.Outcome(DockerCommandError(failures.joined(separator: "\n")), after: output)
     }
 
     /// Lists the tasks of a stack's services.
     ///
     /// The engine filters by the labels that a service had when the task was created. If a task has
     /// no record of those labels, the service's current labels are used.
-    func output(_ line: Invocation, stack: String) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation, stack: String) throws(DockerCommandError) -> ShellRun.Outcome {
         let tasks = try tasks(line.filters()).filter { task in
             let label = task.serviceLabels[StackLabel.namespace]
             return (label ?? engine.store.service(task.serviceID)?.stack) == stack
         }
-        if tasks.isEmpty { throw CommandFailure("nothing found in stack: \(stack)") }
+        if tasks.isEmpty { throw DockerCommandError("nothing found in stack: \(stack)") }
         return ShellRun.Outcome(output: try text(tasks, line, isCut: !line.isOn("no-trunc")))
     }
 
@@ -106,7 +106,7 @@ struct TaskList {
         _ filters: EngineFilters,
         services: [ServiceID] = [],
         nodes: [NodeID] = []
-    ) throws(CommandFailure) -> [SwarmTask] {
+    ) throws(DockerCommandError) -> [SwarmTask] {
         do throws(EngineError) {
             try engine.requireManager()
             var (services, nodes) = (services, nodes)
@@ -116,7 +116,7 @@ struct TaskList {
                 keptBy: try TaskFilters(engine: filters, services: services, nodes: nodes)
             )
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
     }
 
@@ -126,7 +126,7 @@ struct TaskList {
         _ tasks: [SwarmTask],
         _ line: Invocation,
         isCut: Bool
-    ) throws(CommandFailure) -> String {
+    ) throws(DockerCommandError) -> String {
         let request = ListForm.Request(line)
         let resolves = !line.isOn("no-resolve")
         // Sort by name in natural order, then newest first, then by original order.

@@ -17,12 +17,12 @@ struct VolumeList {
 
     let engine: TargetEngineState
 
-    func output(_ line: Invocation) throws(CommandFailure) -> ShellRun.Outcome {
+    func output(_ line: Invocation) throws(DockerCommandError) -> ShellRun.Outcome {
         let filters = try line.filters()
         do throws(EngineError) {
             try filters.check(accepted: ["name", "driver", "label", "dangling"])
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         let mounted = mounted
         let rows = engine.store.volumes.filter { volume in

@@ -14,7 +14,7 @@ enum GenericResourceFlag {
     /// Combines all values into resource requests.
     ///
     /// A service can only request numeric amounts.
-    static func counts(_ texts: [String]) throws(CommandFailure) -> [GenericResource] {
+    static func counts(_ texts: [String]) throws(DockerCommandError) -> [GenericResource] {
         var order: [String] = []
         var values: [String: [String]] = [:]
         for text in texts {
@@ -26,7 +26,7 @@ enum GenericResourceFlag {
             if values[kind] == nil { order.append(kind) }
             values[kind, default: []].append(String(parts[1]).withoutOuterSpaces)
         }
-        return try order.map { kind throws(CommandFailure) in
+        return try order.map { kind throws(DockerCommandError) in
             try count(of: kind, values[kind] ?? [])
         }
     }
@@ -34,7 +34,7 @@ enum GenericResourceFlag {
     private static func count(
         of kind: String,
         _ values: [String]
-    ) throws(CommandFailure) -> GenericResource {
+    ) throws(DockerCommandError) -> GenericResource {
         let numbers = values.compactMap { try? NumberFlag.signedDecimal($0) }
         if let number = numbers.first, values.count == 1 {
             if number < 0 { throw unreadable("cannot ask for negative resource \(kind)") }
@@ -46,14 +46,14 @@ enum GenericResourceFlag {
                     + "'\(kind)=[\(values.joined(separator: " "))]'"
             )
         }
-        throw CommandFailure(
+        throw DockerCommandError(
             "invalid generic-resource request `\(kind)=\(values[0])`, Named Generic Resources is "
                 + "not supported for service create or update"
         )
     }
 
-    private static func unreadable(_ reason: String) -> CommandFailure {
-        CommandFailure(
+    private static func unreadable(_ reason: String) -> DockerCommandError {
+        DockerCommandError(
             "invalid generic resource specification: could not parse GenericResource: \(reason)"
         )
     }

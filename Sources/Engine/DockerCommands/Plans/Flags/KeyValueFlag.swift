@@ -35,7 +35,7 @@ enum VariablesFile {
     static func read(
         _ path: String,
         in caller: CallerEnvironment
-    ) throws(CommandFailure) -> [String] {
+    ) throws(DockerCommandError) -> [String] {
         var bytes = try caller.file(path)[...]
         if bytes.starts(with: [0xEF, 0xBB, 0xBF]) { bytes = bytes.dropFirst(3) }
         var found: [String] = []
@@ -62,7 +62,7 @@ enum VariablesFile {
         return found
     }
 
-    private static func failure(_ path: String, _ reason: String) -> CommandFailure {
-        CommandFailure("invalid env file (\(path)): \(reason)")
+    private static func failure(_ path: String, _ reason: String) -> DockerCommandError {
+        DockerCommandError("invalid env file (\(path)): \(reason)")
     }
 }

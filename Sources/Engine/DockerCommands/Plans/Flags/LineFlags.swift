@@ -17,7 +17,7 @@ struct LineFlags: Sendable {
     func all<Value>(
         _ flag: String,
         _ read: (String) throws(InvalidValue) -> Value
-    ) throws(CommandFailure) -> [Value] {
+    ) throws(DockerCommandError) -> [Value] {
         var found: [Value] = []
         for text in line.values(flag) {
             do throws(InvalidValue) {
@@ -38,7 +38,7 @@ struct LineFlags: Sendable {
     func last<Value>(
         _ flag: String,
         _ read: (String) throws(InvalidValue) -> Value
-    ) throws(CommandFailure) -> Value? {
+    ) throws(DockerCommandError) -> Value? {
         try all(flag, read).last
     }
 }

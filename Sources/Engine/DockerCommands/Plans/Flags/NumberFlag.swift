@@ -3,7 +3,7 @@ import Basics
 
 /// Parses numbers as Go's `strconv` does, with Go's error messages.
 enum NumberFlag {
-    private enum Problem: Error {
+    private enum ParseError: Error {
         case syntax, range
 
         var text: String {
@@ -16,7 +16,7 @@ enum NumberFlag {
 
     /// Parses an unsigned integer, including forms such as `0x10`, `0b11`, `017` and `1_000`.
     static func unsigned(_ text: String) throws(InvalidValue) -> UInt64 {
-        do throws(Problem) {
+        do throws(ParseError) {
             return try magnitude(text[...])
         } catch {
             throw failure("ParseUint", text, error)
@@ -30,7 +30,7 @@ enum NumberFlag {
 
     /// Parses a signed integer, including forms such as `0x10`, `0b11`, `017` and `1_000`.
     static func signed(_ text: String) throws(InvalidValue) -> Int64 {
-        do throws(Problem) {
+        do throws(ParseError) {
             return try withSign(text, magnitude)
         } catch {
             throw failure("ParseInt", text, error)
@@ -39,8 +39,8 @@ enum NumberFlag {
 
     private static func withSign(
         _ text: String,
-        _ read: (Substring) throws(Problem) -> UInt64
-    ) throws(Problem) -> Int64 {
+        _ read: (Substring) throws(ParseError) -> UInt64
+    ) throws(ParseError) -> Int64 {
         let isNegative = text.hasPrefix("-")
         let size = try read(isNegative || text.hasPrefix("+") ? text.dropFirst() : text[...])
         if isNegative, size == Int64.min.magnitude { return .min }
@@ -50,7 +50,7 @@ enum NumberFlag {
 
     /// Parses decimal digits only, as Docker does for the replica count in `scale`.
     static func decimal(_ text: String) throws(InvalidValue) -> UInt64 {
-        do throws(Problem) {
+        do throws(ParseError) {
             return try digits(text[...], radix: 10)
         } catch {
             throw failure("ParseUint", text, error)
@@ -59,8 +59,8 @@ enum NumberFlag {
 
     /// Parses decimal digits with an optional sign.
     static func signedDecimal(_ text: String) throws(InvalidValue) -> Int64 {
-        do throws(Problem) {
-            return try withSign(text) { digits throws(Problem) in
+        do throws(ParseError) {
+            return try withSign(text) { digits throws(ParseError) in
                 try Self.digits(digits, radix: 10)
             }
         } catch {
@@ -70,7 +70,7 @@ enum NumberFlag {
 
     /// Parses digits in the given base, as needed for permission bits.
     static func unsigned(_ text: String, radix: Int) throws(InvalidValue) -> UInt64 {
-        do throws(Problem) {
+        do throws(ParseError) {
             return try digits(text[...], radix: radix)
         } catch {
             throw failure("ParseUint", text, error)
@@ -93,13 +93,13 @@ enum NumberFlag {
         return number
     }
 
-    private static func failure(_ reader: String, _ text: String, _ problem: Problem)
+    private static func failure(_ reader: String, _ text: String, _ problem: ParseError)
         -> InvalidValue
     {
         InvalidValue("strconv.\(reader): parsing \(goQuoted(text)): \(problem.text)")
     }
 
-    private static func magnitude(_ text: Substring) throws(Problem) -> UInt64 {
+    private static func magnitude(_ text: Substring) throws(ParseError) -> UInt64 {
         let bases: [(prefix: String, radix: Int)] = [("0x", 16), ("0b", 2), ("0o", 8)]
         let lower = text.lowercased()
         let base = bases.first { lower.hasPrefix($0.prefix) }
@@ -112,7 +112,7 @@ enum NumberFlag {
         )
     }
 
-    private static func digits(_ text: Substring, radix: Int) throws(Problem) -> UInt64 {
+    private static func digits(_ text: Substring, radix: Int) throws(ParseError) -> UInt64 {
         let isNumber =
             !text.isEmpty
             && text.allSatisfy { $0.isASCII && ($0.hexDigitValue ?? radix) < radix }

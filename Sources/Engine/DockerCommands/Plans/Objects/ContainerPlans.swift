@@ -11,9 +11,9 @@ enum ContainerPlans {
     static func remove(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         for flag in ["link", "volumes"] where line.isOn(flag) {
-            throw CommandFailure("skep does not support --\(flag) when removing containers")
+            throw DockerCommandError("skep does not support --\(flag) when removing containers")
         }
         let isForced = line.isOn("force")
         var plan = CommandPlan(persistence: .continues)
@@ -53,17 +53,17 @@ enum ContainerPlans {
     static func stop(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let flags = LineFlags(line)
         let timeout = try flags.last("timeout", NumberFlag.signed)
         let time = try flags.last("time", NumberFlag.signed)
         if timeout != nil, time != nil {
-            throw CommandFailure(
+            throw DockerCommandError(
                 "conflicting options: cannot specify both --timeout and --time"
             )
         }
         if let signal = line.value("signal"), !signal.isEmpty {
-            throw CommandFailure(
+            throw DockerCommandError(
                 "skep does not support --signal when stopping containers: use docker "
                     + "container kill --signal \(signal)"
             )

@@ -9,15 +9,15 @@ enum DataPlans {
     static func config(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let labels = try labels(line)
         let name = line.arguments.first ?? ""
         let path = line.arguments.count > 1 ? line.arguments[1] : ""
         let data: [UInt8]
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             data = try contents(path, "config", caller)
         } catch {
-            throw CommandFailure("Error reading content from \"\(path)\": \(error.message)")
+            throw DockerCommandError("Error reading content from \"\(path)\": \(error.message)")
         }
         let spec = ConfigSpec(
             name: name,
@@ -31,13 +31,13 @@ enum DataPlans {
     static func secret(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let labels = try labels(line)
         let name = line.arguments.first ?? ""
         let path = line.arguments.count > 1 ? line.arguments[1] : ""
         let driver = driver(line, "driver")
         if driver != nil, !path.isEmpty {
-            throw CommandFailure("When using secret driver secret data must be empty")
+            throw DockerCommandError("When using secret driver secret data must be empty")
         }
         let data = driver == nil ? try contents(path, "secret", caller) : []
         let spec = SecretSpec(
@@ -50,7 +50,7 @@ enum DataPlans {
         return plan(.createSecret(spec), "secret", name, labels, size: data.count)
     }
 
-    private static func labels(_ line: Invocation) throws(CommandFailure) -> [String: String] {
+    private static func labels(_ line: Invocation) throws(DockerCommandError) -> [String: String] {
         FilterRules.labels(try LineFlags(line).all("label", KeyValueFlag.label))
     }
 
@@ -63,16 +63,18 @@ enum DataPlans {
         _ path: String,
         _ kind: String,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> [UInt8] {
-        if path.isEmpty { throw CommandFailure("\(kind) file is required") }
+    ) throws(DockerCommandError) -> [UInt8] {
+        if path.isEmpty { throw DockerCommandError("\(kind) file is required") }
         let location = path == "-" ? "STDIN" : path
         let bytes: [UInt8]
-        do throws(CommandFailure) {
+        do throws(DockerCommandError) {
             bytes = try caller.file(path)
         } catch {
-            throw CommandFailure("error reading from \(location): \(error.message)")
+            throw DockerCommandError("error reading from \(location): \(error.message)")
         }
-        if bytes.isEmpty { throw CommandFailure("error reading from \(location): data is empty") }
+        if bytes.isEmpty {
+            throw DockerCommandError("error reading from \(location): data is empty")
+        }
         return bytes
     }
 

@@ -17,7 +17,7 @@ struct NetworkCreation {
         name = line.arguments.first ?? ""
     }
 
-    func plan() throws(CommandFailure) -> CommandPlan {
+    func plan() throws(DockerCommandError) -> CommandPlan {
         let labels = FilterRules.labels(try flags.all("label", KeyValueFlag.label))
         let subnets = try subnets()
         try check(subnets)
@@ -50,23 +50,23 @@ struct NetworkCreation {
     }
 
     /// Checks for options that the engine rejects or that skep does not support for swarm networks.
-    private func check(_ subnets: [Subnet]) throws(CommandFailure) {
+    private func check(_ subnets: [Subnet]) throws(DockerCommandError) {
         for flag in ["aux-address", "config-only", "config-from"] where flags.has(flag) {
-            throw CommandFailure("skep does not support --\(flag)")
+            throw DockerCommandError("skep does not support --\(flag)")
         }
         if flags.has("ipv4"), !flags.isOn("ipv4") {
-            throw CommandFailure("skep does not support --ipv4=false")
+            throw DockerCommandError("skep does not support --ipv4=false")
         }
         let driver = flags.text("driver") ?? "bridge"
         let scope = flags.text("scope") ?? ""
         if !["", "swarm"].contains(scope) {
-            throw CommandFailure(
+            throw DockerCommandError(
                 "skep only creates swarm networks and does not support --scope \(scope)"
             )
         }
         if scope.isEmpty {
             if ["", "bridge", "macvlan", "ipvlan"].contains(driver) {
-                throw CommandFailure(
+                throw DockerCommandError(
                     "skep only creates swarm networks: use docker network create --driver overlay "
                         + name
                 )
@@ -84,25 +84,25 @@ struct NetworkCreation {
         }
     }
 
-    private func refused(_ status: Int, _ message: String) -> CommandFailure {
-        CommandFailure(fromDaemon: EngineError(status: status, message: message))
+    private func refused(_ status: Int, _ message: String) -> DockerCommandError {
+        DockerCommandError(fromDaemon: EngineError(status: status, message: message))
     }
 
     // MARK: - Addresses
 
-    private func list(_ flag: String) throws(CommandFailure) -> [String] {
+    private func list(_ flag: String) throws(DockerCommandError) -> [String] {
         try flags.all(flag) { text throws(InvalidValue) in
             text.isEmpty ? [] : try CommaFields.read(text)
         }.flatMap { $0 }
     }
 
     /// Builds the subnets, assigning each range and gateway to the subnet that contains it.
-    private func subnets() throws(CommandFailure) -> [Subnet] {
+    private func subnets() throws(DockerCommandError) -> [Subnet] {
         let typed = try list("subnet")
         let ranges = try list("ip-range")
         let gateways = try list("gateway")
         if typed.count < max(ranges.count, gateways.count) {
-            throw CommandFailure("every ip-range or gateway must have a corresponding subnet")
+            throw DockerCommandError("every ip-range or gateway must have a corresponding subnet")
         }
         var subnets: [Subnet] = []
         for text in typed {
@@ -110,17 +110,19 @@ struct NetworkCreation {
                 let isAround = try Self.contains(text, other.subnet)
                 let isInside = try Self.contains(other.subnet, text)
                 guard isAround || isInside else { continue }
-                throw CommandFailure("multiple overlapping subnet configuration is not supported")
+                throw DockerCommandError(
+                    "multiple overlapping subnet configuration is not supported"
+                )
             }
             subnets.append(Subnet(subnet: text))
         }
         for range in ranges {
             if InternetSubnet(range) == nil {
-                throw CommandFailure("invalid CIDR address: \(range)")
+                throw DockerCommandError("invalid CIDR address: \(range)")
             }
             let index = try Self.position(of: range, "range", in: subnets)
             if !subnets[index].range.isEmpty {
-                throw CommandFailure(
+                throw DockerCommandError(
                     "cannot configure multiple ranges (\(range), \(subnets[index].range)) on the "
                         + "same subnet (\(subnets[index].subnet))"
                 )
@@ -130,7 +132,7 @@ struct NetworkCreation {
         for gateway in gateways {
             let index = try Self.position(of: gateway, "gateway", in: subnets)
             if !subnets[index].gateway.isEmpty {
-                throw CommandFailure(
+                throw DockerCommandError(
                     "cannot configure multiple gateways (\(gateway), \(subnets[index].gateway)) "
                         + "for the same subnet (\(subnets[index].subnet))"
                 )
@@ -144,23 +146,23 @@ struct NetworkCreation {
         of text: String,
         _ kind: String,
         in subnets: [Subnet]
-    ) throws(CommandFailure) -> Int {
+    ) throws(DockerCommandError) -> Int {
         for (index, subnet) in subnets.enumerated() where try contains(subnet.subnet, text) {
             return index
         }
-        throw CommandFailure("no matching subnet for \(kind) \(text)")
+        throw DockerCommandError("no matching subnet for \(kind) \(text)")
     }
 
     /// Returns whether a subnet contains an address, or the address part of a CIDR.
     private static func contains(
         _ subnet: String,
         _ text: String
-    ) throws(CommandFailure) -> Bool {
+    ) throws(DockerCommandError) -> Bool {
         guard let outer = InternetSubnet(subnet) else {
-            throw CommandFailure("invalid subnet: invalid CIDR address: \(subnet)")
+            throw DockerCommandError("invalid subnet: invalid CIDR address: \(subnet)")
         }
         if text.contains("/"), InternetSubnet(text) == nil {
-            throw CommandFailure("invalid CIDR address: \(text)")
+            throw DockerCommandError("invalid CIDR address: \(text)")
         }
         let address = String(text.prefix { $0 != "/" })
         return InternetAddress(address).map(outer.contains) ?? false

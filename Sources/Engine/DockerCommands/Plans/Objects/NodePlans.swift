@@ -10,7 +10,7 @@ enum NodePlans {
     static func update(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let name = line.arguments.first ?? ""
         let node = try looked(up: "node", name, caller.lookup.node)
         var spec = node.spec
@@ -18,7 +18,7 @@ enum NodePlans {
         let availability = line.value("availability") ?? spec.availability.rawValue
         spec.labels.merge(FilterRules.labels(line.values("label-add"))) { $1 }
         for key in line.values("label-rm") where spec.labels.removeValue(forKey: key) == nil {
-            throw CommandFailure("key \(key) doesn't exist in node's labels")
+            throw DockerCommandError("key \(key) doesn't exist in node's labels")
         }
         spec.role = try word(role, "Role")
         spec.availability = try word(availability, "Availability")
@@ -32,9 +32,9 @@ enum NodePlans {
     private static func word<Word: RawRepresentable<String>>(
         _ text: String,
         _ kind: String
-    ) throws(CommandFailure) -> Word {
+    ) throws(DockerCommandError) -> Word {
         if let word = Word(rawValue: text.lowercased()) { return word }
-        throw CommandFailure(
+        throw DockerCommandError(
             fromDaemon: EngineError(status: 400, message: "invalid \(kind): \(goQuoted(text))")
         )
     }
@@ -57,7 +57,7 @@ enum NodePlans {
         var plan = CommandPlan()
         var turned: Set<NodeID> = []
         for name in line.arguments {
-            do throws(CommandFailure) {
+            do throws(DockerCommandError) {
                 let node = try looked(up: "node", name, caller.lookup.node)
                 if node.spec.role == role || !turned.insert(node.id).inserted {
                     let message = "Node \(node.id) is already a \(role.rawValue)."

@@ -10,10 +10,10 @@ enum PrunePlans {
     static func networks(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let filters = try filters(line, accepted: ["label", "label!", "until"])
         if !filters["until"].isEmpty {
-            throw CommandFailure("skep does not support --filter until when pruning networks")
+            throw DockerCommandError("skep does not support --filter until when pruning networks")
         }
         let store = caller.store
         let used = Set(store.services.flatMap { $0.spec.task.networks.map(\.target) })
@@ -29,16 +29,16 @@ enum PrunePlans {
     static func volumes(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let filters = try filters(line, accepted: ["label", "label!", "all"])
         if line.isOn("all"), !filters["all"].isEmpty {
-            throw CommandFailure(
+            throw DockerCommandError(
                 "conflicting options: cannot specify both --all and --filter all=1"
             )
         }
         let takesAll = line.isOn("all") || filters["all"].contains { ["1", "true"].contains($0) }
         guard let node = caller.volumeNode ?? caller.engine else {
-            throw CommandFailure(fromDaemon: .noLeader)
+            throw DockerCommandError(fromDaemon: .noLeader)
         }
         let mounted = Set(
             caller.store.tasks(on: node).flatMap { task in
@@ -78,12 +78,12 @@ enum PrunePlans {
     private static func filters(
         _ line: Invocation,
         accepted: Set<String>
-    ) throws(CommandFailure) -> EngineFilters {
+    ) throws(DockerCommandError) -> EngineFilters {
         let filters = try line.filters()
         do throws(EngineError) {
             try filters.check(accepted: accepted)
         } catch {
-            throw CommandFailure(fromDaemon: error)
+            throw DockerCommandError(fromDaemon: error)
         }
         return filters
     }

@@ -68,7 +68,7 @@ enum RemovalPlans {
     ) -> CommandPlan {
         var plan = CommandPlan(persistence: .continues, isDestructive: true)
         for typed in line.arguments {
-            do throws(CommandFailure) {
+            do throws(DockerCommandError) {
                 let (command, name) = try looked(up: kind, typed, find)
                 plan.steps.append(CommandStep(command, reply: .line(typed)))
                 plan.changes.append(PlannedChange(.remove, kind, name))

@@ -10,11 +10,11 @@ enum SwarmPlans {
     static func update(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let cluster = caller.store.cluster
         let spec = try settings(LineFlags(line), from: cluster.spec)
         if line.has("external-ca") {
-            throw CommandFailure("skep does not support --external-ca")
+            throw DockerCommandError("skep does not support --external-ca")
         }
         let locksNow = spec.locksManagers && !cluster.spec.locksManagers
         return CommandPlan(
@@ -38,7 +38,7 @@ enum SwarmPlans {
     private static func settings(
         _ flags: LineFlags,
         from present: ClusterSpec
-    ) throws(CommandFailure) -> ClusterSpec {
+    ) throws(DockerCommandError) -> ClusterSpec {
         var spec = present
         if let limit = try flags.last("task-history-limit", NumberFlag.signed) {
             spec.taskHistoryRetentionLimit = Int(clamping: limit)
@@ -81,10 +81,10 @@ enum SwarmPlans {
     static func joinToken(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let word = line.arguments.first ?? ""
         guard let role = NodeRole(rawValue: word) else {
-            throw CommandFailure("unknown role \(word)")
+            throw DockerCommandError("unknown role \(word)")
         }
         return CommandPlan(
             [
@@ -101,9 +101,9 @@ enum SwarmPlans {
     static func unlockKey(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         guard caller.store.cluster.spec.locksManagers else {
-            throw CommandFailure("cannot rotate because autolock is not turned on")
+            throw DockerCommandError("cannot rotate because autolock is not turned on")
         }
         return CommandPlan(
             [CommandStep(.rotateUnlockKey, reply: .unlockKey(isQuiet: line.isOn("quiet")))],
@@ -115,9 +115,9 @@ enum SwarmPlans {
     static func authority(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         for flag in ["ca-cert", "ca-key", "external-ca"] where line.has(flag) {
-            throw CommandFailure("skep does not support --\(flag)")
+            throw DockerCommandError("skep does not support --\(flag)")
         }
         let cluster = caller.store.cluster
         var spec = try settings(LineFlags(line), from: cluster.spec)
@@ -139,8 +139,8 @@ enum SwarmPlans {
     static func leave(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
-        guard let node = caller.engine else { throw CommandFailure(fromDaemon: .noLeader) }
+    ) throws(DockerCommandError) -> CommandPlan {
+        guard let node = caller.engine else { throw DockerCommandError(fromDaemon: .noLeader) }
         let name = caller.store.node(node)?.displayName ?? node.short
         let command = ClusterCommand.leaveSwarm(node, force: line.isOn("force"))
         return CommandPlan(
@@ -154,7 +154,7 @@ enum SwarmPlans {
     static func begin(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let spec = try settings(LineFlags(line), from: caller.store.cluster.spec)
         try checkAvailability(line)
         if caller.store.nodeCount == 0 {
@@ -176,7 +176,7 @@ enum SwarmPlans {
             "force-new-cluster", "advertise-addr", "listen-addr", "data-path-addr",
         ]
         if let flag = line.flags.keys.sorted().first(where: { !known.contains($0) }) {
-            throw CommandFailure("skep does not support --\(flag) with --force-new-cluster")
+            throw DockerCommandError("skep does not support --\(flag) with --force-new-cluster")
         }
         let name = caller.store.node(node)?.displayName ?? node.short
         return CommandPlan(
@@ -191,7 +191,7 @@ enum SwarmPlans {
     static func join(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         try checkAvailability(line)
         let members = caller.store.nodes.map(\.description.hostname)
         guard let machine = caller.machines.first(where: { !members.contains($0) }) else {
@@ -199,7 +199,7 @@ enum SwarmPlans {
         }
         let token = line.value("token") ?? ""
         guard JoinToken(token) != nil else {
-            throw CommandFailure(
+            throw DockerCommandError(
                 fromDaemon: EngineError(status: 500, message: "invalid join token")
             )
         }
@@ -214,7 +214,7 @@ enum SwarmPlans {
             let message =
                 "rpc error: code = Unavailable desc = connection error: desc = "
                 + "\"transport: Error while dialing: dial tcp \(address): connect: connection refused\""
-            throw CommandFailure(fromDaemon: EngineError(status: 500, message: message))
+            throw DockerCommandError(fromDaemon: EngineError(status: 500, message: message))
         }
         let isManager = token == caller.store.cluster.joinTokens?[.manager]
         let node = NewNode(hostname: machine, role: .worker, availability: availability(line))
@@ -235,16 +235,16 @@ enum SwarmPlans {
         NodeAvailability(rawValue: line.value("availability")?.lowercased() ?? "") ?? .active
     }
 
-    private static func checkAvailability(_ line: Invocation) throws(CommandFailure) {
+    private static func checkAvailability(_ line: Invocation) throws(DockerCommandError) {
         guard let word = line.value("availability"),
             NodeAvailability(rawValue: word.lowercased()) == nil
         else { return }
-        throw CommandFailure(
+        throw DockerCommandError(
             "invalid availability \(goQuoted(word)), only active, pause and drain are supported"
         )
     }
 
-    private static let alreadyIn = CommandFailure(
+    private static let alreadyIn = DockerCommandError(
         fromDaemon: EngineError(
             status: 503,
             message: "This node is already part of a swarm. Use \"docker swarm leave\" to leave "

@@ -20,12 +20,12 @@ enum VolumePlans {
     static func create(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         var labels = FilterRules.labels(try LineFlags(line).all("label", KeyValueFlag.label))
         var name = line.value("name") ?? ""
         if let typed = line.arguments.first {
             if !name.isEmpty {
-                throw CommandFailure(
+                throw DockerCommandError(
                     "conflicting options: cannot specify a volume-name through both --name and as "
                         + "a positional arg"
                 )
@@ -33,7 +33,7 @@ enum VolumePlans {
             name = typed
         }
         for flag in clusterFlags where line.has(flag) {
-            throw CommandFailure(
+            throw DockerCommandError(
                 "--\(flag) applies to cluster volumes, which skep does not support"
             )
         }
@@ -49,7 +49,7 @@ enum VolumePlans {
         if isAnonymous { name = freeName(in: caller.store) }
         try check(name)
         if isAnonymous { labels[anonymousLabel] = "" }
-        guard let node = caller.engine else { throw CommandFailure(fromDaemon: .noLeader) }
+        guard let node = caller.engine else { throw DockerCommandError(fromDaemon: .noLeader) }
         let volume = NewVolume(
             name: name,
             node: node,
@@ -101,8 +101,8 @@ enum VolumePlans {
         return others.count == 1 ? others[0] : nil
     }
 
-    private static func refused(_ status: Int, _ message: String) -> CommandFailure {
-        CommandFailure(fromDaemon: EngineError(status: status, message: message))
+    private static func refused(_ status: Int, _ message: String) -> DockerCommandError {
+        DockerCommandError(fromDaemon: EngineError(status: status, message: message))
     }
 
     /// Returns an unused volume name of 64 hexadecimal digits.
@@ -116,7 +116,9 @@ enum VolumePlans {
     }
 
     /// Validates a name with the engine's rule for local volumes, whose names become directories.
-    private static func check(_ name: String) throws(CommandFailure) {
-        do { try VolumeRules.check(name: name) } catch { throw CommandFailure(fromDaemon: error) }
+    private static func check(_ name: String) throws(DockerCommandError) {
+        do { try VolumeRules.check(name: name) } catch {
+            throw DockerCommandError(fromDaemon: error)
+        }
     }
 }

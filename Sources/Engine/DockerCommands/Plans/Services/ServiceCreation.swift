@@ -18,7 +18,7 @@ struct ServiceCreation {
         )
     }
 
-    mutating func plan() throws(CommandFailure) -> CommandPlan {
+    mutating func plan() throws(DockerCommandError) -> CommandPlan {
         try ServiceFlagChecks(flags: flags, caller: editor.caller).run()
         let spec = try spec()
         var step = CommandStep(.createService(spec), reply: .created)
@@ -44,16 +44,16 @@ struct ServiceCreation {
         .map { SpecDifference($0.field, "", $0.new) }
     }
 
-    private mutating func spec() throws(CommandFailure) -> ServiceSpec {
+    private mutating func spec() throws(DockerCommandError) -> ServiceSpec {
         editor.spec.task.container.environment = try environment()
         editor.spec.task.container.healthCheck = try healthCheck()
         editor.spec.mode = try mode()
         try editor.applyCommon()
         if editor.spec.mode.isJob, editor.spec.update != nil || editor.spec.rollback != nil {
-            throw CommandFailure("update and rollback configuration is not supported for jobs")
+            throw DockerCommandError("update and rollback configuration is not supported for jobs")
         }
         editor.spec.task.networks = try flags.all("network", NetworkFlag.read)
-            .map { network throws(CommandFailure) in try editor.attachment(network) }
+            .map { network throws(DockerCommandError) in try editor.attachment(network) }
             .sorted { $0.target < $1.target }
         editor.spec.task.resources.reservations.generic = try GenericResourceFlag.counts(
             flags.texts("generic-resource")
@@ -68,7 +68,7 @@ struct ServiceCreation {
         return try editor.finished()
     }
 
-    private mutating func fillLists() throws(CommandFailure) {
+    private mutating func fillLists() throws(DockerCommandError) {
         var container = editor.spec.task.container
         container.image = flags.line.arguments.first ?? ""
         container.args = Array(flags.line.arguments.dropFirst())
@@ -104,7 +104,7 @@ struct ServiceCreation {
     }
 
     /// Fills in secrets, configs and the credential spec, which may refer to a config.
-    private mutating func fillFiles() throws(CommandFailure) {
+    private mutating func fillFiles() throws(DockerCommandError) {
         editor.spec.task.container.secrets = try editor.secrets("secret")
         var configs = try editor.configs("config")
         let credentials = try flags.last("credential-spec", CredentialFlag.read)
@@ -125,7 +125,7 @@ struct ServiceCreation {
     /// Returns the variables from files followed by those from flags.
     ///
     /// The last value for a name takes precedence.
-    private func environment() throws(CommandFailure) -> [String] {
+    private func environment() throws(DockerCommandError) -> [String] {
         var variables: [String] = []
         for path in flags.texts("env-file") {
             variables += try VariablesFile.read(path, in: editor.caller)
@@ -140,7 +140,7 @@ struct ServiceCreation {
         return kept
     }
 
-    private func healthCheck() throws(CommandFailure) -> HealthConfig? {
+    private func healthCheck() throws(DockerCommandError) -> HealthConfig? {
         let command = flags.text("health-cmd") ?? ""
         let retries = try flags.last("health-retries", NumberFlag.signed) ?? 0
         let hasSettings =
@@ -153,7 +153,7 @@ struct ServiceCreation {
             )
         if flags.isOn("no-healthcheck") {
             if hasSettings {
-                throw CommandFailure("--no-healthcheck conflicts with --health-* options")
+                throw DockerCommandError("--no-healthcheck conflicts with --health-* options")
             }
             return HealthConfig(test: ["NONE"])
         }
@@ -168,7 +168,7 @@ struct ServiceCreation {
         )
     }
 
-    private func mode() throws(CommandFailure) -> ServiceMode {
+    private func mode() throws(DockerCommandError) -> ServiceMode {
         let replicas = try flags.last("replicas", NumberFlag.unsigned)
         let concurrent = try flags.last("max-concurrent", NumberFlag.unsigned)
         let perNode = try flags.last("replicas-max-per-node", NumberFlag.unsigned) ?? 0
@@ -184,17 +184,17 @@ struct ServiceCreation {
         case "global", "global-job":
             let order = mode == "global" ? [0, 1, 2] : [1, 2, 0]
             if let found = order.first(where: { complaints[$0].0 }) {
-                throw CommandFailure(complaints[found].1)
+                throw DockerCommandError(complaints[found].1)
             }
             return mode == "global" ? .global : .globalJob
         case "replicated":
-            if concurrent != nil { throw CommandFailure(complaints[2].1) }
+            if concurrent != nil { throw DockerCommandError(complaints[2].1) }
             return .replicated(replicas: replicas ?? 1)
         case "replicated-job":
             let atOnce = concurrent ?? replicas ?? 1
             return .replicatedJob(maxConcurrent: atOnce, totalCompletions: replicas ?? atOnce)
         default:
-            throw CommandFailure("Unknown mode: \(mode), only replicated and global supported")
+            throw DockerCommandError("Unknown mode: \(mode), only replicated and global supported")
         }
     }
 }

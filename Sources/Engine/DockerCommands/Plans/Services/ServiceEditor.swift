@@ -28,7 +28,7 @@ struct ServiceEditor {
     }
 
     /// Applies the flags that are the same for `service create` and `service update`.
-    mutating func applyCommon() throws(CommandFailure) {
+    mutating func applyCommon() throws(DockerCommandError) {
         try applyPace()
         try applyRestart()
         applyEndpointMode()
@@ -58,7 +58,7 @@ struct ServiceEditor {
         try applyResources()
     }
 
-    private mutating func applyResources() throws(CommandFailure) {
+    private mutating func applyResources() throws(DockerCommandError) {
         var resources = spec.task.resources
         if let cores = try flags.last("limit-cpu", CPUShare.nanoCPUs) {
             resources.limits.nanoCPUs = cores
@@ -80,7 +80,7 @@ struct ServiceEditor {
 
     // MARK: - Updates, restarts and the endpoint
 
-    private mutating func applyPace() throws(CommandFailure) {
+    private mutating func applyPace() throws(DockerCommandError) {
         spec.update = try pace("update", spec.update)
         spec.rollback = try pace("rollback", spec.rollback)
     }
@@ -91,7 +91,7 @@ struct ServiceEditor {
     private mutating func pace(
         _ kind: String,
         _ present: UpdateConfig?
-    ) throws(CommandFailure) -> UpdateConfig? {
+    ) throws(DockerCommandError) -> UpdateConfig? {
         let names = [
             "parallelism", "delay", "monitor", "failure-action", "max-failure-ratio", "order",
         ]
@@ -118,7 +118,7 @@ struct ServiceEditor {
         return pace
     }
 
-    private mutating func applyRestart() throws(CommandFailure) {
+    private mutating func applyRestart() throws(DockerCommandError) {
         guard
             flags.hasAny(
                 "restart-condition",
@@ -153,14 +153,14 @@ struct ServiceEditor {
     // MARK: - References by name
 
     /// Returns the network's ID, which Docker requests from the engine.
-    func network(_ name: String) throws(CommandFailure) -> NetworkID {
+    func network(_ name: String) throws(DockerCommandError) -> NetworkID {
         if let id = caller.unlistedNetworks[name] { return id }
         return try looked(up: "network", name, caller.lookup.network).id
     }
 
     func attachment(
         _ network: TypedNetwork
-    ) throws(CommandFailure) -> NetworkAttachmentSpec {
+    ) throws(DockerCommandError) -> NetworkAttachmentSpec {
         NetworkAttachmentSpec(
             target: try self.network(network.name),
             aliases: network.aliases,
@@ -171,35 +171,35 @@ struct ServiceEditor {
     /// Resolves secrets by exact name.
     ///
     /// Two secrets cannot have the same target file.
-    func secrets(_ flag: String) throws(CommandFailure) -> [SecretReference] {
+    func secrets(_ flag: String) throws(DockerCommandError) -> [SecretReference] {
         let typed = try flags.all(flag, FileFlag.secret)
         try Self.check(typed, "secret")
-        return try typed.map { file throws(CommandFailure) in
+        return try typed.map { file throws(DockerCommandError) in
             guard let secret = caller.store.secret(named: file.name), secret.name == file.name
-            else { throw CommandFailure("secret not found: \(file.name)") }
+            else { throw DockerCommandError("secret not found: \(file.name)") }
             return SecretReference(id: secret.id, name: secret.name, file: file.target)
         }
     }
 
-    func configs(_ flag: String) throws(CommandFailure) -> [ConfigReference] {
+    func configs(_ flag: String) throws(DockerCommandError) -> [ConfigReference] {
         let typed = try flags.all(flag, FileFlag.config)
         try Self.check(typed, "config")
-        return try typed.map { file throws(CommandFailure) in
+        return try typed.map { file throws(DockerCommandError) in
             ConfigReference(id: try config(file.name).id, name: file.name, file: file.target)
         }
     }
 
-    func config(_ name: String) throws(CommandFailure) -> Config {
+    func config(_ name: String) throws(DockerCommandError) -> Config {
         guard let config = caller.store.config(named: name), config.name == name else {
-            throw CommandFailure("config not found: \(name)")
+            throw DockerCommandError("config not found: \(name)")
         }
         return config
     }
 
-    private static func check(_ files: [TypedFile], _ kind: String) throws(CommandFailure) {
+    private static func check(_ files: [TypedFile], _ kind: String) throws(DockerCommandError) {
         var targets: Set<String> = []
         for file in files where !targets.insert(file.target.name).inserted {
-            throw CommandFailure("duplicate \(kind) target for \(file.name) not allowed")
+            throw DockerCommandError("duplicate \(kind) target for \(file.name) not allowed")
         }
     }
 
@@ -217,8 +217,8 @@ struct ServiceEditor {
     /// Returns the spec as the Docker client sends it, with a tagged image.
     ///
     /// - Throws: The engine's error for an unknown enum value.
-    func finished() throws(CommandFailure) -> ServiceSpec {
-        if let rejection { throw CommandFailure(fromDaemon: rejection) }
+    func finished() throws(DockerCommandError) -> ServiceSpec {
+        if let rejection { throw DockerCommandError(fromDaemon: rejection) }
         var spec = spec
         spec.task.container.image = ImageReference.tagged(spec.task.container.image)
         return spec

@@ -8,12 +8,12 @@ struct ServiceFlagChecks {
     let flags: LineFlags
     let caller: CallerEnvironment
 
-    func run() throws(CommandFailure) {
+    func run() throws(DockerCommandError) {
         try lists()
         try amounts()
     }
 
-    private func lists() throws(CommandFailure) {
+    private func lists() throws(DockerCommandError) {
         for flag in ["publish", "publish-add", "publish-rm"] {
             _ = try flags.all(flag, PortFlag.read)
         }
@@ -42,7 +42,7 @@ struct ServiceFlagChecks {
         _ = try flags.all("credential-spec", CredentialFlag.read)
     }
 
-    private func amounts() throws(CommandFailure) {
+    private func amounts() throws(DockerCommandError) {
         for flag in ["limit-cpu", "reserve-cpu"] { _ = try flags.all(flag, CPUShare.nanoCPUs) }
         for flag in ["limit-memory", "reserve-memory"] {
             _ = try flags.all(flag, ByteSize.parse)
@@ -54,7 +54,7 @@ extension LineFlags {
     func mounts(
         _ flag: String,
         in caller: CallerEnvironment
-    ) throws(CommandFailure) -> [TypedMount] {
+    ) throws(DockerCommandError) -> [TypedMount] {
         try all(flag) { text throws(InvalidValue) in try MountFlag.read(text, in: caller.directory)
         }
     }
@@ -62,7 +62,7 @@ extension LineFlags {
     func variables(
         _ flag: String,
         in caller: CallerEnvironment
-    ) throws(CommandFailure) -> [String] {
+    ) throws(DockerCommandError) -> [String] {
         try all(flag) { text throws(InvalidValue) in try KeyValueFlag.variable(text, in: caller) }
     }
 }

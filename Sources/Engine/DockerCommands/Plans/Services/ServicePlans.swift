@@ -44,7 +44,7 @@ enum ServicePlans {
     static func rollback(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let name = line.arguments.first ?? ""
         let service = try looked(up: "service", name, caller.lookup.service)
         return rollback(service, called: name, line.isOn("detach"), in: caller)
@@ -56,11 +56,11 @@ enum ServicePlans {
     static func scale(
         _ line: Invocation,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> CommandPlan {
+    ) throws(DockerCommandError) -> CommandPlan {
         let requests = line.arguments.map { CommaFields.pair($0) }
         for (request, text) in zip(requests, line.arguments)
         where request.key.isEmpty || (request.value ?? "").isEmpty {
-            throw CommandFailure(
+            throw DockerCommandError(
                 """
                 invalid scale specifier '\(text)'.
                 See 'docker service scale --help'.
@@ -73,7 +73,7 @@ enum ServicePlans {
         }
         var plan = CommandPlan(persistence: .continues, awaitsServices: !line.isOn("detach"))
         for (name, count) in requests {
-            do throws(CommandFailure) {
+            do throws(DockerCommandError) {
                 let (step, change) = try scale(name, to: count ?? "", caller)
                 plan.steps.append(step)
                 plan.changes.append(change)
@@ -88,12 +88,12 @@ enum ServicePlans {
         _ name: String,
         to count: String,
         _ caller: CallerEnvironment
-    ) throws(CommandFailure) -> (CommandStep, PlannedChange) {
+    ) throws(DockerCommandError) -> (CommandStep, PlannedChange) {
         let replicas: UInt64
         do throws(InvalidValue) {
             replicas = try NumberFlag.decimal(count)
         } catch {
-            throw CommandFailure("invalid replicas value \(count): \(error.reason)")
+            throw DockerCommandError("invalid replicas value \(count): \(error.reason)")
         }
         let service = try looked(up: "service", name, caller.lookup.service)
         var spec = service.spec
@@ -102,7 +102,7 @@ enum ServicePlans {
         case .replicatedJob(let concurrent, _):
             spec.mode = .replicatedJob(maxConcurrent: concurrent, totalCompletions: replicas)
         case .global, .globalJob:
-            throw CommandFailure(
+            throw DockerCommandError(
                 "scale can only be used with replicated or replicated-job mode"
             )
         }

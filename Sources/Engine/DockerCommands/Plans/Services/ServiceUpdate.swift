@@ -13,7 +13,7 @@ struct ServiceUpdate {
     private var flags: LineFlags { editor.flags }
 
     /// - Throws: An error if a flag value is invalid or the service does not exist.
-    init(_ line: Invocation, _ caller: CallerEnvironment) throws(CommandFailure) {
+    init(_ line: Invocation, _ caller: CallerEnvironment) throws(DockerCommandError) {
         let flags = LineFlags(line)
         try ServiceFlagChecks(flags: flags, caller: caller).run()
         name = line.arguments.first ?? ""
@@ -21,14 +21,14 @@ struct ServiceUpdate {
         editor = ServiceEditor(flags: flags, caller: caller, spec: service.spec)
     }
 
-    mutating func plan() throws(CommandFailure) -> CommandPlan {
+    mutating func plan() throws(DockerCommandError) -> CommandPlan {
         let isDetached = flags.isOn("detach")
         if flags.isOn("rollback") {
             let others = flags.line.flags.keys.filter {
                 !["rollback", "detach", "quiet"].contains($0)
             }
             if !others.isEmpty {
-                throw CommandFailure("other flags may not be combined with --rollback")
+                throw DockerCommandError("other flags may not be combined with --rollback")
             }
             return ServicePlans.rollback(service, called: name, isDetached, in: editor.caller)
         }
@@ -48,7 +48,7 @@ struct ServiceUpdate {
         )
     }
 
-    private mutating func spec() throws(CommandFailure) -> ServiceSpec {
+    private mutating func spec() throws(DockerCommandError) -> ServiceSpec {
         if let image = flags.text("image") { editor.spec.task.container.image = image }
         if let args = try flags.last("args", CommandLineSplitter.split) {
             editor.spec.task.container.args = args
@@ -67,7 +67,7 @@ struct ServiceUpdate {
         if flags.hasAny("network-add", "network-rm") { try changeNetworks() }
         if let replicas = try flags.last("replicas", NumberFlag.unsigned) {
             guard case .replicated = editor.spec.mode else {
-                throw CommandFailure("replicas can only be used with replicated mode")
+                throw DockerCommandError("replicas can only be used with replicated mode")
             }
             editor.spec.mode = .replicated(replicas: replicas)
         }
@@ -125,7 +125,7 @@ struct ServiceUpdate {
     ///
     /// Docker's order is unspecified; here, new variables are appended and changed variables keep
     /// their position.
-    private mutating func changeEnvironment() throws(CommandFailure) {
+    private mutating func changeEnvironment() throws(DockerCommandError) {
         let removed = Set(flags.texts("env-rm"))
         var variables = editor.spec.task.container.environment
         variables.removeAll { removed.contains(CommaFields.pair($0).key) }
@@ -140,11 +140,11 @@ struct ServiceUpdate {
         editor.spec.task.container.environment = variables
     }
 
-    private mutating func changeMounts() throws(CommandFailure) {
+    private mutating func changeMounts() throws(DockerCommandError) {
         let added = editor.take(try flags.mounts("mount-add", in: editor.caller))
         var targets: Set<String> = []
         for mount in added where !targets.insert(mount.target).inserted {
-            throw CommandFailure("duplicate mount target")
+            throw DockerCommandError("duplicate mount target")
         }
         let removed = Set(flags.texts("mount-rm"))
         let kept = editor.spec.task.container.mounts.filter {
@@ -155,7 +155,7 @@ struct ServiceUpdate {
             .sorted { ($0.source, $0.target) < ($1.source, $1.target) }
     }
 
-    private mutating func changeGenericResources() throws(CommandFailure) {
+    private mutating func changeGenericResources() throws(DockerCommandError) {
         var resources = editor.spec.task.resources.reservations.generic
         for added in try GenericResourceFlag.counts(flags.texts("generic-resource-add")) {
             if let index = resources.firstIndex(where: { $0.kind == added.kind }) {
@@ -166,7 +166,7 @@ struct ServiceUpdate {
         }
         for kind in flags.texts("generic-resource-rm") {
             guard let index = resources.firstIndex(where: { $0.kind == kind }) else {
-                throw CommandFailure("could not find generic-resource `\(kind)` to remove it")
+                throw DockerCommandError("could not find generic-resource `\(kind)` to remove it")
             }
             resources.remove(at: index)
         }
@@ -191,7 +191,7 @@ struct ServiceUpdate {
         return (present + (adding ?? flags.texts("\(flag)-add"))).filter { !removed.contains($0) }
     }
 
-    private mutating func changeContainerLists() throws(CommandFailure) {
+    private mutating func changeContainerLists() throws(DockerCommandError) {
         var container = editor.spec.task.container
         if flags.hasAny("group-add", "group-rm") {
             container.groups = merged(container.groups, "group").sorted()
@@ -240,21 +240,21 @@ struct ServiceUpdate {
 
     // MARK: - Networks and ports
 
-    private mutating func changeNetworks() throws(CommandFailure) {
+    private mutating func changeNetworks() throws(DockerCommandError) {
         var removed: Set<NetworkID> = []
         for name in flags.texts("network-rm") { removed.insert(try editor.network(name)) }
         var networks = editor.spec.task.networks.filter { !removed.contains($0.target) }
         for typed in try flags.all("network-add", NetworkFlag.read) {
             let added = try editor.attachment(typed)
             if networks.contains(where: { $0.target == added.target }) {
-                throw CommandFailure("service is already attached to network \(typed.name)")
+                throw DockerCommandError("service is already attached to network \(typed.name)")
             }
             networks.append(added)
         }
         editor.spec.task.networks = networks.sorted { $0.target < $1.target }
     }
 
-    private mutating func changePorts() throws(CommandFailure) {
+    private mutating func changePorts() throws(DockerCommandError) {
         var endpoint = editor.spec.endpoint ?? EndpointSpec()
         let removed = try flags.all("publish-rm", PortFlag.read).flatMap { $0 }
         let added = try flags.all("publish-add", PortFlag.read).flatMap { $0 }
@@ -274,7 +274,7 @@ struct ServiceUpdate {
 
     // MARK: - Health checks, secrets and configs
 
-    private mutating func changeHealthCheck() throws(CommandFailure) {
+    private mutating func changeHealthCheck() throws(DockerCommandError) {
         let hasSettings = flags.hasAny(
             "health-cmd",
             "health-interval",
@@ -285,7 +285,7 @@ struct ServiceUpdate {
         guard hasSettings || flags.has("no-healthcheck") else { return }
         if flags.isOn("no-healthcheck") {
             if hasSettings {
-                throw CommandFailure("--no-healthcheck conflicts with --health-* options")
+                throw DockerCommandError("--no-healthcheck conflicts with --health-* options")
             }
             editor.spec.task.container.healthCheck = HealthConfig(test: ["NONE"])
             return
@@ -310,7 +310,7 @@ struct ServiceUpdate {
         editor.spec.task.container.healthCheck = check
     }
 
-    private mutating func changeFiles() throws(CommandFailure) {
+    private mutating func changeFiles() throws(DockerCommandError) {
         var container = editor.spec.task.container
         let gone = Set(flags.texts("secret-rm"))
         container.secrets = container.secrets.filter { !gone.contains($0.name) }

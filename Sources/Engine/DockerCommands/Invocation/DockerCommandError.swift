@@ -1,7 +1,7 @@
 import SwarmModel
 
 /// A failure of a docker command, with Docker's message and exit code.
-package struct CommandFailure: Error, Hashable, Sendable {
+package struct DockerCommandError: Error, Hashable, Sendable {
     /// The text for stderr, without a trailing newline.
     package let message: String
     package let status: Int32
@@ -12,10 +12,10 @@ package struct CommandFailure: Error, Hashable, Sendable {
     }
 
     /// The failure for a command that the user declined to confirm.
-    package static let notDone = CommandFailure("canceled", status: 130)
+    package static let notDone = DockerCommandError("canceled", status: 130)
 }
 
-extension CommandFailure {
+extension DockerCommandError {
     /// Wraps an engine error as the Docker CLI reports it.
     init(fromDaemon error: EngineError) { self.init(error.asPrinted) }
 }
@@ -27,7 +27,7 @@ extension EngineError {
 
 extension ShellRun.Outcome {
     /// Creates the outcome of a command that failed, after any partial output.
-    init(_ failure: CommandFailure, after output: String = "") {
+    init(_ failure: DockerCommandError, after output: String = "") {
         self.init(output: output, errors: failure.message + "\n", status: failure.status)
     }
 }

@@ -1,5 +1,5 @@
 /// The reasons why skep cannot attach to an engine, each with a message that suggests a fix.
-package enum AttachFailure: Error, Hashable, Sendable, CustomStringConvertible {
+package enum AttachError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The engine address cannot be parsed.
     ///
     /// Carries Docker's error message.

@@ -1,7 +1,7 @@
 import COpenSSL
 
 /// The reason why a TLS connection failed.
-package enum TLSFailure: Error, Hashable, Sendable {
+package enum TLSError: Error, Hashable, Sendable {
     /// The peer's certificate is not trusted.
     ///
     /// The value is OpenSSL's message.
@@ -18,10 +18,10 @@ package enum TLSFailure: Error, Hashable, Sendable {
     case other(String)
 }
 
-extension TLSFailure {
+extension TLSError {
     /// Returns the error of the OpenSSL call that just failed on this thread, with details from the
     /// connection if one is given.
-    static func latest(_ connection: OpaquePointer? = nil) -> TLSFailure {
+    static func latest(_ connection: OpaquePointer? = nil) -> TLSError {
         let (code, message) = takeReason()
         let reason = Int32(truncatingIfNeeded: code & 0x7F_FFFF)
         switch reason {
@@ -43,7 +43,7 @@ extension TLSFailure {
         return (code, ERR_reason_error_string(code).map { String(cString: $0) } ?? "TLS failed")
     }
 
-    private static func distrust(_ result: Int) -> TLSFailure {
+    private static func distrust(_ result: Int) -> TLSError {
         switch Int32(result) {
         case X509_V_ERR_CERT_HAS_EXPIRED, X509_V_ERR_CERT_NOT_YET_VALID: .outOfDate
         case X509_V_ERR_HOSTNAME_MISMATCH, X509_V_ERR_IP_ADDRESS_MISMATCH: .anotherHost

@@ -1,7 +1,7 @@
 /// An error that prevents a command from starting.
 ///
 /// The shell prints it, then continues or exits.
-struct ShellFailure: Error, Hashable, Sendable {
+struct ShellError: Error, Hashable, Sendable {
     var message: String
     var code: Int32 = 1
     /// Whether the error terminates a script.
