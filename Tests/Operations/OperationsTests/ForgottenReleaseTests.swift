@@ -42,6 +42,20 @@ struct ForgottenReleaseTests {
         #expect(cluster.images() == [expected])
     }
 
+    @Test mutating func `Swarm's rollback is no repair, although docker has cleared its status`()
+        throws
+    {
+        func web(_ tag: String) -> String {
+            "web: {image: 'plain:\(tag)', deploy: {update_config: {failure_action: rollback}}}"
+        }
+        try cluster.deploy(web("1"), "api: {image: 'plain:1'}")
+        try cluster.deploy(web("crash"), "api: {image: 'plain:2'}")
+        cluster.run(.seconds(300))
+        try cluster.deployWithDocker(web("1"), "api: {image: 'plain:3'}")
+        try cluster.undoStack()
+        #expect(cluster.tags("api") == "1")
+    }
+
     @Test mutating func `another client's release does not confirm skep's`() throws {
         try cluster.create(replicas: 1)
         try cluster.skep(try cluster.update { $0.task.container.image = "plain:crash" })

@@ -51,6 +51,21 @@ package struct ReleaseHistory: Sendable {
         if current.outcome != .succeeded {
             current.outcome = currentOutcome(of: service, workload)
         }
+        for index in earlier.indices where earlier[index].restores == nil {
+            earlier[index].restores = Self.restoredBySwarm(earlier[index], after: earlier[..<index])
+        }
+        current.restores = current.restores ?? Self.restoredBySwarm(current, after: earlier[...])
+    }
+
+    /// Recognizes an automatic rollback after the next update has cleared the service's status.
+    private static func restoredBySwarm(_ release: Release, after earlier: ArraySlice<Release>)
+        -> Int?
+    {
+        guard release.author == nil, let attempt = earlier.last, attempt.outcome == .failed,
+            attempt.spec.update?.failureAction == .rollback, let restored = earlier.dropLast().last,
+            restored.spec.isSameRelease(as: release.spec)
+        else { return nil }
+        return restored.number
     }
 
     /// The release that a rollback restores.
