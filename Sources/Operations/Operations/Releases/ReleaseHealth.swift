@@ -84,7 +84,7 @@ struct ReleaseHealth {
 
     private mutating func count(_ tasks: [SwarmTask], monitor: Duration, now: Moment) {
         let failures = tasks.count(where: isFailure)
-        // A rejected task has never started, so it is no sign of a crash loop.
+        // A rejected task has never started, so it does not count as a crash.
         let crashes = failures - tasks.count { $0.state == .rejected }
         slots += 1
         hasRunningTask = hasRunningTask || tasks.contains { $0.state == .running }
