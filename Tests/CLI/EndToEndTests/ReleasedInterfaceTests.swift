@@ -13,8 +13,9 @@ extension EndToEndTests {
     @Suite struct ReleasedInterfaceTests {
         static let directory = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "Released")
-        private static let releases = ["0.1.0", "4989208d", "6b996cd2", "7bd9de6f", "f37e3135"].map
-        {
+        private static let releases = [
+            "0.1.0", "4989208d", "6b996cd2", "7bd9de6f", "f37e3135", "ebc6354d",
+        ].map {
             directory.appending(path: $0)
         }
 

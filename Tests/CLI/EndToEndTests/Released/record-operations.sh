@@ -33,7 +33,8 @@ pause_update() {
     skep rollout pause shop_web
 }
 
-for operation in canary pause supervise rollback drain rebalance maintenance volume moved deployment failed repaired; do
+for operation in canary pause supervise rollback drain rebalance maintenance volume moved deployment failed repaired \
+    stopped restoring; do
     mkdir -p "$work/operations/$operation"
     cd "$work/operations/$operation"
     export XDG_STATE_HOME=$PWD/state
@@ -62,6 +63,20 @@ for operation in canary pause supervise rollback drain rebalance maintenance vol
         deployment) TAG=1.2 kill_when "has_label shop_web web:1.2" deploy -c stack.yml shop --ordered --atomic ;;
         moved) skep volume move shop_data --to node3 --force ;;
         failed) TAG=crash skep deploy -c stack.yml shop --ordered || true ;;
+        stopped)
+            docker service update -d --constraint-rm 'node.hostname == node4' shop_db
+            skep scale shop_db=0 --wait
+            docker config inspect skep-data.shop_db >/dev/null
+            ;;
+        restoring)
+            skep volume backup shop_data -o data.tar
+            mkfifo progress
+            skep volume restore shop_data data.tar --replace 2> progress &
+            grep -q stopping progress
+            kill -KILL $!; wait $! || true
+            rm progress
+            has_label shop_db transfer
+            ;;
         repaired)
             # The record of a first deployment has no spec to return to.
             TAG=crash skep deploy -c stack.yml blog --ordered || true
