@@ -60,7 +60,7 @@ FEW := --experimental-maximum-parallelization-width 8
 ENGINE_TOOLS := curl openssl pgrep:procps docker:docker.io docker-py:python3-docker dockerd:docker.io \
     busybox:busybox-static ip:iproute2 iptables
 REAL_TOOLS := $(ENGINE_TOOLS) podman /usr/lib/podman/netavark:netavark /usr/lib/podman/aardvark-dns:aardvark-dns \
-    docker-registry htpasswd:apache2-utils sshd:openssh-server
+    docker-registry htpasswd:apache2-utils sshd:openssh-server redis-check-aof:redis-tools
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 18
@@ -97,7 +97,7 @@ demo: run ## alias for run
 
 test: TOOLS := curl shellcheck
 lint: TOOLS := shellcheck
-test-system test-smoke robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish
+test-system test-smoke robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish zstd
 test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 build-tests: deps

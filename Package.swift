@@ -86,6 +86,7 @@ let support = layer(
         .systemLibrary(name: "CSQLite"),
         .systemLibrary(name: "CYAML"),
         .systemLibrary(name: "CZlib"),
+        .systemLibrary(name: "CZstd"),
         .target(name: "CTOML"),
         .target(name: "CProgram", cSettings: origin),
         library("Basics", ["COpenSSL", heap]),
@@ -95,6 +96,7 @@ let support = layer(
         library("Localization", ["Basics"]),
         library("YAMLText", ["CYAML"]),
         library("Ciphers", ["COpenSSL"]),
+        library("Decompression", ["CZlib", "CZstd"]),
         library("TarArchives", ["Ciphers"]),
         library("TLS", ["COpenSSL", "Ciphers", nioCore]),
     ]
@@ -114,7 +116,7 @@ let core = layer(
         library("Overlay", store),
         library("Replicas", model),
         library("ContainerShell", model),
-        library("Machines", session + ["ContainerShell", "CZlib"]),
+        library("Machines", session + ["ContainerShell", "Decompression"]),
         library(
             "Agents",
             session + [

@@ -104,7 +104,7 @@ struct DeployCommand: ScriptCommand {
             wait in
             let runner = StackRunner(wait: wait, waits: self.wait || probe.url != nil)
             try await runner.waitForRemoval(of: stack.name)
-            var request = try await ready.lookedUp(in: session)
+            var request = try await ready.prepared(in: session)
             request.allowsNoEligibleNode = wait.allowsNoEligibleNode
             if progress.needsConfirmation {
                 let confirmed = try await confirmPlan(of: request, in: session, progress)

@@ -1,3 +1,4 @@
+import SwarmStore
 import Basics
 import ClusterSession
 import EngineClient
@@ -41,7 +42,16 @@ struct FailureDetails: Sendable {
             // with this error.
             let alike = failures.reversed().filter { $0.error == failure.error }.map(\.task)
             let health = await within(timeout) { await Self.health(of: alike, in: session) }
-            details.append(FailureDetails(failure: failure, log: log ?? [], health: health ?? []))
+            let store = await session.snapshot().store
+            let spec =
+                store.task(failure.task)?.spec.value ?? store.service(failure.service)?.spec.task
+            details.append(
+                FailureDetails(
+                    failure: failure,
+                    log: CredentialMask.shown(output: log ?? [], of: spec),
+                    health: CredentialMask.shown(output: health ?? [], of: spec)
+                )
+            )
         }
         return details
     }

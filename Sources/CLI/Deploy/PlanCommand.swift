@@ -1,3 +1,4 @@
+import Operations
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -48,7 +49,7 @@ struct PlanCommand: ScriptCommand {
     ) async throws {
         let progress = run.progress
         try await run.run { session in
-            let ready = try await request.lookedUp(in: session)
+            let ready = try await request.prepared(in: session)
             let response = await PlanResponse(
                 of: ready,
                 hasForecast: hasForecast,
@@ -125,7 +126,7 @@ struct PlanResponse {
             fields = found
             effect = known
         }
-        let below = fields.compactMap { field -> CommandReport.Cell? in
+        let below = fields.map(\.withoutCredentials).compactMap { field -> CommandReport.Cell? in
             guard let overwrittenChange = overwrittenChanges[field.field] else { return nil }
             let message = "\(field.field) \(field.old) → \(field.new)"
             return .init("    \(message): \(overwrittenChange.text)", .warning)
@@ -147,7 +148,7 @@ struct PlanResponse {
                     }
                 ),
             ],
-            cells: [.init(item.markedText, mark.color)],
+            cells: [.init(item.withoutCredentials.markedText, mark.color)],
             below: below
         )
     }

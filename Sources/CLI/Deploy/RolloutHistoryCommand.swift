@@ -31,9 +31,6 @@ struct RolloutHistoryCommand: ScriptCommand {
     )
     var name: String
 
-    @Flag(help: "Print the values that look like credentials, instead of masking them.")
-    var showCredentials = false
-
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
@@ -46,7 +43,7 @@ struct RolloutHistoryCommand: ScriptCommand {
             if !records.isEmpty || store.services.contains(where: { $0.stack == name }) {
                 try snapshot.requireAccess(to: ["config"])
                 var mask = CredentialMask()
-                for index in records.indices where !showCredentials {
+                for index in records.indices where !output.showCredentials {
                     records[index].summary = records[index].summary.map { mask.change($0) }
                 }
                 try output.print(

@@ -1,3 +1,5 @@
+import NodeAccess
+import ClusterSession
 import Compose
 import Grammar
 import Operations
@@ -35,5 +37,15 @@ extension ComposeStack {
             let others = options.filter { $0 != "depends_on" }
             return others.isEmpty ? nil : ComposeWarning.withoutEffect(others).message
         }
+    }
+}
+
+extension StackRequest {
+    /// Looks up the images and objects, and asks the nodes about the data of the changed services.
+    func prepared(in session: any ClusterSession) async throws(StackError) -> StackRequest {
+        var request = try await lookedUp(in: session)
+        let services = await request.restartedServices(in: session.snapshot().store)
+        request.inventories = await NodeEngines.inventories(for: services, in: session)
+        return request
     }
 }

@@ -82,12 +82,16 @@ struct StackRunner: Sendable {
         let store = await session.snapshot().store
         // Do not delay a deployment with a forecast unless the stack has volumes.
         let services = request.serviceNames.compactMap { store.service(named: $0) }
-        guard services.contains(where: \.spec.hasVolumes) else { return }
+        guard
+            services.contains(where: {
+                !$0.spec.dataMounts().protected.names(of: .named, .perTask).isEmpty
+            })
+        else { return }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
             try await session.rehearse(request.dryRun)
         }
         for warning in expected?.warnings ?? [] where [.data, .unknown].contains(warning.kind) {
-            progress.warn(warning.message)
+            progress.warnOnce(warning.message)
         }
     }
 
@@ -109,7 +113,7 @@ struct StackRunner: Sendable {
         loop.save = { deployment in
             for message in deployment.messages[printed...] {
                 if message.isWarning {
-                    progress.warn(message.text)
+                    progress.warnOnce(message.text)
                 } else {
                     progress.note(message.text)
                 }

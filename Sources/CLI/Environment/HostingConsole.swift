@@ -44,8 +44,10 @@ struct HostingConsole: Sendable {
     /// Asks the user to confirm the preview that the subcommand has printed.
     ///
     /// - Throws: `CancellationError` if the user declines.
-    func confirm(_ question: String) async throws {
-        _ = try await channel.ask(SubcommandQuestion(.confirmation, question))
+    func confirm(_ question: String, typing name: String? = nil) async throws {
+        _ = try await channel.ask(
+            SubcommandQuestion(name.map { .deletion(of: $0) } ?? .confirmation, question)
+        )
     }
 
     /// Runs the subcommand, and returns its exit code.

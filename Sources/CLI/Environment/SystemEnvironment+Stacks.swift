@@ -24,7 +24,7 @@ extension SystemEnvironment {
             var request = try StackRequest(stack, as: call.name, options: call.options)
             request.rollout = call.rollout
             request.rollout.owner = .current()
-            request = try await request.lookedUp(in: session)
+            request = try await request.prepared(in: session)
             let store = await session.snapshot().store
             let plan = StackPlan(request, in: store)
             request.expected = PlanIndex(of: request.name.text, in: store)
@@ -160,7 +160,7 @@ extension SystemEnvironment {
             StackPlanText.Line(.warning, LocalizedText(named: $0))
         }
         let items = plan.items.map { item in
-            StackPlanText.Line(mark(of: item.change), phrase(item.line))
+            StackPlanText.Line(mark(of: item.change), phrase(item.withoutCredentials.line))
         }
         let notes = plan.notes.map { StackPlanText.Line(.warning, phrase($0.line)) }
         return StackPlanText(

@@ -2,7 +2,7 @@ import CProgram
 import Ciphers
 import Curses
 import Hosting
-import Machines
+import Decompression
 import Theming
 import YAMLText
 
@@ -24,7 +24,7 @@ enum BuildInfo {
         let libraries = [
             "glibc \(String(cString: cportable_libc_version()))", "OpenSSL \(OpenSSL.version)",
             "SQLite \(SQLite.version)", "libyaml \(LibYAML.version)",
-            "toml++ \(TOMLLibrary.version)", "zlib \(Gunzip.libraryVersion)",
+            "toml++ \(TOMLLibrary.version)", "zlib \(Gzip.libraryVersion)",
             CursesScreen.library,
         ]
         let title =

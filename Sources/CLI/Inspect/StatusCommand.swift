@@ -81,14 +81,14 @@ struct StatusCommand: ScriptCommand {
         in cluster: ClusterState,
         _ session: any ClusterSession
     ) async -> [String] {
-        let names = findings.filter { $0.kind == .volume }.flatMap {
-            cluster.store.service(named: $0.name)?.spec.namedVolumes ?? []
+        let services = findings.filter { $0.kind == .volume }.compactMap {
+            cluster.store.service(named: $0.name)
         }
-        if names.isEmpty { return [] }
+        if services.isEmpty { return [] }
         return await NodeEngines.using(session) { engines in
             var cluster = cluster
             cluster.inventories = await engines.inventories()
-            let copies = cluster.volumes.filter { names.contains($0.name) }
+            let copies = cluster.volumes.filter { !services.users(ofVolume: $0.name).isEmpty }
             return cluster.describe(
                 copies,
                 sizes: await engines.volumeSizes(on: copies.map(\.node).uniqued())

@@ -49,8 +49,8 @@ struct MaintenanceRunner: Sendable {
             saved = maintenance.plan
         }
         loop.report = { runner, snapshot in
-            let displaced = DisplacedService.all(in: runner.plan, snapshot.store).map {
-                "skep: \($0.name) \($0.message)"
+            let displaced = DataLocation.left(during: runner.plan, in: snapshot.store).map {
+                "skep: \($0.service) \($0.message)"
             }
             for warning in (runner.drain?.warnings ?? []) + displaced
             where warnings.insert(warning).inserted {
@@ -174,7 +174,7 @@ struct MaintenanceRunner: Sendable {
             for (service, obstacle) in blocked.sorted(by: { $0.key < $1.key }) {
                 progress.warn("  \(service): \(obstacle.message)")
             }
-        case .displaced(let service): progress.warn("skep: \(service.name): \(service.fix)")
+        case .displaced(let left): progress.warn("skep: \(left.service): \(left.maintenanceFix)")
         case .verificationFailed(let problem): progress.warn("skep: \(problem)")
         case .takenOver:
             return progress.warn(

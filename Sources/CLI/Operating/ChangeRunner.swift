@@ -34,9 +34,9 @@ struct ChangeRunner: Sendable {
         finish: ((RolloutWatch) async throws -> SkepExitCode)? = nil
     ) async throws -> SkepExitCode {
         let before = await session.snapshot()
-        let lists = await volumeLists(for: requests, in: before)
+        let inventories = await inventories(for: requests, in: before)
         let plans = try requests.map {
-            try $0.plan(in: before, accepting: accepted, lists: lists).checked()
+            try $0.plan(in: before, accepting: accepted, inventories: inventories).checked()
         }
         let rollbacks = plans.flatMap(\.draft.rollbacks)
         if !rollbacks.isEmpty {
@@ -55,7 +55,7 @@ struct ChangeRunner: Sendable {
                 plan,
                 of: request,
                 accepting: accepted,
-                lists: lists,
+                inventories: inventories,
                 options: options,
                 progress
             ) {
@@ -72,16 +72,14 @@ struct ChangeRunner: Sendable {
         return try await output.finish(wait.supervise(watch), after: progress)
     }
 
-    /// Asks the nodes for their volumes only if a service's tasks no longer show where its data is.
-    private func volumeLists(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async
-        -> VolumeLists
+    private func inventories(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async
+        -> NodeInventories
     {
-        let services = requests.compactMap { $0 as? ServiceRequest }.compactMap {
-            snapshot.store.service($0.id)
-        }
-        let locations = services.map { DataLocation(of: $0, in: snapshot.store, now: snapshot.now) }
-        guard locations.contains(where: { !$0.isObserved && $0.nodes != [] }) else { return [:] }
-        return await NodeEngines.using(session) { await $0.volumeLists() }
+        let drafts = requests.compactMap { ($0 as? ServiceRequest)?.draft(in: snapshot) }
+        return await NodeEngines.inventories(
+            for: drafts.flatMap { $0.restartedServices(in: snapshot.store) },
+            in: session
+        )
     }
 
     private func preview(_ plans: [ChangePlan], in store: Store) async -> SkepExitCode {
@@ -169,6 +167,6 @@ extension ClusterCommand {
         let fields = SpecDifference.between(service.userSpec, spec.withoutMarker) {
             store.network($0)?.name ?? $0.short
         }
-        return fields.map { "\(service.name): \($0.withoutCredentials.summary)" }
+        return fields.map { "\(service.name): \($0.summary)" }
     }
 }

@@ -61,6 +61,15 @@ struct ClaimRunner: Sendable {
             return try await RebalanceRunner(service: only?.name, change: options).run(nodes)
         case .volumeMove:
             if let transfer = service?.spec.marker?.transfer {
+                if transfer.staged != nil, transfer.stage != .restored {
+                    return try await withVolume { runner in
+                        guard let restore = try await VolumeRestore(resuming: service, runner)
+                        else {
+                            throw CLIError("the node no longer exists")
+                        }
+                        return isDryRun ? .done : try await restore.resume()
+                    }
+                }
                 guard transfer.stage == .restored else {
                     throw CLIError(
                         "the file of \(claim.name) is not stored in the swarm. Run its skep volume \(transfer.verb) command again, or skep operations cancel \(claim.name)."
@@ -131,7 +140,7 @@ struct ClaimRunner: Sendable {
     {
         guard let service, let node = claim.nodes.first,
             let volume = service.spec.marker?.transfer?.volume
-                ?? DataUse.namedLocalVolumes(of: service.spec, on: node, in: store).first
+                ?? service.spec.dataMounts(on: node, in: store).names(of: .named).first
         else { throw CLIError("\(claim.subject) no longer has a local volume") }
         return try await NodeEngines.using(runner.session) {
             try await body(

@@ -23,7 +23,7 @@ extension ClusterSession {
         _ shown: ChangePlan,
         of request: any ChangeRequest,
         accepting accepted: [RiskAcceptance],
-        lists: VolumeLists = [:],
+        inventories: NodeInventories = [:],
         options: RequestOptions = RequestOptions(),
         _ progress: ProgressLine
     ) async throws -> [ClusterCommand] {
@@ -64,7 +64,7 @@ extension ClusterSession {
             )
             if resolution == .done { return applied }
             if resolution == .outdated { break }
-            plan = request.plan(in: snapshot, accepting: accepted, lists: lists)
+            plan = request.plan(in: snapshot, accepting: accepted, inventories: inventories)
         }
         throw CLIError("\(name): another client is changing it. Check skep status, and try again.")
     }

@@ -22,6 +22,9 @@ struct OutputOptions: ParsableArguments {
     )
     var noColor = false
 
+    @Flag(help: "Print the values that look like credentials, instead of masking them.")
+    var showCredentials = false
+
     func validate() throws { _ = try form }
 
     /// The parsed `--format` value.

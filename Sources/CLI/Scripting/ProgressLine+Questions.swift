@@ -6,8 +6,8 @@ extension ProgressLine {
     var needsConfirmation: Bool { console?.needsConfirmation == true }
 
     /// Asks in a console, but never in a shell.
-    func confirm(_ question: String) async throws {
-        if needsConfirmation { try await console?.confirm(question) }
+    func confirm(_ question: String, typing name: String? = nil) async throws {
+        if needsConfirmation { try await console?.confirm(question, typing: name) }
     }
 
     func ask(_ question: String) async throws -> Bool {

@@ -1,3 +1,4 @@
+import Operations
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -52,7 +53,13 @@ struct ScriptRun {
         if handlesSignals { Termination.intercept() }
         defer { if handlesSignals, !Termination.isRequested { Termination.release() } }
         let outcome = try await withThrowingTaskGroup(of: Outcome?.self) { group in
-            group.addTask { .ended(try await open(work)) }
+            group.addTask {
+                try await CredentialMask.$isRevealed.withValue(
+                    progress.output?.showCredentials == true
+                ) {
+                    .ended(try await open(work))
+                }
+            }
             if handlesSignals {
                 group.addTask {
                     await Termination.wait()

@@ -32,6 +32,11 @@ final class TransferProgress: Sendable {
 
     func noteChangeOfVolume() { state.withLock { $0.hasChangedVolume = true } }
 
+    func add(_ count: Int, to stage: String, of size: Int64?) {
+        let earlier = state.withLock { $0.stage == stage ? $0.bytes : 0 }
+        show(stage, earlier + Int64(count), of: size)
+    }
+
     func show(_ stage: String, _ bytes: Int64, of size: Int64?) {
         let isDue = state.withLock { state in
             if stage != state.stage {

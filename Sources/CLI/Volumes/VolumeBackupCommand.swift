@@ -1,3 +1,5 @@
+import POSIX
+import Basics
 import ArgumentParser
 import ClusterSession
 import Grammar
@@ -20,7 +22,7 @@ struct VolumeBackupCommand: ScriptCommand {
         commandName: "backup",
         abstract: "Save a volume to a tar archive.",
         discussion: """
-            Stops the service, copies the volume, and starts the service on the same node, even \
+            Stops the services that write to the volume, copies it, and starts them on the same node, even \
             after a failure. Only you can read the file, and it appears only when it is complete.
 
             Examples:
@@ -77,21 +79,23 @@ struct VolumeBackupCommand: ScriptCommand {
     private func backUp(to file: VolumeOutput, _ runner: VolumeRunner) async throws -> SkepExitCode
     {
         let progress = runner.progress
-        let source = try await runner.open(on: node.name)
+        let inventories = await runner.engines.inventories()
+        let source = try await runner.open(on: node.name, inventories)
         let store = await runner.nodes.session.snapshot().store
         if VolumeRecord(of: volume, in: store)?.isPartial(on: source.node.id) == true {
             throw CLIError(
                 "volume \(volume) on \(source.node.displayName) is incomplete. Finish its restore or move first."
             )
         }
-        let plan = live ? nil : try await runner.plan(.backup, on: source.node)
-        if !live { try await source.requireNoWriter(besides: plan?.service.id) }
+        let plans = live ? [] : try await runner.plans(.backup, on: source.node)
+        if !live { try await source.requireNoWriter(besides: plans.map(\.service.id)) }
         let size = try await source.sizeForBackup(acceptsUnreadable: runner.acceptsDataLoss)
 
         progress.note(
             "back up \(volume) (\(size.map { Amount.bytes($0) } ?? "size unknown")) on \(source.node.displayName)"
         )
-        if let plan { progress.note("\(plan.service.name) is stopped during the copy") }
+        try await runner.describe(plans, on: source.node, inventories)
+        warnOfOmissions(inventories, in: store, progress)
         if live {
             progress.warn(
                 "With --live, files can change during the copy, and a database may not start from this backup. For a database, omit --live or use its own backup tool."
@@ -100,26 +104,38 @@ struct VolumeBackupCommand: ScriptCommand {
         if change.isDryRun { return .done }
         try await progress.confirm("Back up volume \(volume)?")
 
-        let copy: @Sendable (TransferProgress) async throws -> Void = { transfer in
+        let isDone = try await runner.transfer(plans) { transfer in
             if !live { try await source.requireNoWriter() }
-            try await source.read { transfer.show("copying", try await file.append($0), of: size) }
+            let origin =
+                "volume \(volume) on \(source.node.displayName), saved \(live ? "live " : "")at \(WallTime.now.toTheSecond.rfc3339)"
+            try await source.read(comment: origin) {
+                transfer.show("copying", try await file.append($0), of: size)
+            }
             if !live { try await source.requireNoWriter() }
-        }
-        guard let plan else {
-            try await copy(TransferProgress(progress))
+        } didCopy: {
             try await commit(file, progress)
-            progress.note("no service was stopped")
-            return .done
         }
-        let (move, downtime) = try await runner.transfer(plan, copy: copy)
-        // Writing the file to disk can take long, so the service starts first.
-        if move.hasCopied { try await commit(file, progress) }
-        guard move.hasCopied, move.home != nil else {
-            progress.warn(downtime)
-            return .failed
+        return isDone ? .done : .failed
+    }
+
+    private func warnOfOmissions(
+        _ inventories: NodeInventories,
+        in store: Store,
+        _ progress: ProgressLine
+    ) {
+        for service in store.services.users(ofVolume: volume) {
+            let mounts = DataLocation(
+                of: service,
+                inventories: inventories,
+                in: store,
+                now: store.now
+            ).mounts
+            let omitted = mounts.filter { $0.name != volume }.map(\.title).uniqued()
+            if omitted.isEmpty { continue }
+            progress.warn(
+                "The backup leaves out other data of \(service.name): \(omitted.joined(separator: ", "))."
+            )
         }
-        progress.note(downtime)
-        return .done
     }
 
     private func commit(_ file: VolumeOutput, _ progress: ProgressLine) async throws {

@@ -1,3 +1,5 @@
+import Basics
+import Decompression
 import NIOPosix
 import Operations
 import Stacks
@@ -60,18 +62,17 @@ actor VolumeOutput {
     }
 }
 
-/// The backup of a volume, which has been verified and can be read again.
+/// An archive that can be read several times, and may be compressed.
 final class VolumeInput: Sendable {
     private static let pieceSize = 1 << 20
 
-    let summary: ArchiveSummary
-    private let title: String
+    let title: String
     private let descriptor: Int32
+    /// The size and the modification time when the file was opened.
+    private let stamp: [Int]
 
-    /// Reads the whole archive.
-    ///
     /// A pipe is copied to a temporary file, because it can be read only once.
-    init(verifying path: String, report: (Int64) -> Void) async throws {
+    init(_ path: String, report: (Int64) -> Void) async throws {
         let isStandardInput = path == BackupFile.standardStream
         let title = isStandardInput ? "stdin" : path
         let source = isStandardInput ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC)
@@ -80,35 +81,69 @@ final class VolumeInput: Sendable {
         guard isatty(source) == 0 else {
             throw CLIError("cannot read a backup from a terminal: redirect the input")
         }
-
         var copy: PrivateFile?
         if lseek(source, 0, SEEK_CUR) != 0 {
             // On many systems, /tmp is in memory.
             let directory = getenv("TMPDIR").map { String(cString: $0) } ?? "/var/tmp"
             let file = try PrivateFile(for: directory + "/skep-volume")
             unlink(file.draft)
+            var size: Int64 = 0
+            while let piece = try await Self.read(source, title) {
+                try file.append(piece)
+                size += Int64(piece.count)
+                report(size)
+            }
             copy = file
         }
-        var archive = VolumeArchive()
-        do {
-            while let piece = try await Self.read(source, title) {
-                try archive.read(piece)
-                try copy?.append(piece)
-                report(archive.size)
-            }
-            try archive.finish()
-        } catch let error as VolumeArchive.Invalid {
-            throw CLIError("cannot restore from \(title): \(error). Nothing was changed.")
-        }
         self.title = title
-        summary = ArchiveSummary(archive)
         descriptor = withExtendedLifetime(copy) { dup(copy?.descriptor ?? source) }
-        lseek(descriptor, 0, SEEK_SET)
+        stamp = Self.stamp(of: descriptor)
     }
 
     deinit { close(descriptor) }
 
-    func next() async throws -> [UInt8]? { try await Self.read(descriptor, title) }
+    /// Passes the whole archive to `consume`, without its compression.
+    func read(_ consume: ([UInt8]) async throws -> Void) async throws {
+        lseek(descriptor, 0, SEEK_SET)
+        var next = try await Self.read(descriptor, title)
+        var decompressor = try Decompressor(for: next ?? [])
+        while let bytes = next {
+            decompressor.append(bytes)
+            while let piece = try decompressor.next() {
+                try Task.checkCancellation()
+                try await consume(piece)
+            }
+            next = try await Self.read(descriptor, title)
+        }
+        try decompressor.finish()
+        guard Self.stamp(of: descriptor) == stamp else {
+            throw CLIError("\(title) has changed during the restore")
+        }
+    }
+
+    /// Verifies the whole archive, or the files that one of its directories would give a volume.
+    func verify(directory: String? = nil, report: (Int64) -> Void) async throws -> ArchiveSummary {
+        var archive = VolumeArchive()
+        var rewriter = directory.map { ArchiveRewriter(.init(directory: $0), into: ".") }
+        do {
+            try await read { piece in
+                try archive.read(rewriter?.rewrite(piece) ?? piece)
+                report(archive.size)
+            }
+            if rewriter != nil { try archive.read(ArchiveRewriter.endMarker) }
+            try archive.finish()
+        } catch  where error is VolumeArchive.Invalid || error is Decompressor.InvalidError {
+            let subject = directory.map { "directory \($0) of \(title)" } ?? title
+            throw CLIError("cannot restore from \(subject): \(error). Nothing was changed.")
+        }
+        return ArchiveSummary(archive)
+    }
+
+    private static func stamp(of descriptor: Int32) -> [Int] {
+        var status = stat()
+        fstat(descriptor, &status)
+        return [status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec]
+    }
 
     private static func read(_ descriptor: Int32, _ title: String) async throws -> [UInt8]? {
         let piece = try await blocking {
@@ -133,6 +168,9 @@ struct ArchiveSummary: Sendable {
     let checksum: String
     let hasChecksum: Bool
     let outsideLink: String?
+    let layout: ArchiveLayout
+    /// Where and when the archive was made, as far as it shows that.
+    let origin: String
 
     fileprivate init(_ archive: VolumeArchive) {
         entries = archive.entries
@@ -140,6 +178,12 @@ struct ArchiveSummary: Sendable {
         checksum = archive.checksum
         hasChecksum = archive.hasChecksum
         outsideLink = archive.outsideLink
+        layout = archive.layout
+        let newest = WallTime(
+            nanoseconds: Int64(UInt32(clamping: archive.newestChange)) * 1_000_000_000
+        )
+        let recorded = archive.hasChecksum ? archive.comment : nil
+        origin = recorded ?? "not recorded, newest file from \(newest.rfc3339)"
     }
 }
 

@@ -36,6 +36,10 @@ struct VolumeRunner: Sendable {
         progress.note(
             "\(name): move \(plan.volumes.joined(separator: ", ")) (\(size)) from \(plan.source.displayName) to \(plan.target.displayName)"
         )
+        try await checkAnonymousData(
+            of: [plan],
+            await NodeEngines.inventories(for: [plan.service], in: nodes.session)
+        )
         if let warning = plan.otherCopiesWarning { progress.warn(warning) }
         if !plan.replaced.isEmpty {
             progress.warn(
@@ -80,13 +84,14 @@ struct VolumeRunner: Sendable {
         let name = plan.service.name
         let source = plan.source.displayName
         let target = plan.target.displayName
-        let move = try await run(
-            VolumeMove(plan, owner: owner),
+        let group = try await run(
+            [VolumeMove(plan, owner: owner)],
             of: plan.service,
             target: plan.target.id
         ) {
             try await self.copy(copy, size: size, $0)
         }
+        let move = group.moves[0]
         guard move.home == plan.target.id else {
             progress.warn(
                 move.home == nil
@@ -110,23 +115,33 @@ struct VolumeRunner: Sendable {
     }
 
     func abort() async throws -> SkepExitCode {
-        let service = try VolumeMovePlan.service(
-            of: volume,
-            in: await nodes.session.snapshot().store
-        )
-        guard let marker = service.spec.marker, marker.kind == .volume else {
+        let store = await nodes.session.snapshot().store
+        let held = store.services.users(ofVolume: volume).filter { $0.spec.marker?.kind == .volume }
+        guard let service = held.first, let marker = service.spec.marker else {
             throw CLIError("volume \(volume) has no interrupted move")
         }
-        let acceptsDataLoss = accepted.accepts(.data, service: service.name, node: volume)
-        let abort = VolumeMove(aborting: service, acceptsDataLoss: acceptsDataLoss, owner: owner)
-        let move = try await run(abort, of: service, target: marker.destination) { _ in }
-        guard let home = move.home else {
-            await warnOfPartialRestore()
-            return .failed
+        if let restore = try await VolumeRestore(resuming: overwrittenUser(in: store), self) {
+            return try await restore.cancel()
         }
-        progress.note("\(service.name) is running on \(await name(of: home))")
-        await engines.removeReaders(of: service.spec.namedVolumes, on: home)
-        return .done
+        let aborts = held.map { service in
+            let acceptsDataLoss = accepted.accepts(.data, service: service.name, node: volume)
+            return VolumeMove(aborting: service, acceptsDataLoss: acceptsDataLoss, owner: owner)
+        }
+        let group = try await run(aborts, of: service, target: marker.destination) { _ in }
+        for (service, move) in zip(held, group.moves) {
+            guard let home = move.home else { continue }
+            progress.note("\(service.name) is running on \(await name(of: home))")
+            await engines.removeReaders(of: service.spec.namedVolumes, on: home)
+        }
+        if await isIncomplete {
+            await warnOfPartialRestore()
+        } else if marker.transfer?.staged != nil,
+            let node = (marker.destination ?? marker.node).flatMap({ store.node($0) }),
+            let target = try? await NodeVolume(volume, on: node, owner: owner.id, engines: engines)
+        {
+            await removeStagedCopies(of: target)
+        }
+        return group.moves.allSatisfy { $0.home != nil } ? .done : .failed
     }
 
     func name(of node: NodeID?) async -> String {
@@ -134,21 +149,29 @@ struct VolumeRunner: Sendable {
         return node.flatMap { store.node($0) }?.displayName ?? "its node"
     }
 
-    /// Runs a move to its end, and reports why it was aborted and what it left behind.
+    /// Runs moves to their end, and reports why they were aborted and what they left behind.
+    ///
+    /// `didCopy` runs while the services of a backup or a restore start again.
     func run(
-        _ move: VolumeMove,
+        _ moves: [VolumeMove],
         of service: Service,
         target: NodeID?,
-        copy: @escaping @Sendable (TransferProgress) async throws -> Void
-    ) async throws -> VolumeMove {
+        copy: @escaping @Sendable (TransferProgress) async throws -> Void,
+        didCopy: @escaping @Sendable () async throws -> Void = {}
+    ) async throws -> VolumeMoveGroup {
         let transfer = TransferProgress(progress)
-        let subject = (move.plan?.transfer ?? service.spec.marker?.transfer)?.verb ?? "move"
+        let subject = (moves.first?.plan?.transfer ?? service.spec.marker?.transfer)?.verb ?? "move"
         var reportedFailure: String?
-        var loop = OperationLoop<VolumeMove>(session: nodes.session, progress: progress)
+        var completion: Task<Void, any Error>?
+        var loop = OperationLoop<VolumeMoveGroup>(session: nodes.session, progress: progress)
         loop.interval = .milliseconds(100)
-        loop.perform = { effect, move in
+        loop.perform = { effect, group in
             guard effect == .copyVolumes else {
-                return await removePartialCopy(of: service, on: target, onlyOwn: move.isTakenOver)
+                return await removePartialCopy(
+                    of: service,
+                    on: target,
+                    onlyOwn: group.moves.contains(where: \.isTakenOver)
+                )
             }
             do { try await copy(transfer) } catch {
                 return transfer.hasChangedVolume ? .failed("\(error)") : .declined("\(error)")
@@ -156,23 +179,35 @@ struct VolumeRunner: Sendable {
             return .succeeded
         }
         loop.report = { [loop] runner, snapshot in
-            runner.operation.transferredBytes = transfer.totalBytes
+            runner.operation.report(transferredBytes: transfer.totalBytes)
+            if runner.hasCopied, completion == nil { completion = Task { try await didCopy() } }
             if let failure = runner.failure, failure != reportedFailure {
                 reportedFailure = failure
-                progress.warn("skep: the \(subject) was aborted: \(failure)")
+                progress.warn(
+                    runner.hasCopied
+                        ? "skep: \(failure)" : "skep: the \(subject) was aborted: \(failure)"
+                )
             }
-            if [.stopping, .starting].contains(runner.phase) { loop.show(runner, snapshot) }
+            if runner.isCopying, Task.isCancelled {
+                progress.warnOnce(
+                    "skep is finishing the copy, because the old data may be gone. If it exits first, run skep operations resume volume-move/\(service.name)."
+                )
+            }
+            if runner.moves.contains(where: { [.stopping, .starting].contains($0.phase) }) {
+                loop.show(runner, snapshot)
+            }
         }
-        var runner = OperationRunner(move, accepted: accepted)
+        var runner = OperationRunner(VolumeMoveGroup(moves), accepted: accepted)
         var interruption: (any Error)?
         do { try await loop.run(&runner) } catch { interruption = error }
-        if case .left(let reason) = runner.partialCopy {
+        try await completion?.value
+        if case .left(let reason) = runner.moves.first?.partialCopy {
             progress.warn(
                 "skep: cannot remove the partial copy on \(await name(of: target)): \(reason). Run skep cleanup later."
             )
         }
         // An interrupted move still reports where the service runs.
-        if let interruption, runner.home == nil { throw interruption }
+        if let interruption, runner.moves.allSatisfy({ $0.home == nil }) { throw interruption }
         return runner.operation
     }
 

@@ -1,3 +1,4 @@
+import Operations
 package import Basics
 import ClusterSession
 import EngineClient
@@ -36,7 +37,10 @@ extension NodeEngines {
                 let silence = EngineError(status: 504, message: "the node has not responded yet")
                 let isDue = (try? await Task.sleep(for: Self.pause)) != nil
                 let log = isDue ? await self.linesByManager(of: id, silence) : .failure(silence)
-                return (isComplete: false, PostMortem(container: .failure(silence), log: log))
+                return (
+                    isComplete: false,
+                    await self.masked(PostMortem(container: .failure(silence), log: log), of: id)
+                )
             }
             for await (isComplete, details) in group {
                 report(details)
@@ -50,6 +54,14 @@ extension NodeEngines {
     /// A part that the node cannot provide is returned as an error. The logs then come from a
     /// manager, if possible.
     package func postMortem(of id: TaskID) async -> PostMortem {
+        await masked(details(of: id), of: id)
+    }
+
+    private func masked(_ details: PostMortem, of id: TaskID) async -> PostMortem {
+        details.withoutCredentials(of: await session.snapshot().store.task(id)?.spec.value)
+    }
+
+    private func details(of id: TaskID) async -> PostMortem {
         do throws(EngineError) {
             let (engine, container) = try await self.container(of: id)
             async let state = inspection(of: container, by: engine)

@@ -1,3 +1,4 @@
+import Operations
 package import Basics
 package import SwarmModel
 
@@ -14,6 +15,24 @@ package struct PostMortem: Hashable, Sendable {
     ) {
         self.container = container
         self.log = log
+    }
+
+    package func withoutCredentials(of task: TaskSpec?) -> PostMortem {
+        let masked = container.map { original in
+            var state = original
+            state.error = CredentialMask.shown(state.error)
+            for (index, output) in CredentialMask.shown(
+                output: state.probes.map(\.output),
+                of: task
+            ).enumerated() {
+                state.probes[index].output = output
+            }
+            return state
+        }
+        return PostMortem(
+            container: masked,
+            log: log.map { CredentialMask.shown(output: $0, of: task) }
+        )
     }
 }
 

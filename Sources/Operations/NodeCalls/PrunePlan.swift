@@ -30,8 +30,8 @@ package struct PrunePlan: Hashable, Sendable {
         /// Returns the reason that a service now needs the item, or `nil` if none does.
         package func need(_ images: NeededImages, in store: Store) -> LocalizedText? {
             if let selectedNode,
-                DataLocation.copy(of: name, on: selectedNode, in: store, now: store.now)?
-                    .isRemovable == true
+                DataLocation.copy(of: name, on: selectedNode, in: store, now: store.now)
+                    == .outdated
             {
                 return nil
             }
@@ -252,26 +252,16 @@ package struct PrunePlan: Hashable, Sendable {
     fileprivate static func need(ofVolume name: String, _ needed: NeededImages, in store: Store)
         -> LocalizedText?
     {
-        if let user = store.services.first(where: { $0.spec.mounts(name) }) {
+        if let volume = VolumeTransfer.volume(stagedAs: name),
+            VolumeRecord(of: volume, in: store)?.isRestoring == true
+        {
+            return "needed to finish the restore of \(volume)"
+        }
+        if let user = store.services.users(ofVolume: name).first {
             return "mounted by service \(user.name)"
         }
-        let former = needed.rollbackSpecs.first { $0.mounts(name) }
+        let former = needed.rollbackSpecs.first { !$0.mounts(ofVolume: name).isEmpty }
         return former.map { "needed to roll back service \($0.name)" }
-    }
-}
-
-extension ServiceSpec {
-    /// Returns whether tasks can mount a volume.
-    ///
-    /// Templated names are matched by prefix and suffix.
-    fileprivate func mounts(_ volume: String) -> Bool {
-        task.container.mounts.contains { mount in
-            guard mount.kind == .volume else { return false }
-            guard mount.source.contains("{") else { return mount.source == volume }
-            let start = mount.source.prefix { $0 != "{" }
-            let end = mount.source.split(separator: "}", omittingEmptySubsequences: false).last
-            return volume.hasPrefix(start) && volume.hasSuffix(end ?? "")
-        }
     }
 }
 

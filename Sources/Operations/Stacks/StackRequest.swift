@@ -17,6 +17,7 @@ package struct StackRequest: Hashable, Sendable {
     /// The message to record in the history.
     package var message = ""
     package var allowsNoEligibleNode = false
+    package var inventories = NodeInventories()
     var facts = StackFacts()
 
     /// - Throws: `invalidStackName`.
@@ -78,6 +79,17 @@ package struct StackRequest: Hashable, Sendable {
 
     /// The full names, with the stack prefix, of the services that exist after the deployment.
     package var serviceNames: [String] { stack.services.map { name.scoped($0.name) } }
+
+    /// The services that the deployment starts, stops or gives new tasks.
+    package func restartedServices(in store: Store) -> [Service] {
+        guard serviceNames.contains(where: { store.service(named: $0) != nil }) else { return [] }
+        // A refused step has no command.
+        var lenient = self
+        lenient.rollout.accepted.append(RiskAcceptance(.data))
+        return StackSteps(lenient, in: store).services(resolver: nil).compactMap {
+            $0.command?.restartedService(in: store)
+        }
+    }
 
     /// Checks whether the deployment would be rejected.
     ///

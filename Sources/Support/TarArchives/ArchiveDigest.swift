@@ -11,6 +11,7 @@ package struct ArchiveDigest {
     /// Docker clears those bits when it extracts the link.
     package private(set) var setuidLink: String?
 
+    package private(set) var firstEntry: TarEntry?
     private let hasher = SHA256.Hasher()
     private var parser = TarParser()
 
@@ -31,6 +32,7 @@ package struct ArchiveDigest {
     package func finish() -> [UInt8] { hasher.finish() }
 
     private mutating func add(_ entry: TarEntry) {
+        if entries == 0 { firstEntry = entry }
         entries += 1
         // The last four digits of the mode are the permissions.
         for field in [0..<100, 103..<107, 108..<136, 156..<257, 345..<500] {

@@ -1,5 +1,5 @@
 /// The header of one member of a tar archive, with its extended records (POSIX pax).
-struct TarEntry {
+package struct TarEntry: Sendable {
     static let blockSize = 512
 
     enum Kind { case file, directory, hardLink, symbolicLink, special, unsupported }
@@ -14,6 +14,9 @@ struct TarEntry {
 
     var type: Unicode.Scalar { Unicode.Scalar(header[156]) }
     var mode: Int { number(100..<108) }
+
+    /// Seconds since 1970.
+    var modified: Int { number(136..<148) }
 
     var kind: Kind {
         if records.keys.contains(where: { $0.hasPrefix("GNU.sparse") }) { return .unsupported }
@@ -52,6 +55,27 @@ struct TarEntry {
         header.replaceSubrange(265..<329, with: repeatElement(0, count: 64))
         records["uname"] = nil
         records["gname"] = nil
+    }
+
+    /// Removes the extended attributes of macOS and others, at which an engine stops (moby#47517).
+    ///
+    /// Linux has only these namespaces (xattr(7)).
+    mutating func removeForeignAttributes() {
+        if records.isEmpty { return }
+        let allowed = ["user", "security", "system", "trusted"].map { "SCHILY.xattr.\($0)." }
+        records = records.filter { key, _ in
+            !key.contains(".xattr.") || allowed.contains(where: key.hasPrefix)
+        }
+    }
+
+    /// An ordinary directory with this entry's owner.
+    var ownersDirectory: TarEntry {
+        var directory = self
+        directory.records = records.filter { ["uid", "gid"].contains($0.key) }
+        directory.header[156] = UInt8(ascii: "5")
+        directory.set(100..<108, to: 0o755)
+        directory.set(124..<136, to: 0)
+        return directory
     }
 
     /// The blocks that precede the contents.

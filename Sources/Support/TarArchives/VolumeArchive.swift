@@ -16,6 +16,11 @@ package struct VolumeArchive {
     /// The first symbolic link to a path outside the volume, such as the socket of a database.
     package private(set) var outsideLink: String?
 
+    package private(set) var layout = ArchiveLayout()
+    /// The comment of the first entry, in which skep names the volume, the node and the time.
+    package private(set) var comment: String?
+    /// The latest modification time of an entry, in seconds since 1970.
+    package private(set) var newestChange = 0
     private let hasher = SHA256.Hasher()
     private var parser = TarParser()
     /// The kind of each entry by the hash of its path, which needs less memory than the path.
@@ -38,11 +43,6 @@ package struct VolumeArchive {
     package var checksumBlock: [UInt8] { TarEntry.padded(expectedTrailer) }
 
     package mutating func read(_ bytes: [UInt8]) throws(Invalid) {
-        if size == 0, bytes.starts(with: [0x1f, 0x8b]) {
-            throw Invalid(
-                description: "it is compressed. Pipe it through gunzip, and pass - as the file"
-            )
-        }
         size += Int64(bytes.count)
         let pieces = parser.parse(bytes)
         if parser.isDamaged { throw Invalid(description: "it is damaged, or is not a tar archive") }
@@ -102,13 +102,20 @@ package struct VolumeArchive {
             }
         case .file, .directory, .special: break
         }
+        if entries == 0 {
+            comment = entry.records["comment"].map {
+                String(decoding: $0.prefix(400), as: UTF8.self)
+            }
+        }
+        newestChange = max(newestChange, entry.modified)
+        layout.add(entry)
         kinds[key] = kind
         entries += 1
     }
 
-    /// Returns `nil` if a path is absolute, contains `..`, or leads through anything but a directory.
+    /// Returns `nil` if a path contains `..`, or leads through anything but a directory.
     private func key(ofPathInside path: [UInt8]) -> Int? {
-        if path.starts(with: "/".utf8) || path.contains(0) { return nil }
+        if path.contains(0) { return nil }
         var key = 0
         for component in path.pathComponents {
             guard kinds[key, default: .directory] == .directory, !component.elementsEqual("..".utf8)

@@ -31,6 +31,8 @@ struct CredentialMaskTests {
             #"{"auth": {"user": "a", "apiKey": "QQ QQ"}}"#,
             #"{"auth": {"user": "a", "apiKey": ****}}"#
         ),
+        ("rails['smtp_password'] = 'QQ QQ'", "rails['smtp_password'] = ****"),
+        ("{ 'secret_key' => 'QQ', 'a' => 1 }", "{ 'secret_key' => ****, 'a' => 1 }"),
         ("<password>QQ QQ</password>", "<password>****</password>"),
         ("db:\n  token: QQ QQ\n  port: 1", "db:\n  token: ****\n  port: 1"),
     ])

@@ -147,13 +147,17 @@ struct MaintenanceTests {
         try cluster.docker(cluster.service().updating(to: spec))
         cluster.run(.seconds(30))
         let record = try #require(MaintenanceRecord(in: cluster.store))
-        let displaced = try #require(DisplacedService.all(in: record.plan, cluster.store).first)
+        let displaced = try #require(
+            DataLocation.left(during: record.plan, in: cluster.store).first
+        )
         #expect(displaced.message.english.hasSuffix("which is on \(home.displayName)"))
         maintenance.finish(.runCommand(home.id), .exited(0), now: cluster.now)
         try follow(&maintenance)
         #expect(
             maintenance.failure
-                == DisplacedService.all(in: record.plan, cluster.store).first.map { .displaced($0) }
+                == DataLocation.left(during: record.plan, in: cluster.store).first.map {
+                    .displaced($0)
+                }
         )
         #expect(maintenance.failure != nil)
 

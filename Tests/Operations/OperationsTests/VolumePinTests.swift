@@ -1,3 +1,4 @@
+import SwarmWorld
 import Basics
 import ClusterSession
 import Localization
@@ -134,17 +135,19 @@ struct VolumePinTests {
         try cluster.docker(cluster.update { $0.mode = .replicated(replicas: 0) })
         cluster.run(.seconds(60))
         #expect(try plan(.scale(1)).warnings.contains { $0.english.contains("no longer lists") })
-        var lists: VolumeLists = [homes[0]: ["data"]]
+        var lists = [homes[0]: NodeInventory(volumes: cluster.world.store.volumes, containers: [])]
         func located() throws -> [NodeID]? {
             try DataLocation(
                 of: cluster.service(),
-                lists: lists,
+                inventories: lists,
                 in: cluster.store,
                 now: cluster.now
             ).nodes
         }
         #expect(try located() == nil)
-        for node in cluster.store.nodes where node.id != homes[0] { lists[node.id] = [] }
+        for node in cluster.store.nodes where node.id != homes[0] {
+            lists[node.id] = NodeInventory(volumes: [], containers: [])
+        }
         #expect(try located() == homes)
     }
 

@@ -28,12 +28,12 @@ struct VolumeTransferTests {
         on node: Node? = nil,
         by name: String = "a"
     ) throws -> VolumeMove {
-        let plan = try VolumeMovePlan(
-            VolumeTransfer(of: "data", stage),
+        let plan = try VolumeMovePlan.all(
+            for: VolumeTransfer(of: "data", stage),
             on: node ?? home,
             in: cluster.store
         )
-        var move = VolumeMove(try #require(plan), owner: .named(name))
+        var move = VolumeMove(try #require(plan.first), owner: .named(name))
         try cluster.follow(&move) { $0.phase == .copying }
         return move
     }
@@ -75,6 +75,89 @@ struct VolumeTransferTests {
 
         try finish(start(.restore, by: "d"), .succeeded)
         try expectOriginalState()
+    }
+
+    @Test mutating func `a backup ends if the service keeps crashing, and leaves it with its data`()
+        throws
+    {
+        try cluster.create("db", replicas: 1) {
+            $0.task.container.image = "plain:crash"
+            $0.task.container.mounts = [Mount(source: "rows", target: "/data")]
+        }
+        let tasks = try cluster.store.tasks(of: cluster.service("db").id)
+        let node = try #require(
+            tasks.first(where: \.isLive)?.nodeID.flatMap { cluster.store.node($0) }
+        )
+        let plans = try VolumeMovePlan.all(
+            for: VolumeTransfer(of: "rows", .backup),
+            on: node,
+            in: cluster.store
+        )
+        var move = VolumeMove(try #require(plans.first), owner: .named("a"))
+        try cluster.follow(&move) { $0.phase == .copying }
+        let start = cluster.now
+        try finish(move, .succeeded)
+        #expect(cluster.now - start < .seconds(30))
+        let service = try cluster.service("db")
+        #expect(cluster.store.nodes.filter(service.spec.allows).map(\.id) == [node.id])
+        #expect(
+            ServiceRequest(.image("plain:2.0"), of: service.id).plan(in: cluster.snapshot).refusal
+                == nil
+        )
+    }
+
+    /// Restores the volume, and returns `false` if skep was killed after `limit` commands.
+    private mutating func restore(by name: String, limit: Int, isComplete: inout Bool) throws
+        -> Bool
+    {
+        let plans = try VolumeMovePlan.all(
+            for: VolumeTransfer(of: "data", .restore),
+            on: home,
+            in: cluster.store
+        )
+        var runner = OperationRunner(
+            VolumeMoveGroup(plans.map { VolumeMove($0, owner: .named(name)) })
+        )
+        var left = limit
+        for _ in 0..<300 where !runner.isOver {
+            for command in runner.step(cluster.snapshot).map(\.command) {
+                if left == 0 { return false }
+                left -= 1
+                runner.receive(cluster.recorded(command), now: cluster.now)
+            }
+            if runner.effects == [.copyVolumes] {
+                #expect(!cluster.store.allTasks.contains { $0.isLive && $0.serviceName != "load" })
+                isComplete = false
+                if left == 0 { return false }
+                left -= 1
+                isComplete = true
+                runner.operation.finish(.copyVolumes, .succeeded, now: cluster.now)
+            }
+            cluster.run(.milliseconds(500))
+        }
+        return runner.isOver && runner.failure == nil
+    }
+
+    @Test(arguments: 0...16)
+    mutating func `a restore for two services can be killed after any command`(limit: Int) throws {
+        try cluster.create("worker", replicas: 2) { [home] in
+            $0.task.container.mounts = [Mount(source: "data", target: "/in", readOnly: true)]
+            $0.task.placement.constraints = ["node.id == \(home.id)"]
+        }
+        var isComplete = true
+        if try !restore(by: "a", limit: limit, isComplete: &isComplete) {
+            cluster.run(.seconds(90))
+            // A resumed restore would overwrite the writes of a service that has started.
+            let isUnfinished = cluster.store.services.contains {
+                $0.spec.marker?.transfer?.stage == .overwriting
+            }
+            #expect(isComplete || isUnfinished)
+            #expect(!isUnfinished || (cluster.running() + cluster.running("worker")).isEmpty)
+            let isRestored = try restore(by: "b", limit: .max, isComplete: &isComplete)
+            #expect(isRestored)
+        }
+        try expectOriginalState()
+        #expect(cluster.running("worker").count == 2)
     }
 
     @Test mutating func `a restore on another node takes the service there`() throws {

@@ -44,13 +44,63 @@ struct VolumeArchiveTests {
 
     @Test func `refuses the entries that point outside the volume`() {
         let archives = [
-            entry("../a"), entry("/etc/a"), entry("a/../../b"), entry("a", "1", link: "../b"),
+            entry("../a"), entry("a/../../b"), entry("a", "1", link: "../b"),
             entry("a", "2", link: "/etc") + entry("./a/b"),
             entry("a", "2", link: "/etc") + entry("b", "1", link: "a") + entry("b/c"),
         ]
         for bytes in archives {
             #expect(problem(of: bytes + ArchiveRewriter.endMarker)?.contains("outside") == true)
         }
+    }
+
+    @Test(
+        arguments: [
+            ("./ ./var/ ./var/db/ ./var/db/a", ""), ("a b/ b/c", ""), ("a/ a/x b/ b/y", ""),
+            ("var/db/ var/db/a", "var/db"), ("var/._db var/db/ var/db/a", "var/db"),
+            ("volumes/shop_db/_data/ volumes/shop_db/_data/a", "volumes/shop_db/_data"),
+            ("/backup/ /backup/app/ /backup/app/a", "backup/app"),
+            ("/backup/ /backup/web/ /backup/db/ /backup/db/a", "backup/db"),
+            ("/backup/ /backup/a/ /backup/b/", nil), ("pgdata/ pgdata/a", nil),
+            ("var/db/ var/db/a conf/", nil), ("/etc/a", nil), ("/a", nil),
+        ] as [(String, String?)]
+    )
+    func `finds the volume's directory, or none if that is unclear`(
+        names: String,
+        directory: String?
+    ) throws {
+        var archive = VolumeArchive()
+        for name in names.split(separator: " ") {
+            try archive.read(entry(String(name), name.hasSuffix("/") ? "5" : "0"))
+        }
+        #expect(
+            archive.layout.directory(ofVolume: ["shop_db", "db"], mountedAt: ["/var/db/"])
+                == directory
+        )
+    }
+
+    @Test func `a rewrite selects a directory, keeps the old root and drops macOS's attributes`()
+        throws
+    {
+        func entries(_ bytes: [UInt8]) -> [TarEntry] {
+            var parser = TarParser()
+            return parser.parse(bytes).compactMap {
+                if case .entry(let entry) = $0 { entry } else { nil }
+            }
+        }
+        var link = try #require(entries(entry("db/a", "2", link: "b")).first)
+        link.records["SCHILY.xattr.com.apple.provenance"] = [1]
+        link.records["SCHILY.xattr.user.tag"] = [1]
+        var selection = ArchiveRewriter.Selection(directory: "/db/")
+        selection.root = entries(entry("./", "5")).first
+        selection.root?.records["uid"] = Array("999".utf8)
+        var rewriter = ArchiveRewriter(selection, into: "v")
+        let found = entries(rewriter.rewrite(entry("web/a") + link.encoded))
+        #expect(found.map { String(decoding: $0.name, as: UTF8.self) } == ["v", "v/a"])
+        #expect(
+            found.map { $0.records.keys.sorted() } == [
+                ["path", "uid"], ["SCHILY.xattr.user.tag", "linkpath", "path"],
+            ]
+        )
     }
 
     @Test(arguments: [1, 85, 86, 87, 300])

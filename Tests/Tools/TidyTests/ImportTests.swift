@@ -18,7 +18,7 @@ import Testing
 
     /// The modules from outside the package that a pure target may import.
     private static let pureLibraries: Set<String> = [
-        "CZlib", "HashTreeCollections", "HeapModule", "Synchronization",
+        "Decompression", "HashTreeCollections", "HeapModule", "Synchronization",
     ]
 
     /// Returns the imported modules of a target, each with the file that imports it.

@@ -98,7 +98,9 @@ struct RunningJob<Work: ClusterOperation>: SimulatedJob {
     }
 
     private func purpose(of command: ClusterCommand, in store: Store) -> OperationWatch.Purpose {
-        if let move = runner.operation as? VolumeMove { return .volumeMove(move.plan) }
+        if let move = (runner.operation as? VolumeMoveGroup)?.moves.first {
+            return .volumeMove(move.plan)
+        }
         guard runner.claim == .deployment, case .updateService(let id, _, let spec) = command,
             let service = store.service(id)
         else { return SimulatedOperator.purpose(of: command) }
@@ -114,7 +116,7 @@ struct RunningJob<Work: ClusterOperation>: SimulatedJob {
         _ requests: inout [Request],
         _ reports: inout [Report]
     ) {
-        let plan = (runner.operation as? VolumeMove)?.plan
+        let plan = (runner.operation as? VolumeMoveGroup)?.moves.first?.plan
         effectEnds = effectEnds.filter { runner.effects.contains($0.key) }
         for effect in runner.effects {
             switch (effect, effectEnds[effect]) {

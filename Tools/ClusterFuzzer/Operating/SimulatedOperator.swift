@@ -108,7 +108,7 @@ struct SimulatedOperator {
                 ChangePlan(using: [.volumes(plan)], by: Requester(.volumeMove), in: snapshot)
                     .refusals.isEmpty
             else { break }
-            add(RunningJob(VolumeMove(plan, owner: owner)), now)
+            add(RunningJob(VolumeMoveGroup([VolumeMove(plan, owner: owner)])), now)
         case .backUp:
             do {
                 let specs = Dictionary(
@@ -175,7 +175,7 @@ struct SimulatedOperator {
             if !cancels, let node = service.spec.marker?.destination.flatMap({ store.node($0) }) {
                 _ = perform(.moveVolume(service.name, to: node.displayName), snapshot)
             } else {
-                add(RunningJob(VolumeMove(aborting: service, owner: owner)), now)
+                add(RunningJob(VolumeMoveGroup([VolumeMove(aborting: service, owner: owner)])), now)
             }
         }
         _ = perform(.undoDeployment, snapshot)
@@ -273,7 +273,11 @@ struct SimulatedOperator {
     /// A move to the service's own node stands for a backup.
     private static func plan(of volume: String, to node: Node, in store: Store) -> VolumeMovePlan? {
         if let move = try? VolumeMovePlan(volume: volume, to: node, in: store) { return move }
-        return try? VolumeMovePlan(VolumeTransfer(of: volume, .backup), on: node, in: store)
+        return try? VolumeMovePlan.all(
+            for: VolumeTransfer(of: volume, .backup),
+            on: node,
+            in: store
+        ).first
     }
 
     mutating func receive(

@@ -403,3 +403,14 @@ extension ConsoleModel {
         dialog.scroll = min(max(0, min(dialog.scroll, last) + rows), last)
     }
 }
+
+extension ConsoleModel {
+    /// Rebuilds the open dialog after a node has reported something new.
+    mutating func refreshDialog() {
+        guard case .dialog(var dialog) = layer, let cluster else { return }
+        let before = dialog.contents.dangers
+        dialog.refresh(in: cluster)
+        if dialog.contents.dangers != before { dialog.markUnread() }
+        layer = .dialog(dialog)
+    }
+}

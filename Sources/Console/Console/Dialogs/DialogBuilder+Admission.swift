@@ -105,7 +105,10 @@ extension DialogBuilder {
     }
 
     func plan(_ kind: ServiceRequest.Kind, of service: Service) -> ChangePlan {
-        ServiceRequest(kind, of: service.id, by: cluster.owner).plan(in: cluster.snapshot)
+        ServiceRequest(kind, of: service.id, by: cluster.owner).plan(
+            in: cluster.snapshot,
+            inventories: cluster.inventories
+        )
     }
 
     func plan(_ kind: NodeRequest.Kind, of node: Node) -> ChangePlan {

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 package import DockerCommands
@@ -163,7 +164,7 @@ extension DialogBuilder {
             if plan.changes.count > 1 {
                 contents.addLine("\(change.object) \(change.name)", .accent)
             }
-            for field in change.differences {
+            for field in change.differences.map(\.withoutCredentials) {
                 contents.addLine(
                     field.old.isEmpty
                         ? "\(field.field): \(field.new)"

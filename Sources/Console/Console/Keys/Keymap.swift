@@ -38,7 +38,7 @@ package struct Keymap: Sendable {
         "view.dashboard": .character("1"), "view.nodes": .character("2"),
         "view.services": .character("3"), "view.replicas": .character("4"),
         "view.updates": .character("5"), "view.problems": .character("6"),
-        "node.whatIf": .character("w"),
+        "node.whatIf": .character("w"), "text.reveal": .character("x"),
     ]
 
     /// The default key bindings.

@@ -1,3 +1,5 @@
+import SwarmStore
+import Operations
 import Basics
 import ClusterSession
 import NodeCalls
@@ -29,6 +31,7 @@ struct InventoryFeature: ConsoleFeature {
                 table.recordSingleContainers()
             }
             model.refreshText()
+            model.refreshDialog()
         case .sync:
             let (nodes, last) = (model.nodesWithShownInventory, model.inventory.request)
             guard nodes != last?.nodes ?? [] || nextWake(in: model).map({ $0 <= model.now }) == true
@@ -63,13 +66,21 @@ extension ConsoleModel {
         return nodes.filter { !reached.contains($0) }.map { cluster.nodeName($0).string }
     }
 
-    /// The nodes whose volumes or containers the screen lists.
+    /// The nodes whose volumes or containers the screen lists, or a dialog may warn about.
     ///
     /// An embedded cluster reports them all.
     fileprivate var nodesWithShownInventory: [NodeID] {
         guard let cluster, !cluster.snapshot.source.isEmbedded, history.past == nil, replay == nil,
             !isTrial
         else { return [] }
+        if case .dialog(let dialog) = layer,
+            case .service(let id)? = dialog.parts.first?.change.subject,
+            let service = cluster.store.service(id)
+        {
+            let location = DataLocation(of: service, in: cluster.store, now: cluster.snapshot.now)
+            let isStopped = service.spec.mode.replicas == 0 && !location.volumes.isEmpty
+            return isStopped ? cluster.nodes(asked: .all) : location.nodesToInspect
+        }
         switch pages.top.body {
         case .table(let table):
             switch table.kind {

@@ -112,11 +112,7 @@ extension ConsoleModel {
             default: break
             }
         }
-        guard case .dialog(var dialog) = layer, let cluster else { return }
-        let before = dialog.contents.dangers
-        dialog.refresh(in: cluster)
-        if dialog.contents.dangers != before { dialog.markUnread() }
-        layer = .dialog(dialog)
+        refreshDialog()
     }
 
     private mutating func end(_ id: NodeCallID) -> [ConsoleEffect] {

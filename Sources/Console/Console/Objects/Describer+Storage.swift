@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -15,7 +16,7 @@ extension Describer {
         text.labels("Labels", config.spec.labels)
         users(of: .config(config.id), into: &text)
         text.section("Data")
-        let data = String(decoding: config.spec.data.prefix(65_536), as: UTF8.self)
+        let data = CredentialMask.shown(dataOf: config, limit: 65_536)
         for line in data.split(separator: "\n", omittingEmptySubsequences: false).prefix(1_000) {
             text.line(Line("  " + String(line)))
         }

@@ -48,11 +48,17 @@ extension DialogBuilder {
         switch copy {
         case .outdated: contents.addLine("\(users) uses the copy on another node.")
         case .leftBehind:
-            contents.warn("\(users) has left this data behind, and runs without it on another node")
+            contents.rejection =
+                "\(users) has left this data behind, and runs without it on another node"
         case .unknown: contents.rejection = "skep cannot tell which copy \(users) needs"
         case .inUse, .partial, nil: break
         }
-        if copy?.isRemovable == true {
+        if copy == .leftBehind || copy == .unknown {
+            contents.addLine(
+                "To remove this copy, first choose another one with the service label skep.data=NODE."
+            )
+        }
+        if copy == .outdated {
             contents.rejection =
                 ChangePlan(using: [.disk(node)], in: cluster.snapshot).refusals.first?.reason
         }

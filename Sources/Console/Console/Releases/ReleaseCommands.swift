@@ -52,13 +52,13 @@ enum ReleaseCommands {
             "Show or hide credentials",
             keys: [.character("x")],
             in: [.releases]
-        ) { model in
-            guard case .text(var page) = model.pages.top.body else { return [] }
-            page.showsCredentials.toggle()
-            model.pages.top.body = .text(page)
-            model.refreshText()
-            return []
-        },
+        ) { $0.toggleCredentials() },
+        Action(
+            "text.reveal",
+            "Show or hide credentials",
+            keys: [.character("x")],
+            in: [.describe, .json]
+        ) { $0.toggleCredentials() },
         Action(
             "stack.rollback",
             "Roll back to the previous good deployment",

@@ -130,7 +130,7 @@ extension Painter {
     /// Returns a failed task's error and its last log lines.
     private func lines(ofFailed task: SwarmTask) -> [Line] {
         let node = task.nodeID.map { name(of: .node($0)).string } ?? "-"
-        let error = task.status.error.isEmpty ? task.state.word : task.status.error
+        let error = task.status.error.isEmpty ? task.state.word : task.shownError
         let head = Line("  ✗ \(task.id.short) on \(node): \(error)", .bad)
         let stream = model.logs.rollout?.failure.flatMap { $0.task == task.id ? $0.stream : nil }
         guard let buffer = stream.flatMap({ model.logs.buffers[$0] }), buffer.count > 0 else {

@@ -74,7 +74,7 @@ extension Describer {
         text.section("Tasks")
         text.field("Restart", spec.task.restart.arguments)
         for entry in spec.taskEntries(network: { cluster.name(of: .network($0)).string }) {
-            text.list(named: entry.field, entry.values)
+            text.list(named: entry.field, entry.valuesWithoutCredentials)
         }
     }
 
@@ -97,7 +97,7 @@ extension Describer {
         text.field("Name", cluster.slotName(of: task).string)
         let state = RowReader.state(of: task)
         text.field("State", state.text.string, state.role)
-        text.field("Error", task.status.error, .bad)
+        text.field("Error", task.shownError, .bad)
         text.field("Waiting", WaitReason.reason(task, in: store) ?? "", .warn)
         text.field("Node", task.nodeID.map { cluster.nodeName($0).string } ?? localized("none yet"))
         text.field("Image", task.image, .accent)
@@ -133,8 +133,8 @@ extension Describer {
         guard spec.hasTemplates, let own = try? task.container(on: node) else { return }
         text.section("Container, templates expanded")
         text.field("Hostname", own.hostname)
-        text.list("Environment", own.environment)
-        text.list("Mounts", own.mounts.map(\.arguments))
+        text.list("Environment", own.environment.map { CredentialMask.shown(entry: $0) })
+        text.list("Mounts", own.mounts.map { CredentialMask.shown($0.arguments) })
     }
 
     private func describeMilestones(_ stones: TaskMilestones, into text: inout Description) {

@@ -98,7 +98,9 @@ extension DialogBuilder {
         let container = service.spec.task.container
         guard let edit = KeyEdit(input) else {
             if !input.isEmpty { contents.fieldError = "KEY=VALUE, or KEY- to remove" }
-            for entry in container.environment.prefix(12) { contents.addLine(entry, .dim) }
+            for entry in container.environment.prefix(12) {
+                contents.addLine(CredentialMask.shown(entry: entry), .dim)
+            }
             return contents
         }
         contents.use(plan(.environment([edit]), of: service))

@@ -33,6 +33,9 @@ extension DialogBuilder {
         contents.action = .answer(id, input)
         switch question.kind {
         case .confirmation: break
+        case .deletion(let name):
+            contents.isDestructive = true
+            contents.confirmName = name
         case .text: contents.fieldLabel = "answer"
         case .nodeWork(let node):
             contents.suggestions = []

@@ -54,6 +54,8 @@ package enum SubcommandReport: Sendable {
 package struct SubcommandQuestion: Hashable, Sendable {
     package enum Kind: Hashable, Sendable {
         case confirmation, text
+        /// A confirmation for which the user types this name.
+        case deletion(of: String)
         /// Whether the user has finished the work on a drained node.
         case nodeWork(NodeID)
     }

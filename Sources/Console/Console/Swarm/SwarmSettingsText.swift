@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -36,7 +37,9 @@ struct SwarmSettingsText {
         text.field("Heartbeat", Self.text(swarm.spec.heartbeatPeriod))
         let driver = swarm.spec.taskLogDriver.map { driver in
             ([driver.name]
-                + driver.options.keys.sorted().map { "\($0)=\(driver.options[$0] ?? "")" })
+                + driver.options.keys.sorted().map { "\($0)=\(driver.options[$0] ?? "")" }.map {
+                    reveals ? $0 : CredentialMask.shown(entry: $0)
+                })
                 .joined(separator: " ")
         }
         text.field("Log driver", driver ?? localized("engine default"))

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import Localization
@@ -21,7 +22,7 @@ extension RowReader {
         case .address: CellText(task.addressText(on: network), .accent)
         case .error:
             CellText(
-                WaitReason.reason(task, in: cluster.store) ?? task.status.error,
+                WaitReason.reason(task, in: cluster.store) ?? task.shownError,
                 task.isDead
                     ? .bad
                     : (task.state == .pending && cluster.waitsForOldTask(task) ? .dim : .warn)

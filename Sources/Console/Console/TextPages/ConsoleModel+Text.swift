@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -48,6 +49,14 @@ extension ConsoleModel {
         return loadJSONIfNeeded()
     }
 
+    mutating func toggleCredentials() -> [ConsoleEffect] {
+        guard case .text(var page) = pages.top.body else { return [] }
+        page.showsCredentials.toggle()
+        pages.top.body = .text(page)
+        refreshText()
+        return loadJSONIfNeeded()
+    }
+
     private mutating func replaceText(_ content: TextPage.Content) {
         pages.replaceText(with: TextPage(content))
         arrive()
@@ -92,7 +101,11 @@ extension ConsoleModel {
             }
             page.isLoading = false
             page.lines =
-                text.map { RawReader.lines($0) } ?? [Line("the object no longer exists", .bad)]
+                text.map {
+                    RawReader.lines(
+                        page.showsCredentials ? $0 : RawReader.hidingCredentials(in: $0)
+                    )
+                } ?? [Line("the object no longer exists", .bad)]
             pages.path[index].body = .text(page)
         }
     }
@@ -124,13 +137,13 @@ extension ConsoleModel {
         switch page.content {
         case .describe(let reference):
             guard let cluster else { return }
+            let lines = CredentialMask.$isRevealed.withValue(page.showsCredentials) {
+                Describer(cluster: cluster, rollouts: shownRollouts, now: clusterNow).lines(
+                    about: reference
+                )
+            }
             page.lines = Description.fitting(
-                withUsage(
-                    Describer(cluster: cluster, rollouts: shownRollouts, now: clusterNow).lines(
-                        about: reference
-                    ),
-                    of: reference
-                ),
+                withUsage(lines, of: reference),
                 width: layout.logArea.columns
             )
         case .operations:

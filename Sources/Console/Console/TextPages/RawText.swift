@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -64,6 +65,16 @@ struct RawReader {
             )
         default: value
         }
+    }
+
+    /// Returns the engine's own text if it has no credentials.
+    static func hidingCredentials(in text: String) -> String {
+        guard let json = try? JSONValue(bytes: Array(text.utf8)) else {
+            return CredentialMask.shown(text)
+        }
+        var mask = CredentialMask()
+        let masked = mask.json(json)
+        return masked == json ? text : (try? OrderedJSON.indented(masked)) ?? ""
     }
 
     // MARK: - Containers

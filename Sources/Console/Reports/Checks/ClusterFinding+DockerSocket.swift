@@ -34,7 +34,8 @@ extension ClusterFinding {
         }
         // A move would change the address of a host port, or leave a volume behind.
         let hasHostPort = service.spec.endpoint?.ports.contains { $0.publishMode == .host } == true
-        let isTiedToNode = hasHostPort || service.spec.hasVolumes
+        let isTiedToNode =
+            hasHostPort || !service.spec.dataMounts().protected.names(of: .named, .perTask).isEmpty
         if fits, service.isGlobal || !isTiedToNode {
             return "docker service update --constraint-add node.role==manager \(service.name)"
         }

@@ -21,16 +21,14 @@ extension ClusterFinding {
 
     /// Reports a service that runs on a node without its data.
     static func aboutData(of service: Service, in store: Store, now: Moment) -> ClusterFinding? {
-        let row = "without its data"
-        if let plan = MaintenanceRecord(in: store)?.plan,
-            let displaced = DisplacedService(service, in: plan, store)
-        {
-            return Self(.volume, .failure, service, row: row, displaced.message, displaced.fix)
-        }
-        if service.spec.marker?.kind == .volume { return nil }
-        if let moved = aboutMovedVolumes(of: service, in: store) { return moved }
-        return LeftData(of: service, in: store, now: now).map { left in
-            Self(
+        guard let left = DataLocation(of: service, in: store, now: now).left else { return nil }
+        let row = left.hasReturned ? "two copies" : "without its data"
+        switch left.evidence {
+        case .maintenance:
+            return Self(.volume, .failure, service, row: row, left.message, left.maintenanceFix)
+        case .move(let volume): return aboutMoved(volume, left, of: service, in: store)
+        case .history:
+            return Self(
                 .volume,
                 .warning,
                 service,
@@ -173,9 +171,13 @@ extension ClusterFinding {
         let command = "skep volume \(transfer.verb) \(QuotedCommand.quoted(transfer.volume))"
         let isInterrupted = Claim(of: service, in: store, now: now)?.state == .interrupted
         let fix =
-            transfer.stage == .overwriting
-            ? "the volume is incomplete until \(command) FILE has succeeded"
-            : "to start it now, run skep operations cancel volume-move/\(service.name)"
+            if transfer.stage != .overwriting {
+                "to start it now, run skep operations cancel volume-move/\(service.name)"
+            } else if transfer.staged != nil {
+                "to finish the restore, run skep operations resume volume-move/\(service.name)"
+            } else {
+                "the volume is incomplete until \(command) FILE has succeeded"
+            }
         let text: LocalizedText =
             isInterrupted ? "is held by \(command), which was interrupted" : "is held by \(command)"
         return Self(
@@ -189,41 +191,42 @@ extension ClusterFinding {
     }
 
     /// Reports a service that another client has started away from its moved data.
-    private static func aboutMovedVolumes(of service: Service, in store: Store) -> ClusterFinding? {
-        for record in VolumeRecord.all(of: service.spec, in: store) {
-            let (volume, home) = (record.volume, record.homeName)
-            let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
-            if let id = tasks.compactMap(\.nodeID).first(where: record.lacksData) {
-                let node = store.node(id)?.displayName ?? id.description
-                let message: LocalizedText =
-                    if record.isPartial(on: id) {
-                        "runs on \(node) with a partial copy of volume \(volume)"
-                    } else if record.stale.contains(where: { $0.id == id }) {
-                        "runs on \(node) with a stale copy of volume \(volume)"
-                    } else {
-                        "runs on \(node) without the data of volume \(volume)"
-                    }
-                let used = tasks.compactMap(\.nodeID).uniqued().compactMap { store.node($0) }
-                let keep = QuotedCommand.joining(
-                    [
-                        "docker config rm \(record.config.name)",
-                        LeftData.keeping(service, on: used, in: store),
-                    ],
-                    with: " && "
-                )
-                var fix = "to keep it on \(node), run \(keep.text)"
-                if record.isRestoring {
-                    fix =
-                        "its restore has not finished; run skep volume restore \(QuotedCommand.quoted(volume)) FILE again"
-                } else if let back = returning(service, to: record, in: store) {
-                    fix = "to return to the data on \(home), run \(back.text); " + fix
-                }
-                let row =
-                    record.stale.contains { $0.id == id } ? "stale volume" : "without its data"
-                return Self(.volume, .failure, service, row: row, message, fix)
+    private static func aboutMoved(
+        _ volume: String,
+        _ left: LeftData,
+        of service: Service,
+        in store: Store
+    ) -> ClusterFinding? {
+        guard let record = VolumeRecord(of: volume, in: store), let current = left.nodes.first
+        else { return nil }
+        let id = current.id
+        let node = current.displayName
+        let home = record.homeName
+        let message: LocalizedText =
+            if record.isPartial(on: id) {
+                "runs on \(node) with a partial copy of volume \(volume)"
+            } else if record.stale.contains(where: { $0.id == id }) {
+                "runs on \(node) with a stale copy of volume \(volume)"
+            } else {
+                "runs on \(node) without the data of volume \(volume)"
             }
+        let keep = QuotedCommand.joining(
+            [
+                "docker config rm \(record.config.name)",
+                LeftData.keeping(service, on: left.usedNodes, in: store),
+            ],
+            with: " && "
+        )
+        var fix = "to keep it on \(node), run \(keep.text)"
+        if record.isRestoring {
+            fix =
+                "its restore has not finished; run skep volume restore \(QuotedCommand.quoted(volume)) FILE again"
+        } else if let back = returning(service, to: record, in: store) {
+            fix = "to return to the data on \(home), run \(back.text); " + fix
         }
-        return nil
+        let row =
+            record.stale.contains { $0.id == id } ? "stale volume" : "without its data"
+        return Self(.volume, .failure, service, row: row, message, fix)
     }
 
     private static func aboutPartialCopy(of service: Service, in store: Store) -> ClusterFinding? {

@@ -1,15 +1,15 @@
 import Basics
 import Localization
-import Operations
-import SwarmModel
-import SwarmStore
+package import Operations
+package import SwarmModel
+package import SwarmStore
 
 extension LeftData {
-    var message: LocalizedText {
-        let running = Amount.list(nodes.map(\.displayName))
-        let left = Amount.list(homes.map(\.displayName))
+    package var maintenanceFix: String {
+        let constraints = homes.map { "--constraint-add node.id==\($0.id)" }.joined(separator: " ")
         return
-            "runs on \(running) without its data, which is in volume \(Amount.list(volumes)) on \(left)"
+            "another client removed its pin; to return to the data, run docker service update \(constraints) \(service); "
+            + "to keep it on \(Amount.list(nodes.map(\.displayName))), run skep maintenance --resume --accept data:\(service)"
     }
 
     /// The way back to the data, and the way to continue without it.
@@ -18,14 +18,19 @@ extension LeftData {
         let keep = Self.keeping(service, on: usedNodes, in: store)
         let file =
             service.stack == nil ? "" : "; also put that constraint or label in the stack file"
+        if hasReturned {
+            return "compare the two copies; to keep the data on \(running), run \(keep.text)\(file)"
+        }
         return
             "\(wayBack(of: service, in: store)); to keep the data on \(running) instead, run \(keep.text)\(file)"
     }
 
     /// The command that accepts the volumes on these nodes as the service's data.
-    static func keeping(_ service: Service, on nodes: [Node], in store: Store) -> QuotedCommand {
+    package static func keeping(_ service: Service, on nodes: [Node], in store: Store)
+        -> QuotedCommand
+    {
         let names = nodes.map { store.argument(for: $0.id) }.joined(separator: ",")
-        return "docker service update --label-add \(label + "=" + names) \(service.name)"
+        return "docker service update --label-add \(DataMount.label + "=" + names) \(service.name)"
     }
 
     private func wayBack(of service: Service, in store: Store) -> String {

@@ -24,7 +24,7 @@ extension SwarmCheck {
             let used = Set(location.nodes ?? [])
             let homes = context.nodes.filter { used.contains($0.id) }
             let volumes = location.volumes
-            guard !homes.isEmpty else { return nil }
+            guard !homes.isEmpty, !volumes.isEmpty else { return nil }
             // The constraints that a drain or a maintenance run adds are temporary.
             var own = service
             own.spec = service.userSpec
@@ -33,7 +33,7 @@ extension SwarmCheck {
                 !used.contains($0.id) && $0.status.state != .down && fit.mismatch(with: $0) == nil
             }
             // A service that has already left its data has its own finding, with another node.
-            guard canMove, ClusterFinding.aboutData(of: service, in: store, now: context.now) == nil
+            guard canMove, location.left == nil
             else { return nil }
             return context.subject(
                 service,
@@ -52,15 +52,13 @@ extension SwarmCheck {
             "save the data with the database's own tool first, because any update discards it, and then mount a named volume at that path"
     ) { context in
         context.services.compactMap { service in
-            let observed = context.cluster.inventories.values.flatMap {
-                $0.anonymousMounts[service.id] ?? []
-            }
-            guard service.spec.labels[LeftData.label] != LeftData.disposable,
-                !Workload(of: service, in: context.store, now: context.now).exits,
-                let path = service.spec.task.container.anonymousDatabasePath(
-                    observed: observed.sorted()
-                )
-            else { return nil }
+            let location = DataLocation(
+                of: service,
+                inventories: context.cluster.inventories,
+                in: context.store,
+                now: context.now
+            )
+            guard let path = location.anonymousDatabase else { return nil }
             return context.subject(service, LocalizedText(named: path))
         }
     }

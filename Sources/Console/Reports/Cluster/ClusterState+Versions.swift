@@ -30,7 +30,7 @@ extension ClusterState {
     /// Whether a task is missing only because an older task in its slot has yet to stop.
     package func waitsForOldTask(_ task: SwarmTask) -> Bool {
         let freed = ["host-mode port", "insufficient resources", "max replicas"]
-        let error = task.status.error
+        let error = task.shownError
         guard error.isEmpty || freed.contains(where: { error.contains($0) }) else { return false }
         return store.tasks(of: task.serviceID, in: task.slotKey).contains {
             $0.id != task.id && $0.state == .running && !$0.isDesired

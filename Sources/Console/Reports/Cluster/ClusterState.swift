@@ -247,7 +247,9 @@ package struct ReferenceIndex: Sendable {
     private var networks: [NetworkID: [ServiceID]] = [:]
     private var configs: [ConfigID: [ServiceID]] = [:]
     private var secrets: [SecretID: [ServiceID]] = [:]
-    private var volumes: [String: [ServiceID]] = [:]
+    private var volumes: [String: [Service]] = [:]
+    /// The services that can use a volume without naming it.
+    private var templated: [Service] = []
     private var imageUsers: [String: [ServiceID]] = [:]
     /// The images that services use, in natural order.
     package private(set) var images: [String] = []
@@ -273,8 +275,10 @@ package struct ReferenceIndex: Sendable {
                 secrets[secret.id, default: []].append(service.id)
             }
             imageUsers[task.container.image, default: []].append(service.id)
-            for mount in task.container.mounts where mount.kind == .volume {
-                volumes[mount.source, default: []].append(service.id)
+            if task.container.mounts.contains(where: \.hasTemplate) {
+                templated.append(service)
+            } else {
+                for name in service.spec.namedVolumes { volumes[name, default: []].append(service) }
             }
         }
         images = imageUsers.keys.sorted { NaturalOrder.isLess($0, $1) }
@@ -288,7 +292,8 @@ package struct ReferenceIndex: Sendable {
         case .network(let id): networks[id] ?? []
         case .config(let id): configs[id] ?? []
         case .secret(let id): secrets[id] ?? []
-        case .volume(let name, _): volumes[name] ?? []
+        case .volume(let name, _):
+            (volumes[name, default: []] + templated).users(ofVolume: name).map(\.id)
         case .image(let name): imageUsers[name] ?? []
         case .node, .service, .task, .stack, .container: []
         }

@@ -378,7 +378,7 @@ extension ClusterEventBuilder {
     func message(for event: TaskEvent, _ task: SwarmTask) -> LocalizedText {
         let name = cluster.slotName(of: task).string
         let location: LocalizedText = task.nodeID.map { " on \(cluster.nodeName($0))" } ?? ""
-        let error = task.status.error.isEmpty ? "" : ": \(task.status.error)"
+        let error = task.status.error.isEmpty ? "" : ": \(task.shownError)"
         switch event {
         case .running:
             let spent = task.milestones.running.map { $0 - task.milestones.created }

@@ -233,7 +233,7 @@ package struct PastEvents {
                 )
                 continue
             }
-            let error = last.status.error.isEmpty ? "" : ": \(last.status.error)"
+            let error = last.status.error.isEmpty ? "" : ": \(last.shownError)"
             add(
                 "\(service.name): \(tasks.count) tasks \(event.manyText)\(error)",
                 about: .service(service.id),

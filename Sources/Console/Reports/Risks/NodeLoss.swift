@@ -197,7 +197,7 @@ private struct ServiceLoss {
         let homes = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID).uniqued()
             .compactMap { store.node($0) }
         let pin = QuotedCommand(pinning: service, to: homes, in: store)
-        let canWait = homes.count == 1 && !service.spec.namedVolumes.isEmpty
+        let canWait = homes.count == 1 && !service.spec.dataMounts().names(of: .named).isEmpty
         return weakness(
             .data,
             homes.count == 1

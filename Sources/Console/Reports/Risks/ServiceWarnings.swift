@@ -24,15 +24,26 @@ struct ServiceWarnings {
         ForecastWarning(kind, text, service: name, reason: reason)
     }
 
+    var data: [ForecastWarning] { leftVolumes + [discardedDatabase].compactMap(\.self) }
+
+    private var discardedDatabase: ForecastWarning? {
+        guard let service = store.service(outlook.service),
+            replicas.contains(where: { $0.from != nil })
+        else { return nil }
+        return DataLocation(of: service, in: store, now: forecast.start).discardWarning.map {
+            warning(.data, $0)
+        }
+    }
+
     /// Warns if a replacement task can start on another node than the one that has its volumes.
     ///
     /// This includes tasks that the forecast happens to keep on their node, because nothing makes
     /// the scheduler choose that node.
-    var data: [ForecastWarning] {
+    private var leftVolumes: [ForecastWarning] {
         guard let service = store.service(outlook.service), let spec = outlook.spec,
             case .replicated = spec.mode
         else { return [] }
-        let kept = spec.task.container.mounts.map { $0.source.isEmpty ? $0.target : $0.source }
+        let kept = spec.dataMounts().protected.filter { !$0.isAnonymousDatabase }.map(\.name)
         var moves = replicas.filter { $0.outcome != .stopped }.map { (from: $0.from, to: $0.to) }
         // An update that outlasts the forecast has yet to replace the other tasks.
         if forecast.isCut, outlook.update == .updating {

@@ -75,7 +75,12 @@ package struct Description {
     }
 
     package mutating func labels(_ name: LocalizedText, _ labels: [String: String]) {
-        list(name, labels.withoutInternalLabels.keys.sorted().map { "\($0)=\(labels[$0] ?? "")" })
+        list(
+            name,
+            labels.withoutInternalLabels.keys.sorted().map {
+                CredentialMask.shown(entry: "\($0)=\(labels[$0] ?? "")")
+            }
+        )
     }
 
     package mutating func line(_ line: Line) { lines.append(line) }

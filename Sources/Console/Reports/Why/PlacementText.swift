@@ -84,7 +84,7 @@ struct PlacementText {
             text.field("Task", "\(cluster.slotName(of: task)) · \(id.short)")
             text.field("State", "\(task.state.word), desired \(task.desiredState.word)")
             if let node = task.nodeID { text.field("Node", cluster.nodeName(node).string, .accent) }
-            text.field("Error", task.status.error, .bad)
+            text.field("Error", task.shownError, .bad)
         }
     }
 

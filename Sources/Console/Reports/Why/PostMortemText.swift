@@ -1,3 +1,4 @@
+import Operations
 package import Basics
 import Cells
 import ClusterSession
@@ -69,9 +70,9 @@ package struct PostMortemText {
             text.field("Exit code", "\(code)\(meaning)", code == 0 ? .text : .bad)
         }
         if let cause = knownCause { text.field("Cause", cause, .bad) }
-        text.field("Error", task.status.error, .bad)
+        text.field("Error", task.shownError, .bad)
         if let exitState = report.exitState {
-            if !exitState.error.isEmpty, !task.status.error.contains(exitState.error) {
+            if !exitState.error.isEmpty, !task.shownError.contains(exitState.error) {
                 text.field("Engine", exitState.error, .bad)
             }
             if exitState.wasKilledForMemory {

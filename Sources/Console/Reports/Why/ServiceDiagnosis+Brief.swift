@@ -21,7 +21,7 @@ extension ServiceDiagnosis {
             return brief(
                 task.status.error.isEmpty
                     ? .exited(hasHealthCheck: task.mayHaveFailedHealthCheck)
-                    : .taskError(task.status.error)
+                    : .taskError(task.shownError)
             )
         }
         let tasks = store.tasks(of: service.id)
@@ -42,7 +42,7 @@ extension ServiceDiagnosis {
                 !$0.status.error.isEmpty && $0.spec == service.taskSpec
             })
         {
-            return brief(.taskError(failed.status.error))
+            return brief(.taskError(failed.shownError))
         }
         return reason.map(brief) ?? stallText.map { LocalizedText(named: $0) }
     }

@@ -7,7 +7,7 @@ import SwarmStore
 extension ServiceDiagnosis {
     /// Returns the advice for the newest task that has this error.
     func advice(for error: String) -> TaskErrorAdvice {
-        let task = newestTask { $0.status.error == error }
+        let task = newestTask { $0.shownError == error }
         return task.map { TaskErrorAdvice($0, in: store) }
             ?? TaskErrorAdvice(error: error, service: service.name, node: "")
     }

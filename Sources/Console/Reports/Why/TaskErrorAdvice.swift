@@ -26,7 +26,7 @@ package struct TaskErrorAdvice {
 
     init(_ task: SwarmTask, in store: Store) {
         self.init(
-            error: task.status.error,
+            error: task.shownError,
             service: task.serviceName,
             node: task.nodeID.map { store.node($0)?.displayName ?? $0.short } ?? "",
             memoryLimit: task.spec.value.resources.limits.memoryBytes

@@ -84,7 +84,7 @@ package struct TaskExitReport {
     package var earlier: [EarlierFailures] {
         var ends: [EarlierFailures] = []
         for task in slotTasks.prefix(while: { $0.id != task.id }).reversed() where task.hasDied {
-            let reason = task.status.error.isEmpty ? task.state.word : task.status.error
+            let reason = task.status.error.isEmpty ? task.state.word : task.shownError
             if let index = ends.firstIndex(where: { $0.reason == reason }) {
                 ends[index].count += 1
             } else {
@@ -213,7 +213,7 @@ extension TaskExitReport {
 
     /// The catalog's advice for the task's error, its container's error or its last log lines.
     var advice: TaskErrorAdvice {
-        var error = task.status.error
+        var error = task.shownError
         if error.isEmpty { error = exitState?.error ?? "" }
         let log = cause == .exit ? try? postMortem?.log.get() : nil
         // The report shows whether the task ran out of memory, so the fix ignores the limit.

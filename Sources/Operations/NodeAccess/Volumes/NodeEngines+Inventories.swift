@@ -1,5 +1,5 @@
 package import Basics
-package import ClusterSession
+import ClusterSession
 import EngineClient
 package import Operations
 import Stacks
@@ -11,15 +11,15 @@ extension NodeEngines {
     private static let inventoryTimeout = Duration.seconds(5)
 
     /// The volumes and containers of each node that responds.
-    package func inventories() async -> [NodeID: NodeInventory] {
+    package func inventories() async -> NodeInventories {
         let nodes = await session.snapshot().store.nodes.filter { $0.status.state == .ready }
-        return await readEach(nodes.map(\.id)) { node, engine in
-            try await engine.inventory(of: node)
-        }
+        return await inventories(of: nodes.map(\.id), timeout: Self.inventoryTimeout)
     }
 
-    package func volumeLists() async -> VolumeLists {
-        await inventories().mapValues { Set($0.volumes.map(\.name)) }
+    package func inventories(of nodes: [NodeID], timeout: Duration) async -> NodeInventories {
+        await readEach(nodes, timeout: timeout) { node, engine in
+            try await engine.inventory(of: node)
+        }
     }
 
     /// The size of each volume on these nodes, for which an engine reads all its files.
@@ -31,9 +31,10 @@ extension NodeEngines {
 
     private func readEach<Value: Sendable>(
         _ nodes: [NodeID],
+        timeout: Duration = inventoryTimeout,
         _ read: @escaping @Sendable (NodeID, EngineConnection) async throws -> Value
     ) async -> [NodeID: Value] {
-        let deadline = ContinuousClock.now + Self.inventoryTimeout
+        let deadline = ContinuousClock.now + timeout
         let values = await nodes.mapAtOnce(atMost: 16) { node -> Value? in
             await lastReport(until: deadline) { report in
                 if let value = try? await read(node, self.engine(of: node)) { report(value) }

@@ -4,7 +4,7 @@ import EngineClient
 import Operations
 package import SwarmModel
 import SwarmStore
-import TarArchives
+package import TarArchives
 
 /// Reads or replaces one volume on one node, through a container that is never started.
 package struct NodeVolume: Sendable {
@@ -12,9 +12,9 @@ package struct NodeVolume: Sendable {
     /// The name of the empty image that skep imports if the node lacks the service's image.
     private static let emptyImage = "skep-empty"
 
-    package let name: String
+    package private(set) var name: String
     package let node: Node
-    private let engine: EngineConnection
+    let engine: EngineConnection
     private let owner: String
     /// The service that mounts the volume, whose image and volume labels the container uses.
     private let service: Service?
@@ -31,9 +31,7 @@ package struct NodeVolume: Sendable {
                 "\(node.displayName) is down. Start it, or choose another node with --node."
             )
         }
-        service = await engines.session.snapshot().store.services.first {
-            $0.spec.namedVolumes.contains(name)
-        }
+        service = await engines.session.snapshot().store.services.users(ofVolume: name).first
         engine = try await engines.copyingEngine(of: node)
         try await engine.requireHostUserIDs(on: node)
         let driver = mount?.volumeDriver ?? DriverSpec()
@@ -47,7 +45,14 @@ package struct NodeVolume: Sendable {
         }
     }
 
-    private var mount: Mount? { service?.spec.task.container.mounts.first { $0.source == name } }
+    private var mount: Mount? { service?.spec.mounts(ofVolume: name).first }
+
+    /// Returns another volume on the same node.
+    package func named(_ name: String) -> NodeVolume {
+        var other = self
+        other.name = name
+        return other
+    }
 
     // MARK: - Checks
 
@@ -63,40 +68,50 @@ package struct NodeVolume: Sendable {
         return sizes?.bytes[name]
     }
 
-    package func hasFiles() async throws -> Bool {
-        guard try await engine.volume(name) != nil else { return false }
+    /// Returns the volume's own directory, or `nil` if the volume does not exist.
+    package func root() async throws -> (entry: TarEntry?, hasFiles: Bool)? {
+        guard try await engine.volume(name) != nil else { return nil }
         return try await withContainer(labels: nil) { container in
             var digest = ArchiveDigest()
             for try await piece in try await archive(of: container) {
                 digest.update(piece)
-                // The first entry is the volume's own directory.
-                if digest.entries > 1 { return true }
+                if digest.entries > 1 { return (digest.firstEntry, true) }
             }
-            return !digest.isComplete
+            return (digest.firstEntry, !digest.isComplete)
         }
     }
 
-    package func requireSpace(for bytes: Int64) async throws(EngineError) {
-        try await engine.requireSpace(for: bytes, replacing: [name], on: node)
+    package func contains(_ path: String) async throws -> Bool {
+        try await withContainer(labels: nil) { container in
+            do throws(EngineError) {
+                _ = try await engine.send(
+                    .archive(.head, of: container, path: "/\(Self.directory)/\(path)")
+                )
+                return true
+            } catch {
+                guard error.status == 404 else { throw error }
+                return false
+            }
+        }
     }
 
-    /// Throws if a running container can write to the volume, other than a task of `service`.
-    package func requireNoWriter(besides service: ServiceID? = nil) async throws(EngineError) {
+    /// Throws if a running container can write to the volume, other than a task of `services`.
+    package func requireNoWriter(besides services: [ServiceID] = []) async throws(EngineError) {
         for container in try await engine.containers(using: [name], includesStopped: false) {
             let mount = container["Mounts"]?.elements.first { $0["Name"]?.text == name }
-            if mount?["RW"] == .bool(false) || container.isTask(of: service) { continue }
+            if mount?["RW"] == .bool(false) || container.isTask(of: services) { continue }
             throw inUse(by: container, remedy: "Stop it first, or add --live.")
         }
     }
 
     /// Returns the stopped containers of tasks and of earlier attempts, and throws if there is another user.
     @discardableResult
-    package func removableContainers(besides service: ServiceID? = nil) async throws(EngineError)
+    package func removableContainers(besides services: [ServiceID] = []) async throws(EngineError)
         -> [String]
     {
         let containers = try await engine.containers(using: [name], includesStopped: true)
-        for container in containers where container.attempt == nil && !container.isTask(of: service)
-        {
+        for container in containers
+        where container.attempt == nil && !container.isTask(of: services) {
             let isStopped = ["exited", "created", "dead"].contains(container["State"]?.text)
             guard container.serviceID != nil, isStopped else {
                 throw inUse(by: container, remedy: "Remove it first.")
@@ -114,9 +129,11 @@ package struct NodeVolume: Sendable {
     // MARK: - Copying
 
     /// Passes the volume's files to `consume` as a tar archive with numeric owners.
-    package func read(_ consume: ([UInt8]) async throws -> Void) async throws {
+    package func read(comment: String? = nil, _ consume: ([UInt8]) async throws -> Void)
+        async throws
+    {
         try await withContainer(labels: nil) { container in
-            var rewriter = ArchiveRewriter()
+            var rewriter = ArchiveRewriter(comment: comment)
             for try await piece in try await archive(of: container) {
                 try await consume(rewriter.rewrite(piece))
             }
@@ -131,18 +148,19 @@ package struct NodeVolume: Sendable {
     /// Replaces the volume with a new one that has the files of an archive.
     ///
     /// - Parameters:
+    ///   - selection: The part of the archive to extract.
     ///   - willRemove: Runs just before the first change to the old volume.
-    ///   - next: Returns the next piece of the archive, or `nil` at its end.
+    ///   - archive: Passes each piece of the archive to its argument.
     /// - Throws: The engine's error, or that of a closure.
     package func replace(
+        _ selection: ArchiveRewriter.Selection,
         willRemove: () async throws -> Void,
-        with next: () async throws -> [UInt8]?
+        from archive: @escaping (([UInt8]) async throws -> Void) async throws -> Void
     ) async throws {
         let old = try await engine.volume(name)
         let labels =
             (try? old?["Labels"]?.decoded([String: String].self)) ?? mount?.volumeLabels ?? [:]
-        // Creating a container first shows that the engine allows it.
-        if old != nil { try await withContainer(labels: nil) { _ in } }
+
         for container in try await removableContainers() { await engine.removeContainer(container) }
         try Task.checkCancellation()
         try await willRemove()
@@ -157,8 +175,8 @@ package struct NodeVolume: Sendable {
             // Docker applies no owner to the directory that it extracts into, and rejects a relative
             // link that leaves it (go-archive: archive.go, `Unpack` and `createTarFile`).
             try await engine.upload(.archive(.put, of: container, path: "/")) { send in
-                var rewriter = ArchiveRewriter(into: Self.directory)
-                while let piece = try await next() { try await send(rewriter.rewrite(piece)) }
+                var rewriter = ArchiveRewriter(selection, into: Self.directory)
+                try await archive { try await send(rewriter.rewrite($0)) }
                 guard rewriter.isComplete else {
                     throw VolumeCopy.rejection("the archive has changed during the restore")
                 }
@@ -221,7 +239,7 @@ package struct NodeVolume: Sendable {
 extension JSONValue {
     fileprivate var serviceID: String? { self["Labels"]?["com.docker.swarm.service.id"]?.text }
 
-    fileprivate func isTask(of service: ServiceID?) -> Bool {
-        service != nil && serviceID == service?.description
+    fileprivate func isTask(of services: [ServiceID]) -> Bool {
+        services.contains { $0.description == serviceID }
     }
 }

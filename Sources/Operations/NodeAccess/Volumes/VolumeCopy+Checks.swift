@@ -198,6 +198,15 @@ extension EngineConnection {
         )
     }
 
+    /// Returns the space on the disk of the volumes, if skep can measure it.
+    func volumeSpace() async -> DiskSpace? {
+        guard let usage = try? await DiskUsageReader(engine: self).diskUsage() else { return nil }
+        return await DiskReader(engine: self, measuresVolumes: true).space(
+            usage,
+            runsCommands: true
+        )
+    }
+
     func requireSpace(
         for bytes: Int64,
         replacing obsolete: [String],
@@ -206,13 +215,7 @@ extension EngineConnection {
         async throws(EngineError)
     {
         let reader = DiskUsageReader(engine: self)
-        guard let usage = try? await reader.diskUsage(),
-            let space = await DiskReader(engine: self, measuresVolumes: true).space(
-                usage,
-                runsCommands: true
-            ),
-            space.free < bytes
-        else { return }
+        guard let space = await volumeSpace(), space.free < bytes else { return }
         let sizes = obsolete.isEmpty ? nil : try? await reader.volumeSizes().bytes
         let free = space.free + obsolete.compactMap { sizes?[$0] }.reduce(0, +)
         guard free < bytes else { return }

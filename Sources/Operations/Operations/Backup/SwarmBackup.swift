@@ -145,8 +145,9 @@ package struct SwarmBackup: Codable, Sendable {
     }
 
     private static func volumeNodes(of service: Service, in store: Store, now: Moment) -> [String] {
-        guard service.isReplicated else { return [] }
-        return (DataLocation(of: service, in: store, now: now).nodes ?? []).map(\.description)
+        let location = DataLocation(of: service, in: store, now: now)
+        guard service.isReplicated, !location.volumes.isEmpty else { return [] }
+        return (location.nodes ?? []).map(\.description)
             .sorted()
     }
 

@@ -21,6 +21,9 @@ extension Admission {
         }
         try keepVolumes(of: service, &spec, &decision)
         try checkJob(service, spec, &decision)
+        if let warning = discardWarning(for: service), stopsTasks(of: service, with: spec) {
+            decision.warnings.append(warning)
+        }
         if let warning = writersWarning(for: spec, replacing: service) {
             decision.warnings.append(warning)
         }

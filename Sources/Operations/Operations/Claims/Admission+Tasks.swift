@@ -10,23 +10,27 @@ extension Admission {
     func keepVolumes(of service: Service, _ spec: inout ServiceSpec, _ decision: inout Decision)
         throws(Refusal)
     {
-        guard spec.hasVolumes, spec.marker?.kind.isUpdate != false else { return }
+        guard !spec.task.container.mounts.isEmpty, spec.marker?.kind.isUpdate != false else {
+            return
+        }
         // Swarm's own rollback cannot add a constraint.
         let sent = decision.command.spec == nil ? spec.withoutMarker.markedAsRollback : spec
-        let starts =
-            service.userSpec.mode.replicas == 0
-            && spec.labels[LeftData.label] != LeftData.disposable
+        let starts = service.userSpec.mode.replicas == 0
+        // The deployment's plan has chosen the nodes, and may have asked their engines.
+        if starts, requester.operation == .deployment, VolumePin.isPart(of: spec) { return }
         do throws(Refusal) {
             guard needsPin(spec, replacing: service, starts: starts),
                 let pin = try VolumePin(
                     for: sent,
                     replacing: service,
-                    lists: requester.volumeLists,
+                    inventories: requester.inventories,
                     in: store,
                     now: now
                 )
             else { return spec = VolumePin.removed(from: spec) }
-            if starts, !requester.removesPins { return decision.warnings.append(pin.warning) }
+            if starts, requester.followsDocker, requester.isVerbatim {
+                return decision.warnings.append(pin.warning)
+            }
 
             let pinned = pin.applied(to: sent)
             let isRelease = !spec.withoutMarker.isSameRelease(as: service.userSpec)
@@ -34,6 +38,7 @@ extension Admission {
             if isRelease, !requester.rollsBack, sent.marker?.kind != .rollback {
                 decision.pin = "\(pin.text) \(pin.rollbackNote)"
             }
+            if let warning = pin.slotWarning { decision.warnings.append(warning) }
             spec = pinned
         } catch {
             // A supervisor only does what Swarm would have done.
@@ -41,10 +46,30 @@ extension Admission {
             let addsReaders =
                 spec.onlyReadsVolumes
                 && (spec.mode.replicas ?? 0) > (service.userSpec.mode.replicas ?? 0)
-            guard addsReaders || (starts && requester.followsDocker) else { throw error }
+            let onlyWarns = starts && requester.followsDocker && !waitsForData(service, spec)
+            guard addsReaders || onlyWarns else { throw error }
             decision.warnings.append(error.reason)
             spec = VolumePin.removed(from: spec)
         }
+    }
+
+    /// Whether a stopped service could start on its data if that node were available.
+    private func waitsForData(_ service: Service, _ spec: ServiceSpec) -> Bool {
+        let homes = location(of: service).nodes?.compactMap { store.node($0) } ?? []
+        return homes.contains { !$0.acceptsNewTasks && spec.allows($0) }
+    }
+
+    private func location(of service: Service) -> DataLocation {
+        DataLocation(of: service, inventories: requester.inventories, in: store, now: now)
+    }
+
+    func discardWarning(for service: Service) -> LocalizedText? {
+        location(of: service).discardWarning
+    }
+
+    func stopsTasks(of service: Service, with spec: ServiceSpec) -> Bool {
+        let isScaledDown = (spec.mode.replicas ?? 0) < (service.spec.mode.replicas ?? 0)
+        return isScaledDown || replacesTasks(of: service, with: spec.withoutMarker)
     }
 
     /// Returns a service that is created again to the nodes on which it has left its data.
@@ -76,6 +101,8 @@ extension Admission {
         if requester.accepted.accepts(.data, service: service.name, node: service.stack ?? "") {
             return false
         }
+        // An earlier release lacks a label that the user has added since.
+        if service.spec.hasDisposableData { return false }
         if VolumePin.isPart(of: service.spec) {
             let hasEnded =
                 store.hasLeftoverMarker(service)
@@ -83,7 +110,8 @@ extension Admission {
             if spec.marker != nil || !hasEnded { return true }
         }
         if starts { return true }
-        return !requester.followsDocker && replacesTasks(of: service, with: spec.withoutMarker)
+        return spec.hasVolumes && !requester.followsDocker
+            && replacesTasks(of: service, with: spec.withoutMarker)
     }
 
     private func replacesTasks(of service: Service, with spec: ServiceSpec) -> Bool {

@@ -49,6 +49,11 @@ struct Admission: Sendable {
             let warnings = DockerSocketUse.warnings(forDemoting: node, in: store)
             return Decision(command: command, warnings: warnings)
         }
+        if case .removeService(let id) = command,
+            let warning = store.service(id).flatMap(discardWarning(for:))
+        {
+            return Decision(command: command, warnings: [warning])
+        }
         if case .createService(let spec) = command { return decide(creating: spec) }
         return Decision(command: command)
     }
@@ -156,7 +161,7 @@ extension Admission {
     }
 
     private func refusal(ofRemovingVolume name: String, on node: NodeID) -> Refusal? {
-        let users = store.services.filter { $0.spec.namedVolumes.contains(name) }
+        let users = store.services.users(ofVolume: name)
         for service in users where service.spec.marker?.kind.isPin == true {
             guard let claim = Claim(of: service, in: store, now: now), claim.nodes.contains(node)
             else { continue }

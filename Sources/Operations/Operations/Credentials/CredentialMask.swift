@@ -108,7 +108,7 @@ package struct CredentialMask: Sendable {
     }
 
     /// Masks a spec of the Engine API, or one of skep's records.
-    mutating func json(_ json: JSONValue, under key: String = "") -> JSONValue {
+    package mutating func json(_ json: JSONValue, under key: String = "") -> JSONValue {
         switch json {
         case .object(let members):
             let hasUserKeys = ["Labels", "labels", "Options"].contains(key)
@@ -135,6 +135,7 @@ package struct CredentialMask: Sendable {
                     string[...equals]
                         + value(String(string[equals...].dropFirst()), named: string[..<equals])
                 )
+            case "Err": return .string(text(string))
             default: return json
             }
         default: return json
@@ -150,22 +151,5 @@ package struct CredentialMask: Sendable {
     /// Returns `nil` if the bytes are not JSON.
     mutating func record(_ bytes: [UInt8]) -> String? {
         try? OrderedJSON.compact(json(JSONValue(bytes: bytes)))
-    }
-}
-
-extension SpecDifference {
-    package var withoutCredentials: SpecDifference {
-        var mask = CredentialMask()
-        let words = field.split(separator: " ", maxSplits: 1)
-        let hasUserKey = ["environment", "labels", "options"].contains {
-            words.first?.hasSuffix($0) == true
-        }
-        let name = hasUserKey ? words.dropFirst().joined() : ""
-        return SpecDifference(
-            field,
-            mask.value(old, named: name),
-            mask.value(new, named: name),
-            effect: effect
-        )
     }
 }

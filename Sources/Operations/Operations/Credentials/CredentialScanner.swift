@@ -104,14 +104,20 @@ struct CredentialScanner {
     }
 
     private func value(ofKey key: Substring) -> Substring? {
-        let afterQuote = rest.drop { "\\\"'".contains($0) }
+        let afterQuote = rest.drop { "\\\"']".contains($0) }
         let assignment = afterQuote.drop { $0 == " " }
         guard let sign = assignment.first, "=:>".contains(sign), CredentialName.matches(key) else {
             return nil
         }
-        let value = assignment.dropFirst()
+        // Ruby and PHP assign with `=>`.
+        let value = assignment.dropFirst(
+            assignment.hasPrefix("=> ") || assignment.hasPrefix("=>'") ? 2 : 1
+        )
         let trimmed = value.drop { $0 == " " }
         if sign == ">" { return previous == "<" ? value.prefix { $0 != "<" } : nil }
+        if afterQuote.startIndex > rest.startIndex {
+            return trimmed.first == "{" ? nil : Self.shellWord(trimmed)
+        }
         if sign == "=" {
             if previous == ";" || ["Password", "Pwd"].contains(key) {
                 return Self.setting(trimmed)
@@ -120,9 +126,6 @@ struct CredentialScanner {
         }
         // A colon also follows the names of hosts, images and services, such as `auth`.
         let name = key.lowercased()
-        if afterQuote.startIndex > rest.startIndex {
-            return trimmed.first == "{" ? nil : Self.shellWord(trimmed)
-        }
         if Self.headers.contains(name) || name.hasPrefix("x-") {
             return trimmed.prefix { !"\"'\n\0".contains($0) }
         }

@@ -115,7 +115,9 @@ extension StackDeployment {
         case .retrying: return .later
         case .accepted:
             for warning in (try? result.get())?.warnings ?? [] { warn(warning) }
-            guard !isStaged, let spec = command.spec, spec.marker?.kind == .supervise else { break }
+            guard !isStaged, let spec = command.spec, spec.marker?.kind == .supervise,
+                !VolumePin.isPart(of: spec)
+            else { break }
             warn(
                 "\(spec.name): its last update had not finished, so Swarm's automatic rollback is off for this one. "
                     + "skep rolls back instead while --wait, skep wait or a console is running."

@@ -137,7 +137,7 @@ extension ServiceDiagnosis {
     }
 
     private var failedUpdateFix: Fix {
-        Self.failedTask(ofUpdate: service, in: store).map { .handleError($0.status.error) }
+        Self.failedTask(ofUpdate: service, in: store).map { .handleError($0.shownError) }
             ?? .readLogs
     }
 
@@ -161,7 +161,7 @@ extension ServiceDiagnosis {
             return reason
         }
         if task.isRefused { return .unschedulable(task.status.error) }
-        if !task.status.error.isEmpty { return .taskError(task.status.error) }
+        if !task.status.error.isEmpty { return .taskError(task.shownError) }
         guard task.isLive, task.isDesired else { return nil }
         if let stuck = StuckTask(task, in: store, now: now) { return .stuck(stuck) }
         let check = task.spec.value.container.healthCheck
@@ -170,7 +170,7 @@ extension ServiceDiagnosis {
         if let previous, previous.hasFailed {
             return previous.status.error.isEmpty
                 ? .exited(hasHealthCheck: task.spec.value.container.hasHealthCheck)
-                : .taskError(previous.status.error)
+                : .taskError(previous.shownError)
         }
         // The image can have a health check that the spec does not show.
         guard task.state == .starting, check.map({ !$0.isDisabled }) ?? !isNew else {

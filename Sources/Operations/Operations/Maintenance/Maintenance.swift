@@ -15,7 +15,7 @@ package struct Maintenance: ClusterOperation {
         case cannotPin(service: String, PinnedService.Rejection)
         /// The drain was canceled because of these services, or by another client.
         case drainCanceled(blocked: [String: MoveObstacle])
-        case displaced(DisplacedService)
+        case displaced(LeftData)
         case commandFailed
         /// The command lost its connection, but the node did not restart.
         case notRestarted
@@ -227,8 +227,8 @@ package struct Maintenance: ClusterOperation {
 
     /// Returns `false` and stops the run if a service has left its data.
     private mutating func checkData(in store: Store) -> Bool {
-        guard let service = DisplacedService.all(in: plan, store).first else { return true }
-        stop(because: .displaced(service))
+        guard let left = DataLocation.left(during: plan, in: store).first else { return true }
+        stop(because: .displaced(left))
         return false
     }
 

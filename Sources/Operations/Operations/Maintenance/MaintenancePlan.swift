@@ -147,7 +147,7 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
         guard let index = stops.firstIndex(where: { $0.step != .done }) else { return }
         var dataNodes: [String: [String]] = [:]
         for service in services
-        where service.spec.task.container.mounts.contains(where: { !$0.readOnly }) {
+        where !service.spec.dataMounts().protected.isEmpty {
             let nodes = store.tasks(of: service.id).filter(\.isDesired).compactMap(\.nodeID)
             dataNodes[service.name] = nodes.map(\.description).sorted()
         }

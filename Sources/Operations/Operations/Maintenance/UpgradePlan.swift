@@ -74,7 +74,11 @@ package struct UpgradePlan: Sendable {
         func rank(_ node: Node) -> (Int, Int, Int, String) {
             let role = node.manager.map { $0.isLeader ? 2 : 1 } ?? 0
             let tasks = store.tasks(on: node.id).filter { $0.state == .running }
-            let stateful = tasks.count { store.service($0.serviceID)?.spec.hasVolumes == true }
+            let stateful = tasks.count {
+                store.service($0.serviceID)?.spec.dataMounts().protected.contains {
+                    $0.kind != .bind
+                } == true
+            }
             return (role, stateful, tasks.count, node.displayName)
         }
         order = store.nodes.filter { DockerVersion($0.description.engineVersion) != target }.sorted

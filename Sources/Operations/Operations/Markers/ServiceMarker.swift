@@ -83,7 +83,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     var switchedAfter: UInt64?
     package internal(set) var transfer: VolumeTransfer?
     /// The skep process that runs the volume move.
-    var owner: String?
+    package internal(set) var owner: String?
     var startedBy: OperationOwner?
     /// The number of slots that a pause expects to have the new release.
     var pausedAt: Int?
@@ -106,6 +106,11 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
     /// Whether skep could have written this marker, because any client can edit a label.
     private var isValid: Bool {
         guard kind == .canary ? canary?.isValid == true : canary == nil else { return false }
+        if let staged = transfer?.staged,
+            VolumeTransfer.volume(stagedAs: staged) != transfer?.volume
+        {
+            return false
+        }
         return (stoppedReplicas ?? 0) <= Int32.max && (savedUpdate ?? .standard).isValid
     }
 

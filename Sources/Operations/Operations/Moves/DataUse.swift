@@ -3,84 +3,38 @@ package import Localization
 package import SwarmModel
 package import SwarmStore
 
-/// The data that a service mounts, and what that means for moving its tasks.
+/// What a service's ``DataMount``s mean for moving and overlapping its tasks.
 package struct DataUse: Hashable, Sendable {
     /// The service label that controls whether a replacement may run alongside the old task.
     ///
     /// Its values `forbid` and `allow` override the default, which depends on the service's mounts.
     package static let overlapLabel = "skep.overlap"
 
-    /// Volumes on the node's own disk.
-    ///
-    /// A moved task starts with an empty volume.
-    ///
-    /// An anonymous volume is listed by its mount path.
-    package private(set) var localVolumes: [String] = []
-    /// Bind mounts, NFS volumes and plugin volumes, which several nodes may share.
-    package private(set) var sharedMounts: [String] = []
-    /// The local volumes and shared mounts that the service can write to.
-    package private(set) var writtenMounts: [String] = []
+    package let mounts: [DataMount]
     /// Whether a replacement may run while the old task is still running.
-    package private(set) var allowsOverlap: Bool
+    package let allowsOverlap: Bool
 
-    package var hasData: Bool { !localVolumes.isEmpty || !sharedMounts.isEmpty }
+    /// The volumes that a task loses if it moves to another node.
+    package var localVolumes: [String] { mounts.protected.names(of: .named, .perTask) }
+    package var writtenMounts: [String] { mounts.filter(\.isWritable).map(\.name) }
 
     package init(of service: Service, on node: NodeID, in store: Store) {
         let spec = service.userSpec
-        allowsOverlap = true
-        for mount in spec.task.container.mounts where Self.canHoldData(mount) {
-            let name = mount.source.isEmpty ? mount.target : mount.source
-            let isLocal = Self.isLocal(mount, on: node, in: store)
-            // The files of a read-only volume stay behind too.
-            if isLocal, !mount.readOnly || mount.isNamedVolume { localVolumes.append(name) }
-            guard !mount.readOnly else { continue }
-            writtenMounts.append(name)
-            if !isLocal { sharedMounts.append(name) }
-        }
+        mounts = spec.dataMounts(on: node, in: store)
         allowsOverlap =
             switch spec.labels[Self.overlapLabel] {
-            case nil: writtenMounts.isEmpty || spec.update?.order == .startFirst
+            case nil: !mounts.contains(where: \.isWritable) || spec.update?.order == .startFirst
             // A misspelled value gets the safe behavior.
             case let value?: value == "allow"
             }
     }
 
-    private static func canHoldData(_ mount: Mount) -> Bool {
-        switch mount.kind {
-        case .tmpfs, .npipe: false
-        case .bind: ![".sock", ".socket"].contains(where: mount.source.hasSuffix)
-        case .volume, .cluster: true
-        }
-    }
-
-    /// The local volumes that outlast a task, which an anonymous volume does not.
-    package static func namedLocalVolumes(of spec: ServiceSpec, on node: NodeID, in store: Store)
-        -> [String]
-    {
-        spec.task.container.mounts.filter { $0.isNamedVolume && isLocal($0, on: node, in: store) }
-            .map(\.source).uniqued()
-    }
-
-    /// The local volumes that a replacement task uses too, unlike one with the task's ID in its name.
-    static func lastingLocalVolumes(of spec: ServiceSpec, on node: NodeID, in store: Store)
-        -> [String]
-    {
-        namedLocalVolumes(of: spec, on: node, in: store).filter {
-            !$0.contains(".Task.ID") && !$0.contains(".Task.Name")
-        }
-    }
-
-    /// The local volumes that all of a service's tasks on one node write to.
-    ///
-    /// The list is empty if the service's label allows overlapping tasks.
+    /// The volumes that only one task at a time may write to.
     package static func exclusiveVolumes(of spec: ServiceSpec) -> [String] {
-        guard spec.labels[overlapLabel] != "allow", !spec.mode.isJob else { return [] }
-        let mounts = spec.task.container.mounts.filter { mount in
-            // A templated name, such as `data-{{.Task.ID}}`, gives each task its own volume.
-            mount.isNamedVolume && !mount.readOnly && !mount.source.contains(".Task.ID")
-                && !mount.source.contains(".Task.Name") && isLocal(mount, known: nil)
+        guard spec.hasVolumes, spec.labels[overlapLabel] != "allow", !spec.mode.isJob else {
+            return []
         }
-        return mounts.map(\.source).uniqued()
+        return spec.dataMounts().protected.filter(\.isWritable).names(of: .named)
     }
 
     /// The warning for a start-first update that runs two tasks on one volume, if the spec has one.
@@ -90,31 +44,4 @@ package struct DataUse: Hashable, Sendable {
         return
             "\(spec.name): with start-first, the old and the new task can both write to volume \(Amount.list(volumes)). Use stop-first."
     }
-
-    /// Whether a volume is local to a node.
-    ///
-    /// An engine lists only its own node's volumes.
-    ///
-    /// For volumes on other nodes, the mount's driver and options in the service spec are used.
-    static func isLocal(_ mount: Mount, on node: NodeID, in store: Store) -> Bool {
-        isLocal(mount, known: store.volume(named: mount.source, on: node))
-    }
-
-    private static func isLocal(_ mount: Mount, known: Volume?) -> Bool {
-        guard mount.kind == .volume else { return false }
-        let driver = known?.driver ?? mount.volumeDriver?.name ?? ""
-        let requested = mount.volumeDriver?.options ?? [:]
-        let options = known.map { $0.options.isEmpty ? requested : $0.options } ?? requested
-        let isRemote = ["nfs", "nfs4", "cifs"].contains(options["type"] ?? "")
-        return (driver.isEmpty || driver == "local") && !isRemote
-    }
-}
-
-extension ServiceSpec {
-    package var namedVolumes: [String] {
-        task.container.mounts.filter(\.isNamedVolume).map(\.source).uniqued()
-    }
-
-    /// Whether a node meets the service's constraints.
-    func allows(_ node: Node) -> Bool { task.placement.parsedConstraints.allMatch(node) }
 }

@@ -80,7 +80,7 @@ struct ReplacementMonitor: Sendable {
         let status = service.updateStatus?.state.isPaused == true ? service.updateStatus : nil
         let failed = status?.culprit.flatMap { store.task($0) } ?? created.last(where: \.hasFailed)
         guard failed != nil || status != nil else { return nil }
-        let messages = [failed?.status.error, status?.message, failed?.status.message]
+        let messages = [failed?.shownError, status?.message, failed?.status.message]
         return .replacementFailed(messages.compactMap(\.self).first { !$0.isEmpty } ?? "")
     }
 }

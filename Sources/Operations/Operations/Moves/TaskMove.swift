@@ -145,7 +145,7 @@ package struct TaskMove: Sendable {
 
     /// Whether replacing a task that need not move could lose data or stop a replica.
     private func isSensitive(_ service: Service, _ store: Store) -> Bool {
-        !allowsOverlap || DataUse(of: service, on: node, in: store).hasData
+        !allowsOverlap || !service.userSpec.dataMounts(on: node, in: store).protected.isEmpty
     }
 
     private func marked(_ service: Service, in store: Store) -> ServiceSpec {

@@ -21,10 +21,7 @@ package struct Requester: Sendable {
     /// Whether the user has asked for an earlier release.
     var rollsBack = false
     private(set) var isVerbatim = false
-    var volumeLists = VolumeLists()
-
-    /// Whether the command stays until it can remove a pin, which a plain deployment does not.
-    var removesPins: Bool { !followsDocker || (operation == nil && !isVerbatim) }
+    package var inventories = NodeInventories()
 
     package init(
         _ operation: Claim.Kind? = nil,

@@ -2,7 +2,7 @@ package import Basics
 package import ClusterSession
 package import Localization
 package import SwarmModel
-import SwarmStore
+package import SwarmStore
 
 /// What the user asks for, in the shell, at the prompt or with a key.
 package protocol ChangeRequest: Sendable {
@@ -23,13 +23,13 @@ extension ChangeRequest {
     package func plan(
         in snapshot: ClusterSnapshot,
         accepting accepted: [RiskAcceptance] = [],
-        lists: VolumeLists = [:]
+        inventories: NodeInventories = [:]
     )
         -> ChangePlan
     {
         let draft = draft(in: snapshot)
         var requester = Requester(accepting: accepted, followsDocker: draft.followsDocker)
-        requester.volumeLists = lists
+        requester.inventories = inventories
         requester.rollsBack = !draft.rollbacks.isEmpty
         return ChangePlan(draft, by: requester, in: snapshot.store, now: snapshot.now)
     }
@@ -64,4 +64,20 @@ package struct ChangeDraft: Sendable {
     package var details: [LocalizedText] = []
     /// What to report when the commands are sent.
     package var result: String?
+
+    package func restartedServices(in store: Store) -> [Service] {
+        commands.compactMap { $0.restartedService(in: store) }
+    }
+}
+
+extension ClusterCommand {
+    /// Returns the service if the command starts it, stops it or can replace its tasks.
+    package func restartedService(in store: Store) -> Service? {
+        guard let service = service.flatMap({ store.service($0) }),
+            let spec = resultingSpec(in: store)?.withoutMarker
+        else { return nil }
+        let current = service.userSpec
+        let startsOrStops = (current.mode.replicas == 0) != (spec.mode.replicas == 0)
+        return startsOrStops || current.effect(of: spec) != .none ? service : nil
+    }
 }

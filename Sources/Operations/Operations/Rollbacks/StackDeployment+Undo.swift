@@ -48,7 +48,10 @@ extension StackDeployment {
         draft.restores = undo.restores
         draft.message = undo.message
         draft.files = log.entries.first { $0.number == undo.restores }?.files ?? []
-        draft.summary = steps.changes.map { $0.line(in: store).english }
+        // Later readers of the history have not asked for the credentials.
+        draft.summary = CredentialMask.$isRevealed.withValue(false) {
+            steps.changes.map { $0.line(in: store).english }
+        }
         draft.changes = steps.changes.map { step in
             ServiceChange(
                 step.name,

@@ -26,7 +26,7 @@ package struct TaskSummary: Hashable, Sendable {
         node = task.nodeID
         state = task.state
         desired = task.desiredState
-        error = task.status.error
+        error = task.shownError
         since = task.status.timestamp
         milestones = task.milestones
     }

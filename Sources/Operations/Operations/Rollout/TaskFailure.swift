@@ -54,7 +54,7 @@ extension SwarmTask {
 
     /// The task's error, or why it ended without one.
     package var errorText: String? {
-        guard status.error.isEmpty else { return status.error }
+        guard status.error.isEmpty else { return shownError }
         guard state == .complete else { return nil }
         return "exited with code 0"
             + (mayHaveFailedHealthCheck ? ", possibly after a failed health check" : "")

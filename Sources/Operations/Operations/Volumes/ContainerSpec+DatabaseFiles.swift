@@ -1,4 +1,4 @@
-package import SwarmModel
+import SwarmModel
 
 extension ContainerSpec {
     /// The data directories that the official images declare with `VOLUME`, by image name.
@@ -15,12 +15,19 @@ extension ContainerSpec {
         "/bitnami/mariadb", "/bitnami/mysql", "/bitnami/mongodb",
     ]
 
+    private static let clients: Set<Substring> = [
+        "psql", "pg_dump", "pg_dumpall", "mysqldump", "mariadb-dump", "mongodump", "mongosh",
+    ]
+
     /// The path of an anonymous volume that holds a database, which starts empty in every new task.
     ///
     /// `observed` has the anonymous volumes of a running container, which include those of its image.
-    package func anonymousDatabasePath(observed: [String]) -> String? {
+    func anonymousDatabasePath(observed: [String]) -> String? {
         let declared = mounts.filter { $0.kind == .volume && $0.source.isEmpty && !$0.readOnly }
             .map(\.target)
+        let own =
+            programName.flatMap { Self.dataDirectories[$0] } ?? (keepsRedisFiles ? "/data" : nil)
+        guard own != nil || !declared.isEmpty || !observed.isEmpty, !runsClient else { return nil }
         let lasting = mounts.map(\.target).filter { !declared.contains($0) }
         if let chosen = chosenDirectory {
             let covering = (lasting + declared + observed).filter(chosen.isInside)
@@ -28,8 +35,6 @@ extension ContainerSpec {
                 return lasting.contains(innermost) ? nil : innermost
             }
         }
-        let own =
-            programName.flatMap { Self.dataDirectories[$0] } ?? (keepsRedisFiles ? "/data" : nil)
         let known = Self.dataDirectories.values + Self.otherDirectories + [own].compactMap(\.self)
         let found = (declared + observed).first { path in
             known.contains(where: path.isInside) && !lasting.contains { $0.isInside(path) }
@@ -49,10 +54,18 @@ extension ContainerSpec {
 
     /// The data directory that the user has chosen instead of the image's.
     private var chosenDirectory: String? {
-        let words = (environment + command + args).joined(separator: " ")
-        return words.firstMatch(of: #/(?:\bPGDATA|--datadir|--dbpath|--dir)[= ](/\S+)/#).map {
-            String($0.1)
+        let words = (environment + command + args).flatMap { $0.split { " =".contains($0) } }
+        let setting = zip(words, words.dropFirst()).first { name, value in
+            ["PGDATA", "--datadir", "--dbpath", "--dir"].contains(name) && value.hasPrefix("/")
         }
+        return setting.map { String($0.1) }
+    }
+
+    /// A backup service often has the database's image, and leaves that image's volume empty.
+    private var runsClient: Bool {
+        let words = (command + args).flatMap { $0.split(whereSeparator: \.isWhitespace) }
+        return words.contains(where: Self.clients.contains)
+            && !words.contains { $0.contains("entrypoint") }
     }
 }
 

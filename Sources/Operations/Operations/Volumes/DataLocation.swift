@@ -1,106 +1,123 @@
 package import Basics
+package import ClusterSession
+package import Localization
+import Scheduling
 package import SwarmModel
 package import SwarmStore
 
-/// The names of the volumes on each node that skep could ask.
-package typealias VolumeLists = [NodeID: Set<String>]
+/// The volumes of each node that skep could ask.
+package typealias NodeInventories = [NodeID: NodeInventory]
 
-/// The answer to "where is this service's data?", for pins, warnings, checks, backups and undos.
+/// The answer to "where is this service's data?", for every command, forecast, finding and view.
 package struct DataLocation: Sendable {
-    /// What one node's volume is to the services that mount it.
-    package enum Copy: Sendable {
-        case inUse
-        /// Swarm has moved the service away, and this copy has the data from before.
-        case leftBehind
-        case outdated, partial, unknown
-
-        package var isRemovable: Bool { self == .outdated || self == .leftBehind }
+    /// The node with one replica's data.
+    struct Home: Hashable, Sendable {
+        let node: NodeID
+        var slot: UInt64?
     }
 
-    /// The local volumes that outlast a task.
-    package let volumes: [String]
-    /// The node of each replica's data, or `nil` if that is unknown.
-    ///
-    /// It is empty if the service has no data yet.
-    package private(set) var nodes: [NodeID]? = []
-    /// Whether the service's own tasks or operation show the nodes.
-    package private(set) var isObserved = false
+    package let mounts: [DataMount]
+    let service: Service
+    let store: Store
+    let now: Moment
+    private let inventories: NodeInventories
 
-    private let service: Service
-    private let store: Store
-
-    /// `spec` selects the volumes, if the service is about to get another spec.
+    /// `spec` selects the mounts, if the service is about to get another spec.
     package init(
         of service: Service,
         mounting spec: ServiceSpec? = nil,
-        lists: VolumeLists = [:],
+        inventories: NodeInventories = [:],
         in store: Store,
         now: Moment
     ) {
         self.service = service
         self.store = store
-        let spec = spec ?? service.userSpec
+        self.now = now
+        self.inventories = inventories
+        let spec = spec ?? service.spec
         let anyNode =
             spec.hasVolumes
             ? store.tasks(of: service.id).lazy.compactMap(\.nodeID).first ?? store.nodes.first?.id
             : nil
-        volumes = anyNode.map { DataUse.lastingLocalVolumes(of: spec, on: $0, in: store) } ?? []
-        if volumes.isEmpty { return }
-
-        let history = ReleaseHistory(of: service, in: store, now: now)
-        let writers = lastWriters(history)
-        let observed = pinnedNodes(besides: writers) ?? writers
-        if let observed, !observed.isEmpty {
-            nodes = observed
-            isObserved = true
-            return
-        }
-        let listed = store.nodes.map(\.id).filter { lists[$0]?.isDisjoint(with: volumes) == false }
-        let wasStopped =
-            service.previousSpec != nil && service.spec.mode.replicas == 0
-            && mounts(service.spec.task)
-        if let recorded = recordedNodes(history, wereTasksLost: writers == nil, listed: listed) {
-            nodes = recorded
-        } else if writers == nil || wasStopped {
-            let isListComplete = store.nodes.allSatisfy { lists[$0.id] != nil }
-            nodes = allowedNodes ?? (isListComplete && listed.count <= 1 ? listed : nil)
-        }
+        let anonymous = inventories.values.flatMap { $0.anonymousMounts[service.id] ?? [] }
+        mounts = spec.dataMounts(on: anyNode, in: store, anonymous: anonymous.sorted())
     }
 
-    package var nodeNames: [String] {
-        (nodes ?? []).uniqued().map { store.node($0)?.displayName ?? $0.short }.sorted()
+    /// The local volumes that outlast a task, and that a task must not start without.
+    package var volumes: [String] { mounts.protected.names(of: .named) }
+
+    /// The node of each replica's volumes and bind mounts, or `nil` if that is unknown.
+    ///
+    /// It is empty if the service has no data yet.
+    package var nodes: [NodeID]? { search().homes?.map(\.node) }
+
+    /// The mount path of a database that each new task starts without.
+    package var anonymousDatabase: String? {
+        guard let mount = mounts.protected.first(where: \.isAnonymousDatabase),
+            !Workload(of: service, in: store, now: now).exits
+        else { return nil }
+        return mount.name
     }
 
-    /// Classifies a node's volume, or returns `nil` if it is not a local volume of any service.
-    package static func copy(of volume: String, on node: NodeID, in store: Store, now: Moment)
-        -> Copy?
-    {
-        let users = store.services.filter { $0.spec.namedVolumes.contains(volume) }
-        let record = VolumeRecord(of: volume, in: store)
-        if record?.isPartial(on: node) == true { return .partial }
-        let locations = users.map { Self(of: $0, in: store, now: now) }.filter {
-            $0.volumes.contains(volume)
+    /// The warning for a change that stops or replaces a task, if that discards a database.
+    package var discardWarning: LocalizedText? {
+        guard store.tally(of: service.id).running > 0, let path = anonymousDatabase else {
+            return nil
         }
-        if locations.isEmpty { return nil }
+        return
+            "\(service.name) loses its data in \(path), because a new task gets an empty anonymous volume. Dump the database first, and mount a named volume there."
+    }
 
-        let isMounted = store.tasks(on: node).contains { task in
-            task.isLive && users.contains { $0.id == task.serviceID }
-        }
-        if isMounted || locations.contains(where: { $0.nodes?.contains(node) == true }) {
-            return .inUse
-        }
-        let left = users.flatMap { LeftData(of: $0, in: store, now: now)?.homes ?? [] }
-        if record?.home?.id == node || left.contains(where: { $0.id == node }) {
-            return .leftBehind
-        }
-        // A global service returns to every node.
-        let isKnown = locations.allSatisfy { $0.nodes?.isEmpty == false && $0.service.isReplicated }
-        return isKnown ? .outdated : .unknown
+    /// Whether the nodes' own lists could show data that the managers do not know of.
+    package var needsVolumeLists: Bool {
+        if volumes.isEmpty { return false }
+        let (homes, isObserved) = search()
+        return !isObserved && homes != []
+    }
+
+    /// The nodes whose engines could show a database in a volume that only the image declares.
+    ///
+    /// A database has one replica.
+    package var nodesToInspect: [NodeID] {
+        guard service.spec.mode.replicas == 1, !service.spec.hasDisposableData,
+            anonymousDatabase == nil
+        else { return [] }
+        return usedNodes.filter { store.node($0)?.status.state == .ready }
     }
 
     // MARK: - The evidence, from the strongest to the weakest
 
-    private func pinnedNodes(besides writers: [NodeID]?) -> [NodeID]? {
+    /// The volumes and host paths that stay on a node after a task has ended.
+    var sources: [String] { mounts.names(of: .named, .bind) }
+
+    var record: DataRecord? {
+        DataRecord(of: service.name, in: store).flatMap {
+            $0.volumes.contains(where: sources.contains) ? $0 : nil
+        }
+    }
+
+    /// `isObserved` is true if the service's own tasks or operation show the nodes.
+    func search() -> (homes: [Home]?, isObserved: Bool) {
+        if sources.isEmpty { return ([], false) }
+        let history = ReleaseHistory(of: service, in: store, now: now)
+        let writers = lastWriters(history)
+        if let observed = pinnedNodes(besides: writers)?.homes ?? writers, !observed.isEmpty {
+            return (observed, true)
+        }
+        if let recorded = recordedHomes(history, wereTasksLost: writers == nil) {
+            return (recorded, false)
+        }
+        let wasStopped =
+            service.previousSpec != nil && service.spec.mode.replicas == 0
+            && mountsData(service.spec.task)
+        guard writers == nil || wasStopped else { return ([], false) }
+        if let allowedNodes { return (allowedNodes.homes, false) }
+        let listed = listedCopies.map(\.node).uniqued()
+        let isListComplete = store.nodes.allSatisfy { inventories[$0.id] != nil }
+        return (isListComplete && listed.count <= 1 ? listed.homes : nil, false)
+    }
+
+    private func pinnedNodes(besides writers: [Home]?) -> [NodeID]? {
         guard let marker = service.spec.marker else { return nil }
         if marker.kind == .volume { return marker.node.map { [$0] } }
         let isWaitingForNode = marker.kind.isPin && writers?.isEmpty != false
@@ -110,10 +127,10 @@ package struct DataLocation: Sendable {
     }
 
     /// The node on which each slot has last worked, or `nil` if Swarm has forgotten one.
-    private func lastWriters(_ history: ReleaseHistory) -> [NodeID]? {
+    private func lastWriters(_ history: ReleaseHistory) -> [Home]? {
         // A failing release wanders between nodes, and leaves empty volumes behind.
-        let working = history.releases.filter { $0.outcome != .failed && mounts($0.spec.task) }
-        var homes: [NodeID] = []
+        let working = history.releases.filter { $0.outcome != .failed && mountsData($0.spec.task) }
+        var homes: [Home] = []
         for slot in store.shownSlots(of: service.id) where !store.isGivenUp(slot, by: service) {
             let tasks = store.tasks(of: service.id, shownIn: slot).filter {
                 $0.desiredState != .remove && $0.nodeID != nil
@@ -122,8 +139,10 @@ package struct DataLocation: Sendable {
                 task.state >= .running && task.state != .rejected
                     && working.contains { $0.spec.task.runsSameContainers(as: task.spec.value) }
             }
-            if let home = writers.max(by: { $0.meta.createdAt < $1.meta.createdAt })?.nodeID {
-                homes.append(home)
+            if let last = writers.max(by: { $0.meta.createdAt < $1.meta.createdAt }),
+                let node = last.nodeID
+            {
+                homes.append(Home(node: node, slot: UInt64(last.slot)))
             } else if tasks.contains(where: \.hasFailed), !working.isEmpty {
                 return nil
             }
@@ -132,17 +151,16 @@ package struct DataLocation: Sendable {
     }
 
     /// A record says what was true once, so it counts only if nothing suggests a later run elsewhere.
-    private func recordedNodes(_ history: ReleaseHistory, wereTasksLost: Bool, listed: [NodeID])
-        -> [NodeID]?
-    {
-        let moved = volumes.compactMap { VolumeRecord(of: $0, in: store) }.first(where: \.isMoved)
-        if let home = moved?.home, service.spec.allows(home) { return [home.id] }
-        guard let record = DataRecord(of: service.name, in: store),
-            record.volumes.contains(where: volumes.contains)
-        else { return nil }
-        if wereTasksLost { return history.current.author == nil ? nil : record.nodes }
-        guard record.isOlder(than: service) else { return record.nodes }
-        return allowedNodes ?? (listed.allSatisfy(record.nodes.contains) ? record.nodes : nil)
+    private func recordedHomes(_ history: ReleaseHistory, wereTasksLost: Bool) -> [Home]? {
+        let moved = sources.compactMap { VolumeRecord(of: $0, in: store) }.first(where: \.isMoved)
+        if let home = moved?.home, service.spec.allows(home) { return [Home(node: home.id)] }
+        guard let record else { return nil }
+        if wereTasksLost { return history.current.author == nil ? nil : record.homes }
+        guard record.isOlder(than: service) else { return record.homes }
+        let hasNewerCopy = listedCopies.contains { copy in
+            copy.createdAt >= record.writtenAt && !record.homes.contains { $0.node == copy.node }
+        }
+        return hasNewerCopy ? allowedNodes?.homes : record.homes
     }
 
     /// The nodes that the service's own constraints allow, if they leave Swarm no choice.
@@ -152,7 +170,21 @@ package struct DataLocation: Sendable {
         return allowed.count <= max(1, spec.mode.replicas ?? 0) ? allowed.map(\.id) : nil
     }
 
-    private func mounts(_ task: TaskSpec) -> Bool {
-        task.container.mounts.contains { volumes.contains($0.source) }
+    /// The copies of the service's volumes on the nodes that skep could ask.
+    var listedCopies: [Volume] {
+        store.nodes.flatMap { inventories[$0.id]?.volumes ?? [] }.filter { includes($0.name) }
     }
+
+    /// Whether a volume is one of the service's local volumes.
+    func includes(_ volume: String, slot: UInt64? = nil) -> Bool {
+        service.spec.mounts(ofVolume: volume, slot: slot).contains { sources.contains($0.source) }
+    }
+
+    private func mountsData(_ task: TaskSpec) -> Bool {
+        task.container.mounts.contains { sources.contains($0.source) }
+    }
+}
+
+extension [NodeID] {
+    fileprivate var homes: [DataLocation.Home] { map { DataLocation.Home(node: $0) } }
 }

@@ -10,6 +10,15 @@ package struct DataRecord: Sendable {
         var version = 1
         let volumes: [String]
         let nodes: [RecordedNode]
+        /// The slot of each element of `nodes`, if each slot has its own volume.
+        var slots: [UInt64?]?
+        var left: [Departure]?
+    }
+
+    private struct Departure: Hashable, Codable {
+        let from: RecordedNode
+        let to: RecordedNode
+        let isReturn: Bool
     }
 
     private static let labels = RecordLabels(
@@ -19,17 +28,36 @@ package struct DataRecord: Sendable {
     /// The longest time between the record and the change that it precedes.
     private static let longestDelay = Duration.seconds(30)
 
-    let volumes: [String]
-    let nodes: [NodeID]
-    private let writtenAt: Moment
+    let homes: [DataLocation.Home]
+    let writtenAt: Moment
+    /// The nodes that the service had already left.
+    private let departures: [DataLocation.Departure]
+    private let contents: Contents
 
     init?(of service: String, in store: Store) {
         guard let config = store.config(named: Self.name(of: service)),
             let contents = Self.labels.record(Contents.self, in: config.spec), contents.version == 1
         else { return nil }
-        volumes = contents.volumes
-        nodes = contents.nodes.map { $0.node(in: store)?.id ?? $0.id }
+        func id(_ node: RecordedNode) -> NodeID { node.node(in: store)?.id ?? node.id }
+        self.contents = contents
+        let slots = (contents.slots ?? []) + contents.nodes.map { _ in nil }
+        homes = zip(contents.nodes, slots).map { DataLocation.Home(node: id($0), slot: $1) }
+        departures = (contents.left ?? []).map {
+            DataLocation.Departure(from: id($0.from), to: id($0.to), isReturn: $0.isReturn)
+        }
         writtenAt = config.meta.updatedAt
+    }
+
+    var volumes: [String] { contents.volumes }
+    var allNodes: [NodeID] { homes.map(\.node) + departures.map(\.from) }
+
+    /// Returns the nodes on which a replica may have written, the oldest first.
+    func nodes(before current: DataLocation.Home, isPerSlot: Bool) -> [NodeID] {
+        var own = homes.filter { !isPerSlot || $0.slot == current.slot }.map(\.node)
+        if own.contains(current.node) { own = [current.node] }
+        let left = departures.filter { own.contains($0.to) }
+        return left.filter { !$0.isReturn }.map(\.from).reversed() + own
+            + left.filter(\.isReturn).map(\.from)
     }
 
     /// Whether another client may have started and stopped the service since.
@@ -46,8 +74,7 @@ package struct DataRecord: Sendable {
         var id = command.service
         if case .removeService(let removed) = command { id = removed }
         guard let service = id.flatMap({ store.service($0) }), service.isReplicated,
-            service.spec.hasVolumes,
-            service.spec.labels[LeftData.label] != LeftData.disposable
+            !service.spec.task.container.mounts.isEmpty, !service.spec.hasDisposableData
         else { return nil }
         let spec = command.resultingSpec(in: store)?.withoutMarker
         let stops = spec == nil || spec?.mode.replicas == 0
@@ -56,16 +83,31 @@ package struct DataRecord: Sendable {
 
         let location = DataLocation(of: service, in: store, now: now)
         let stored = Self(of: service.name, in: store)
-        guard location.isObserved, let nodes = location.nodes,
-            location.allowedNodes == nil || stored != nil
+        // The stack file that starts a stopped service can have other constraints.
+        let canMove =
+            location.allowedNodes == nil || (spec?.mode.replicas == 0 && store.nodes.count > 1)
+        guard stops || !location.volumes.isEmpty, canMove || stored != nil,
+            let contents = contents(of: location),
+            stops || stored?.contents != contents
         else { return nil }
-        if !stops, stored?.nodes == nodes, stored?.volumes == location.volumes { return nil }
-        let contents = Contents(
-            volumes: location.volumes,
-            nodes: nodes.compactMap { store.node($0) }.map(RecordedNode.init)
-        )
         guard let text = try? OrderedJSON.compact(contents) else { return nil }
         return labels.write(text, owner: "", to: name(of: service.name), in: store)
+    }
+
+    private static func contents(of location: DataLocation) -> Contents? {
+        guard case (let found?, isObserved: true) = location.search() else { return nil }
+        func node(_ id: NodeID) -> RecordedNode? { location.store.node(id).map(RecordedNode.init) }
+        let homes = found.filter { node($0.node) != nil }
+        let left = location.departures.compactMap { departure -> Departure? in
+            guard let from = node(departure.from), let to = node(departure.to) else { return nil }
+            return Departure(from: from, to: to, isReturn: departure.isReturn)
+        }
+        return Contents(
+            volumes: location.sources,
+            nodes: homes.compactMap { node($0.node) },
+            slots: location.service.spec.hasVolumePerSlot ? homes.map(\.slot) : nil,
+            left: left.isEmpty ? nil : left
+        )
     }
 
     private static func name(of service: String) -> String {

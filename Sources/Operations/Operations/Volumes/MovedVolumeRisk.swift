@@ -10,7 +10,7 @@ struct MovedVolumeRisk {
 
     /// Returns `nil` if the spec adds no risk to those that the service already has.
     init?(of spec: ServiceSpec, replacing service: Service?, in store: Store) {
-        guard spec.mode.replicas != 0 else { return nil }
+        guard spec.mode.replicas != 0, !spec.hasDisposableData else { return nil }
         for record in VolumeRecord.all(of: spec, in: store) {
             let old = service?.userSpec
             let running = old.flatMap {

@@ -99,6 +99,9 @@ package struct VolumeMove: ClusterOperation {
     package var isOver: Bool { phase == .over }
     package var cleanupTime: Duration { Self.startTimeout + .seconds(10) }
 
+    /// Whether the service's marker still says that the volume is incomplete.
+    var isOverwriting: Bool { marked?.marker?.transfer?.stage == .overwriting }
+
     package var status: String {
         switch phase {
         case .stopping: "\(name): stopping"
@@ -152,6 +155,13 @@ package struct VolumeMove: ClusterOperation {
         }
         if phase == .starting { stopReason = reason }
         abort(because: reason.description)
+    }
+
+    /// Cancels a copy that has not ended, because another user of the volume cannot take part.
+    mutating func abandon(because reason: String, isVolumeUntouched: Bool) {
+        guard phase == .stopping || phase == .copying else { return }
+        if isVolumeUntouched { isVolumeComplete = !wasIncomplete }
+        abort(because: reason)
     }
 
     private mutating func abort(because reason: String) {
@@ -402,7 +412,7 @@ extension VolumeMove {
         let attempt = StartAttempt(
             of: service,
             on: node,
-            after: marker.switchedAfter ?? .max,
+            after: marker.switchedAfter ?? (marker.transfer == nil ? .max : 0),
             in: snapshot.store
         )
         // A task could have started and ended unnoticed while the cluster was unreachable.
@@ -418,6 +428,16 @@ extension VolumeMove {
         guard attempt.isHopeless || hasWaited || stopReason != nil else { return nil }
 
         let reason = "\(name) does not start on \(node.displayName): \(problem)"
+        if marker.transfer != nil, marker.source == nil {
+            // The marker would block the repair of a service that keeps crashing.
+            failure = failure ?? reason
+            let spec = service.userSpec
+            let store = snapshot.store
+            guard !spec.hasDisposableData, store.nodes.count(where: spec.allows) > 1 else {
+                return spec
+            }
+            return PinnedService.pinned(spec, by: .restore, for: node.id, replicas: [:], in: store)
+        }
         guard let constraints = marker.sourceConstraints else {
             end(reason)
             return nil

@@ -5,51 +5,46 @@ package import SwarmStore
 
 // Plans a backup or a restore, which is a move whose other end is a file.
 extension VolumeMovePlan {
-    /// Returns the node that has a volume's data, and throws if that is unclear.
-    package static func node(of volume: String, lists: VolumeLists, in store: Store)
-        throws(Rejection) -> Node
-    {
-        let users = store.services.filter { $0.spec.namedVolumes.contains(volume) }
-        var ids = users.flatMap { service -> [NodeID] in
-            let location = DataLocation(of: service, lists: lists, in: store, now: store.now)
-            // After Swarm has moved a task, its own volume is probably empty.
-            let left = LeftData(of: service, in: store, now: store.now)?.homes ?? []
-            let known = location.nodes?.isEmpty == false ? location.nodes : location.allowedNodes
-            return (known ?? []) + left.map(\.id)
-        }
-        if let home = VolumeRecord(of: volume, in: store)?.home { ids.append(home.id) }
-        let nodes = store.nodes.map(\.id)
-        if ids.isEmpty, nodes.allSatisfy({ lists[$0] != nil }) {
-            ids = nodes.filter { lists[$0]?.contains(volume) == true || nodes.count == 1 }
-        }
-        let found = ids.uniqued().compactMap { store.node($0) }
-        if found.count == 1, let node = found.first { return node }
-        throw Rejection(
-            found.isEmpty
-                ? "skep knows no node that has volume \(volume). A stack's volume has the name STACK_VOLUME. Name the node with --node."
-                : "\(Amount.list(found.map(\.displayName))) each have their own volume \(volume). Name one with --node."
-        )
-    }
-
-    /// Returns `nil` if no service has to stop.
-    package init?(
-        _ transfer: VolumeTransfer,
+    /// Returns a plan for each service that has to stop.
+    package static func all(
+        for transfer: VolumeTransfer,
         on node: Node,
         accepting accepted: [RiskAcceptance] = [],
+        in store: Store
+    ) throws(Rejection) -> [Self] {
+        var plans: [Self] = []
+        for service in services(stoppedBy: transfer, on: node, in: store) {
+            if let plan = try Self(transfer, of: service, on: node, accepting: accepted, in: store)
+            {
+                plans.append(plan)
+            }
+        }
+        let sources = plans.map(\.source.id).uniqued()
+        guard sources.count <= 1 else {
+            throw Rejection(
+                "the services that use volume \(transfer.volume) have their own copies on \(store.names(of: sources)). Name one of those nodes with --node."
+            )
+        }
+        return plans
+    }
+
+    /// Returns `nil` if the service need not stop.
+    private init?(
+        _ transfer: VolumeTransfer,
+        of service: Service,
+        on node: Node,
+        accepting accepted: [RiskAcceptance],
         in store: Store
     ) throws(Rejection) {
         let isBackup = transfer.stage == .backup
         let remedy =
-            isBackup
-            ? "To copy the files while they are in use, add --live."
-            : "Scale to 0 or remove the services that mount it first."
-        let users = Self.services(stoppedBy: transfer, on: node, in: store)
-        guard let service = users.first else { return nil }
-        guard users.count == 1 else {
-            throw Rejection(
-                "several services use volume \(transfer.volume): \(Amount.list(users.map(\.name))). \(remedy)"
-            )
-        }
+            if isBackup {
+                "To copy the files while they are in use, add --live."
+            } else if service.isReplicated {
+                "Run skep scale \(service.name)=0 first."
+            } else {
+                "Run docker service update --constraint-add 'node.id!=\(node.id)' \(service.name) first, and remove that constraint afterward."
+            }
         let name = service.name
         let isStopped = service.userSpec.mode.replicas == 0
         let homes = (DataLocation(of: service, in: store, now: store.now).nodes ?? []).uniqued()
@@ -66,7 +61,8 @@ extension VolumeMovePlan {
         }
         try Self.requireIdle(
             service,
-            unless: marker?.transfer?.volume == transfer.volume,
+            unless: marker?.transfer?.volume == transfer.volume || marker?.kind == .restore,
+            remedy: isBackup ? remedy : nil,
             in: store
         )
         if marker?.transfer?.stage == .overwriting, marker?.node != node.id,
@@ -97,21 +93,29 @@ extension VolumeMovePlan {
         -> [Service]
     {
         let isBackup = transfer.stage == .backup
-        let users = store.services.filter { service in
-            service.spec.task.container.mounts.contains { mount in
-                mount.isNamedVolume && mount.source == transfer.volume
-                    && !(isBackup && mount.readOnly)
-            }
+        let users = store.services.users(ofVolume: transfer.volume).filter { service in
+            !isBackup || service.spec.mounts(ofVolume: transfer.volume).contains { !$0.readOnly }
         }
-        let active = users.filter { service in
+        func isServer(_ service: Service) -> Bool {
+            service.isReplicated && !Workload(of: service, in: store, now: store.now).exits
+        }
+        let present = users.filter { service in
             if service.spec.marker?.kind == .volume { return true }
-            return store.tasks(of: service.id).contains { $0.isLive && $0.nodeID == node.id }
+            if store.tasks(on: node.id).contains(where: { $0.isLive && $0.serviceID == service.id })
+            {
+                return true
+            }
+            // A service that is down now can start during the copy.
+            guard isServer(service), service.spec.allows(node),
+                !isBackup || service.spec.mode.replicas != 0
+            else { return false }
+            let homes = DataLocation(of: service, in: store, now: store.now).nodes(
+                of: transfer.volume
+            )
+            return homes.contains(node.id) || (homes.isEmpty && !isBackup)
         }
-        guard active.isEmpty, !isBackup else { return active }
-        // A service that is down or runs elsewhere must end up on the restored data.
-        return users.filter {
-            $0.isReplicated && !Workload(of: $0, in: store, now: store.now).exits
-        }
+        // A service that runs elsewhere must end up on the restored data.
+        return present.isEmpty && !isBackup ? users.filter(isServer) : present
     }
 
     private func checkRestart(accepting accepted: [RiskAcceptance], in store: Store)
@@ -127,9 +131,11 @@ extension VolumeMovePlan {
             return
         }
         try checkScheduling(in: store)
-        let others = DataUse.namedLocalVolumes(of: service.spec, on: source.id, in: store).filter {
-            !volumes.contains($0)
-        }
+        let restored = volumes.flatMap { service.spec.mounts(ofVolume: $0) }.filter {
+            !$0.hasTemplate
+        }.map(\.source)
+        let others = service.spec.dataMounts(on: source.id, in: store).protected.names(of: .named)
+            .filter { !restored.contains($0) }
         guard others.isEmpty || accepted.accepts(.data, service: name, node: target.displayName)
         else {
             throw Rejection(

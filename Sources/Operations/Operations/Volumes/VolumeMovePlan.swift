@@ -36,12 +36,8 @@ package struct VolumeMovePlan: Sendable {
 
     /// Returns the only service that mounts a volume.
     package static func service(of volume: String, in store: Store) throws(Rejection) -> Service {
-        let users = store.services.filter { service in
-            service.spec.task.container.mounts.contains {
-                $0.kind == .volume && $0.source == volume
-            }
-        }
-        if let stopped = users.first(where: { $0.spec.marker?.transfer != nil }) { return stopped }
+        let users = store.services.users(ofVolume: volume)
+
         guard let service = users.first else {
             throw Rejection(
                 "no service mounts volume \(volume). A stack's volume has the name STACK_VOLUME."
@@ -115,13 +111,13 @@ package struct VolumeMovePlan: Sendable {
             unless: marker?.kind == .volume && marker?.transfer == nil,
             in: store
         )
-        let source = try Self.source(of: service, from: from, in: store)
-        otherCopiesWarning = Self.warning(
-            aboutCopiesOf: volume,
-            service,
-            besides: source,
-            in: store
-        )
+        let location = DataLocation(of: service, in: store, now: store.now)
+        let source = try Self.source(location, from: from)
+        let others = location.departures.map(\.from).filter { $0 != source.id }
+        otherCopiesWarning =
+            others.isEmpty
+            ? nil
+            : "Earlier tasks of \(name) used volume \(volume) on \(store.names(of: others)). The copy on \(source.displayName) does not have their data."
         guard source.id != target.id || marker != nil else {
             let warning = otherCopiesWarning.map { ". \($0)" } ?? ""
             throw Rejection("\(name) already runs on \(target.displayName)\(warning)")
@@ -136,21 +132,20 @@ package struct VolumeMovePlan: Sendable {
                 "\(target.displayName) does not accept tasks. Choose a node that is ready and active."
             )
         }
-        let mounts = service.spec.task.container.mounts
-        let volumes = DataUse.namedLocalVolumes(of: service.spec, on: source.id, in: store)
+        let mounts = service.spec.dataMounts(on: source.id, in: store)
+        let volumes = mounts.names(of: .named)
         guard volumes.contains(volume), !volumes.contains(where: { $0.contains("{{") }) else {
             throw Rejection(
                 "skep can move only local volumes that have a fixed name, and \(name) mounts another kind"
             )
         }
         for other in volumes { _ = try Self.service(of: other, in: store) }
-        let shared = DataUse(of: service, on: source.id, in: store).sharedMounts
         // An interrupted move has passed this check with its own options.
         if !ignoresBinds, marker?.destination != target.id,
-            let bind = mounts.first(where: { $0.kind == .bind && shared.contains($0.source) })
+            let bind = mounts.protected.names(of: .bind).first
         {
             throw Rejection(
-                "\(name) also writes to the host path \(bind.source), which skep does not copy. "
+                "\(name) also writes to the host path \(bind), which skep does not copy. "
                     + "If \(target.displayName) has the same data there, add --ignore-binds."
             )
         }
@@ -168,33 +163,21 @@ package struct VolumeMovePlan: Sendable {
     }
 
     /// Throws if the service has an unfinished update, or an operation that the plan does not continue.
-    static func requireIdle(_ service: Service, unless isResumed: Bool, in store: Store)
+    static func requireIdle(
+        _ service: Service,
+        unless isResumed: Bool,
+        remedy: String? = nil,
+        in store: Store
+    )
         throws(Rejection)
     {
         let isBusy =
             store.activeMarker(of: service) != nil || service.updateStatus?.state.isActive == true
         guard UpdatePause.isPaused(service) || (isBusy && !isResumed) else { return }
         throw Rejection(
-            "\(service.name) has an unfinished update or operation. Run skep status for details."
+            "\(service.name) has an unfinished update or operation. "
+                + (remedy ?? "Run skep status for details.")
         )
-    }
-
-    /// An update can start a service on another node, where it gets an empty volume of the same name.
-    private static func warning(
-        aboutCopiesOf volume: String,
-        _ service: Service,
-        besides source: Node,
-        in store: Store
-    ) -> String? {
-        let record = VolumeRecord(of: volume, in: store)
-        if record?.isMoved == true, record?.home?.id == source.id { return nil }
-        let hosts = store.tasks(of: service.id).filter { task in
-            task.nodeID != source.id && task.status.container != nil && task.state != .rejected
-                && task.spec.value.container.mounts.contains { $0.source == volume }
-        }.compactMap { $0.nodeID.flatMap { store.node($0) }?.displayName }
-        guard !hosts.isEmpty else { return nil }
-        return "Earlier tasks of \(service.name) used volume \(volume) on "
-            + "\(Amount.list(hosts.uniqued().sorted())). The copy on \(source.displayName) does not have their data."
     }
 
     /// Applies all of the scheduler's filters, because the current constraints hide the others.
@@ -233,16 +216,13 @@ package struct VolumeMovePlan: Sendable {
             && ["node.id", "node.hostname"].contains(constraint.key.lowercased())
     }
 
-    private static func source(of service: Service, from: Node?, in store: Store) throws(Rejection)
-        -> Node
-    {
-        let running = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }.compactMap(
-            \.nodeID
-        )
-        var ids = service.spec.marker?.node.map { [$0] } ?? running.uniqued()
+    private static func source(_ location: DataLocation, from: Node?) throws(Rejection) -> Node {
+        let service = location.service
+        let store = location.store
+        var ids = service.spec.marker?.node.map { [$0] } ?? location.usedNodes
         if ids.isEmpty {
             let isMoved = VolumeRecord.all(of: service.spec, in: store).contains(where: \.isMoved)
-            let known = DataLocation(of: service, in: store, now: store.now).nodes ?? []
+            let known = location.nodes ?? []
             ids = from == nil || isMoved ? known.uniqued() : []
         }
         guard ids.count <= 1 else {

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 import Localization
 import Scheduling
 import SwarmModel
@@ -13,6 +13,8 @@ struct VolumePin {
     let rollbackNote: LocalizedText
     /// For a command that cannot stay to remove the pin.
     let warning: LocalizedText
+    /// Constraints cannot give each slot its own node.
+    let slotWarning: LocalizedText?
     private let constraints: [String]
     /// The most replicas on one node, if the data is on several nodes.
     private let limit: UInt64?
@@ -22,7 +24,7 @@ struct VolumePin {
     init?(
         for sent: ServiceSpec,
         replacing service: Service,
-        lists: VolumeLists,
+        inventories: NodeInventories,
         in store: Store,
         now: Moment
     )
@@ -32,28 +34,53 @@ struct VolumePin {
         guard let replicas = spec.mode.replicas, replicas > 0,
             !Workload(of: service, in: store, now: now).exits
         else { return nil }
-        let location = DataLocation(of: service, mounting: spec, lists: lists, in: store, now: now)
-        let volumes = location.volumes
-        if volumes.isEmpty { return nil }
-        let override = RiskAcceptance(.data, name: service.name)
+        let location = DataLocation(
+            of: service,
+            mounting: spec,
+            inventories: inventories,
+            in: store,
+            now: now
+        )
+        let current = service.userSpec.mode.replicas ?? 0
         let eligible = spec.eligibleNodes(as: service, in: store)
-        guard let homes = location.nodes else {
+        let found = location.nodes
+        var volumes = location.volumes
+        if volumes.isEmpty {
+            // A host path may be on shared storage, so it never causes a refusal.
+            volumes = location.mounts.protected.names(of: .bind)
+            guard !volumes.isEmpty, current == 0, let found, eligible.isSuperset(of: found),
+                replicas <= found.count
+            else { return nil }
+        }
+        let override = RiskAcceptance(.data, name: service.name)
+        guard var homes = found else {
             if eligible.count <= replicas { return nil }
+            var reason: LocalizedText =
+                "Swarm no longer lists the task that shows where \(service.name) has volume \(Amount.list(volumes))."
+            let copies = location.listedCopies.map(\.node)
+            if !copies.isEmpty {
+                reason = "\(reason) These nodes have a copy: \(store.names(of: copies))."
+            }
             throw Refusal(
-                "Swarm no longer lists the task that shows where \(service.name) has volume \(Amount.list(volumes)).",
+                reason,
                 remedy: "Add a constraint for the node with the data.",
                 override: override
             )
         }
         if homes.isEmpty || eligible.isSubset(of: homes) { return nil }
-        let names = Amount.list(location.nodeNames)
-        let current = service.userSpec.mode.replicas ?? 0
+        let names = store.names(of: homes)
         let added = Int(clamping: replicas) - (current == 0 ? homes.count : Int(clamping: current))
         // Several replicas can read one volume.
         let shares =
             added > 0 && spec.onlyReadsVolumes
             && Self.hasRoom(for: added, of: spec, as: service, on: homes, in: store)
-        let addsReplicas = added > 0 && !shares
+        var addsReplicas = added > 0 && !shares
+        if addsReplicas, current == 0,
+            let spare = Self.spareNodes(added, for: spec, as: service, besides: homes, in: store)
+        {
+            homes += spare
+            addsReplicas = false
+        }
         guard eligible.isSuperset(of: homes), !addsReplicas else {
             throw Refusal(
                 "\(service.name) has volume \(Amount.list(volumes)) on \(names), and a task would start on another node with an empty volume.",
@@ -63,6 +90,10 @@ struct VolumePin {
                 override: override
             )
         }
+        slotWarning =
+            current == 0 && spec.hasVolumePerSlot && Set(homes).count > 1
+            ? "\(service.name): Swarm can give a slot the node of another slot, where its volume is empty. Check skep status afterward."
+            : nil
         let volumeNames = Amount.list(volumes)
         warning =
             "\(service.name): volume \(volumeNames) stays on \(names), and the task can start on another node with an empty volume"
@@ -93,6 +124,23 @@ struct VolumePin {
             ?? "node.labels.KEY == VALUE"
         rollbackNote =
             "Afterward, docker service rollback keeps the new release. Use skep rollback \(service.name), or add the constraint '\(permanent)', which makes this pin unnecessary."
+    }
+
+    /// Returns a node for each added replica, so that the other replicas get the nodes with the data.
+    private static func spareNodes(
+        _ count: Int,
+        for spec: ServiceSpec,
+        as service: Service,
+        besides homes: [NodeID],
+        in store: Store
+    ) -> [NodeID]? {
+        let fit = TaskFit(Service(id: service.id, spec: spec), in: store)
+        let spare = fit.eligibleNodes.filter {
+            !homes.contains($0.id) && fit.rejection(on: $0) == nil
+        }
+        .map(\.id).sorted { store.tally(on: $0).live < store.tally(on: $1).live }
+        // If every node gets a replica, no constraint is left to add.
+        return spare.count > count ? Array(spare.prefix(count)) : nil
     }
 
     private static func limit(of service: Service, on homes: [NodeID]) -> UInt64? {
@@ -166,6 +214,11 @@ struct VolumePin {
 }
 
 extension Store {
+    /// The names of some nodes, for a message.
+    package func names(of nodes: [NodeID]) -> String {
+        Amount.list(nodes.uniqued().map { node($0)?.displayName ?? $0.short }.sorted())
+    }
+
     /// Whether a service runs, and still has the pin of an update that has ended.
     func hasUnneededPin(_ service: Service) -> Bool {
         service.spec.isPinnedForUpdate && hasLeftoverMarker(service)

@@ -57,7 +57,15 @@ package struct VolumeRecord: Sendable {
     }
 
     package static func all(of spec: ServiceSpec, in store: Store) -> [VolumeRecord] {
-        spec.namedVolumes.compactMap { Self(of: $0, in: store) }
+        guard spec.task.container.mounts.contains(where: \.hasTemplate) else {
+            return spec.namedVolumes.compactMap { Self(of: $0, in: store) }
+        }
+        // One slot's volume says nothing about the nodes of the other slots.
+        return all(in: store).filter { record in
+            spec.mounts(ofVolume: record.volume).contains {
+                !$0.hasTemplate || record.isRestoring || spec.marker?.kind == .volume
+            }
+        }
     }
 
     /// Returns the hostname in a saved record if this swarm has no such node.
@@ -169,7 +177,11 @@ extension VolumeRecord {
         guard marker.kind == .volume, let home = marker.node.flatMap({ store.node($0) }) else {
             return []
         }
-        return DataUse.namedLocalVolumes(of: spec, on: home.id, in: store).compactMap { volume in
+        let fixed = spec.dataMounts(on: home.id, in: store).names(of: .named).filter {
+            !$0.contains("{{")
+        }
+        return (fixed + [marker.transfer?.volume].compactMap(\.self)).uniqued().compactMap {
+            volume in
             let record = Self(of: volume, in: store)
             var copies = Copies(volume: volume, home: RecordedNode(home))
             var stale = record?.stale ?? []

@@ -1,3 +1,4 @@
+import Basics
 /// The part of a volume move's marker that says that its other end is a file.
 ///
 /// The path is never stored, because any client can edit a marker.
@@ -15,9 +16,25 @@ package struct VolumeTransfer: Hashable, Codable, Sendable {
     package let volume: String
     package internal(set) var stage: Stage
 
-    package init(of volume: String, _ stage: Stage) {
+    /// The volume on the same node that has the complete new data of a restore.
+    package let staged: String?
+
+    private static let stagingSuffix = ".skep-restore-"
+
+    package init(of volume: String, _ stage: Stage, staged: String? = nil) {
         self.volume = volume
         self.stage = stage
+        self.staged = staged
+    }
+
+    /// Each attempt has its own name, so that it cannot damage the copy of an interrupted one.
+    package static func stagedName(of volume: String, by owner: OperationOwner) -> String {
+        volume + stagingSuffix + String(owner.startedAt.nanoseconds, radix: 36)
+    }
+
+    /// Returns the volume for whose restore skep has created another one.
+    package static func volume(stagedAs name: String) -> String? {
+        name.ranges(of: stagingSuffix).last.map { String(name[..<$0.lowerBound]) }
     }
 
     /// The subcommand of `skep volume`.

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import SwarmModel
 
@@ -133,6 +134,14 @@ extension StackPlan.Item {
                 )
             }
         }
+    }
+
+    /// The item to show to people.
+    package var withoutCredentials: Self {
+        guard case .change(let fields, let effect) = change else { return self }
+        var item = self
+        item.change = .change(fields.map(\.withoutCredentials), effect)
+        return item
     }
 
     /// The plan line in English, without translation.

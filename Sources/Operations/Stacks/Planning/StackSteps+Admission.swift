@@ -82,12 +82,14 @@ extension StackSteps {
 }
 
 extension StackRequest {
-    /// Only a deployment that skep follows can remove a pin again.
+    /// A plain deployment does not wait for updates, so it pins only the services that it starts.
     func requester(of command: ClusterCommand? = nil) -> Requester {
-        Requester(
+        var requester = Requester(
             .deployment,
             accepting: rollout.accepted,
             followsDocker: !rollout.isStaged && command?.spec?.canary == nil
         )
+        requester.inventories = inventories
+        return requester
     }
 }

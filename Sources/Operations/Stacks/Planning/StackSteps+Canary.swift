@@ -254,8 +254,8 @@ extension StackSteps {
 
 extension ServiceSpec {
     fileprivate var writableVolumes: [String] {
-        task.container.mounts.filter { $0.isNamedVolume && !$0.readOnly }.map {
-            "volume \($0.source)"
+        dataMounts().protected.filter(\.isWritable).names(of: .named, .remote).map {
+            "volume \($0)"
         }
     }
 }

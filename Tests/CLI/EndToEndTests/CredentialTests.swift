@@ -1,0 +1,104 @@
+import ProgramKit
+import Testing
+
+/// Runs every command on a stack that has passwords in its current and its earlier specs.
+struct CredentialTests {
+    private static let stack = """
+        services:
+          web:
+            image: plain:1.0
+            command: [serve, "--password=hunter${V}flag"]
+            environment: {DB_PASSWORD: "hunter${V}env", DATABASE_URL: "postgres://a:hunter${V}url@db/a"}
+            logging: {driver: json-file, options: {splunk-token: "hunter${V}log"}}
+            deploy: {replicas: 2, labels: {api.token: "hunter${V}label"}, update_config: {monitor: 1s}}
+          db:
+            image: plain:1.0
+            environment: {PASSWORD: "hunter${V}db"}
+            volumes: ["data:/data"]
+        volumes: {data: {}}
+        """
+    private static let crashing = """
+        services:
+          app:
+            image: alpine
+            command: [sh, -c, 'echo cannot log in with $$DB_PASSWORD; exit 1']
+            environment: {DB_PASSWORD: hunter0echo}
+        """
+
+    private static let lines = [
+        "plan -c s.yml s", "deploy -c s.yml s --dry-run", "deploy -c s.yml s --canary 1",
+        "rollout status s",
+        "operations list", "operations resume canary/s_web", "rollout promote s --dry-run",
+        "operations cancel canary/s_web --dry-run", "rollout abort s --wait", "operations wait",
+        "deploy -c s.yml s --atomic", "rollout history s", "rollback s --dry-run",
+        "rollout undo s --wait",
+        "set env s_web TOKEN=hunter9new --dry-run", "set env s_web DB_PASSWORD=hunter9new --wait",
+        "plan -c s.yml s",
+        "rollout undo s_web --wait", "rollout history s", "rollout history s_web",
+        "set image s_web=plain:2.0 --dry-run",
+        "label s_web api.token=hunter9new --dry-run", "label node2 api.token=hunter9new --dry-run",
+        "scale s_web=3 --dry-run", "restart s --dry-run", "rollout restart s --dry-run",
+        "rollout pause s_web",
+        "rollout resume s_web", "wait s", "restore old.tar --dry-run", "backup -o old.tar",
+        "volume backup s_data -o out/data.tar --live",
+        "volume restore s_data out/data.tar --dry-run",
+        "volume move s_data --to node3 --dry-run", "deploy -c bad.yml bad --wait --timeout 5s",
+        "why bad_app", "why s_web",
+        "status", "status --checks", "events --since 1h --timeout 1s",
+        "watch --after 1s --timeout 2s",
+        "nodes", "services", "ps s", "ps bad", "top", "logs s", "access", "network check",
+        "what-if --all",
+        "drain node2 --safe --dry-run", "activate node2", "promote node2 --dry-run",
+        "demote node1 --dry-run",
+        "rebalance --dry-run", "maintenance node2 --dry-run -- true", "cleanup --dry-run",
+        "prune --dry-run",
+        "pull plain:1.0", "recover", "upgrade plan --to 29.3.0",
+    ]
+    /// These write files to deploy, pass on a container's bytes, open the console or read no cluster.
+    private static let others = [
+        "stack", "exec", "port-forward", "demo", "attach", "local", "record", "replay", "learn",
+        "serve",
+        "config", "theme", "man", "completion", "help",
+    ]
+
+    @Test func `every command is covered`() throws {
+        let commands = try CommandDescription.ofSkep().subcommands ?? []
+        let paths = commands.filter { !Self.others.contains($0.commandName) }.flatMap { command in
+            command.subcommands?.map { "\(command.commandName) \($0.commandName)" } ?? [
+                command.commandName
+            ]
+        }
+        #expect(paths.filter { path in !Self.lines.contains { $0.hasPrefix(path) } } == [])
+    }
+
+    @Test func `no command prints a password unless the user asks for it`() throws {
+        let home = try Home()
+        try home.write(Self.stack, to: "s.yml")
+        try home.write(Self.crashing, to: "bad.yml")
+        let pipeline = try Pipeline(
+            in: home,
+            options: ["--state", "cluster", "--nodes", "3", "--managers", "1", "--speed", "20"]
+        )
+        try pipeline.output(
+            of:
+                "mkdir out && V=1 skep deploy -c s.yml s --wait && skep backup -o old.tar && V=2 skep deploy -c s.yml s --atomic"
+        )
+        func run(_ line: String) throws -> String {
+            try pipeline.run("V=3 skep \(line) 2>&1").output
+        }
+        #expect(try run("plan -c s.yml s").contains("DB_PASSWORD: **** → ****"))
+        for line in [
+            "plan -c s.yml s --format json", "plan -c s.yml s --show-credentials",
+            "rollback s_web --dry-run --show-credentials",
+        ] {
+            #expect(try run(line).contains("hunter2env"), "\(line)")
+        }
+        for line in Self.lines {
+            let output = try run(line)
+            #expect(!output.contains("hunter") && !output.contains("Usage:"), "\(line): \(output)")
+        }
+        #expect(try run("why bad_app").contains("cannot log in with ****"))
+        #expect(try pipeline.run("grep -rl hunter out state").output == "")
+        try pipeline.end()
+    }
+}
