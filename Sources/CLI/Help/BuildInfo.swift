@@ -1,4 +1,5 @@
 import CProgram
+import CZstd
 import Ciphers
 import Curses
 import Hosting
@@ -25,7 +26,7 @@ enum BuildInfo {
             "glibc \(String(cString: cportable_libc_version()))", "OpenSSL \(OpenSSL.version)",
             "SQLite \(SQLite.version)", "libyaml \(LibYAML.version)",
             "toml++ \(TOMLLibrary.version)", "zlib \(Gzip.libraryVersion)",
-            CursesScreen.library,
+            "zstd \(String(cString: ZSTD_versionString()))", CursesScreen.library,
         ]
         let title =
             cportable_is_static()

@@ -17,7 +17,9 @@ extension EndToEndTests {
             #expect(ending == .exited(0))
             let libraries = text.matches(of: /(\w+) \d+\.\d+/).map(\.1)
             #expect(
-                libraries == ["skep", "glibc", "OpenSSL", "SQLite", "libyaml", "zlib", "ncurses"]
+                libraries == [
+                    "skep", "glibc", "OpenSSL", "SQLite", "libyaml", "zlib", "zstd", "ncurses",
+                ]
             )
         }
 
