@@ -124,7 +124,7 @@ test-real: contract lab-test ## run the contract and lab tests on real engines (
 test-smoke: build-all ## run a short test on one real engine (needs root)
 	Tests/run.sh --filter ^ContractTests.SmokeTests
 
-test-undo: build-all ## compare the undo of all 11,110 histories of up to four actions with its model
+test-undo: build-all ## compare the undo of every history of up to four actions with its model
 	Tests/run.sh --filter UndoRuleTests
 
 test-long:

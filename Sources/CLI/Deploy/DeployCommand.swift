@@ -82,7 +82,9 @@ struct DeployCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
-        var request = try stack.request(progress)
+        var request =
+            try await isDryRun
+            ? stack.request(progress) : beforeAnyChange { try stack.request(progress) }
         request.expected = checkIndex.map { PlanIndex($0) }
         request.rollout = arguments.rollout
         request.rollout.owner = .current()
@@ -104,15 +106,17 @@ struct DeployCommand: ScriptCommand {
             wait in
             let runner = StackRunner(wait: wait, waits: self.wait || probe.url != nil)
             try await runner.waitForRemoval(of: stack.name)
-            var request = try await ready.prepared(in: session)
+            var request = try await beforeAnyChange { try await ready.prepared(in: session) }
             request.allowsNoEligibleNode = wait.allowsNoEligibleNode
             if progress.needsConfirmation {
                 let confirmed = try await confirmPlan(of: request, in: session, progress)
                 request.expected = request.expected ?? confirmed
             }
             if pullsFirst {
-                try request.check(in: await session.snapshot().store)
-                try await PullRunner(session: session, progress: progress).pull(for: request)
+                try await beforeAnyChange {
+                    try request.check(in: await session.snapshot().store)
+                    try await PullRunner(session: session, progress: progress).pull(for: request)
+                }
             }
             return try await output.finish(after: progress) { try await runner.deploy(request) }
         }
@@ -178,10 +182,6 @@ extension OutputOptions {
                 if let unanswered {
                     progress.warn("may have been applied (no response): \(unanswered)")
                 }
-            case .dataChanged(_, _, let next):
-                throw CLIError(
-                    "\(error.message). Use --renew to create \(next) as its replacement."
-                )
             default: break
             }
             throw CLIError(error.message)

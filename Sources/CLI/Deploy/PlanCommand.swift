@@ -57,7 +57,7 @@ struct PlanCommand: ScriptCommand {
                 progress
             )
             try output.print(response.response, after: progress)
-            return response.rejection != nil ? .failed : response.plan.isEmpty ? .done : .changes
+            return response.failure != nil ? .failed : response.plan.isEmpty ? .done : .changes
         }
     }
 }
@@ -72,6 +72,11 @@ struct PlanResponse {
     /// The error that the plan or its forecast shows.
     var rejection: String? { plan.rejection?.message ?? expected?.forecast.rejections.first }
 
+    /// Why the deployment would fail, which includes a service that it skips.
+    var failure: String? { rejection ?? skipped.first }
+
+    private var skipped: [String] { plan.items.compactMap(\.skipReason) }
+
     var index: PlanIndex { PlanIndex(of: stack, in: store) }
     private var items: [StackPlan.Item] { plan.items.filter { $0.change != .unchanged } }
 
@@ -85,7 +90,7 @@ struct PlanResponse {
             .init(key: "Stack", value: .string(stack)),
             .init(key: "Index", value: .number("\(index)")),
             .init(key: "IsEmpty", value: .bool(plan.isEmpty)),
-            .init(key: "Refusal", value: rejection.map { .string($0) } ?? .null),
+            .init(key: "Refusal", value: failure.map { .string($0) } ?? .null),
             .init(key: "Restarts", value: .number("\(items.map(restarts).reduce(0, +))")),
             .init(key: "Notes", value: .array(plan.notes.map { .string($0.line.text) })),
             .init(key: "Waves", value: .array(plan.waves.map { .array($0.map { .string($0) }) })),
@@ -111,8 +116,9 @@ struct PlanResponse {
         if plan.isEmpty { return "No changes." }
         let marks = items.map { PlanMark($0.change) }
         let restarts = items.map(restarts).reduce(0, +)
+        let skips = skipped.isEmpty ? "" : ", \(skipped.count) to skip"
         return "\(marks.count { $0 == .add }) to add, \(marks.count { $0 == .change }) to "
-            + "change, \(marks.count { $0 == .remove }) to remove. Tasks to replace or stop: "
+            + "change, \(marks.count { $0 == .remove }) to remove\(skips). Tasks to replace or stop: "
             + "\(restarts)."
     }
 

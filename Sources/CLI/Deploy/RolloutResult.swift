@@ -34,7 +34,7 @@ struct RolloutResult: Sendable {
         }
     }
 
-    let outcome: Outcome
+    private(set) var outcome: Outcome
     let services: [ServiceWatch]
     let snapshot: ClusterSnapshot
     var details: [ServiceID: [FailureDetails]] = [:]
@@ -50,6 +50,14 @@ struct RolloutResult: Sendable {
         self.services = services
         self.snapshot = snapshot
         canaries = CanaryStatus.all(of: services.map(\.id), in: snapshot)
+    }
+
+    /// Returns the result of a command that has left out some services, with a message for each.
+    func skipping(_ messages: [String]) -> Self {
+        var result = self
+        result.notes += messages.map { "skep: \($0)" }
+        if !messages.isEmpty, outcome.end == .done { result.outcome = .failed }
+        return result
     }
 
     /// Lines that explain why the rollout is incomplete, with the failure details of each service.

@@ -15,10 +15,12 @@ struct RolloutUndoCommand: RequestCommand {
         commandName: "undo",
         abstract: "Roll back to the previous good release.",
         discussion: """
-            Rolls back a service or a stack. Failed releases are skipped, and a second undo \
-            goes further back. For a stack, undo reverts what its last deployment changed, \
-            even if docker made that deployment. It keeps later scaling, and does not change \
-            the contents of volumes. It exits with 1 if there is nothing to restore.
+            Rolls back a service or a stack, and skips failed releases. If a rollback is \
+            running, undo joins it. After an undo has finished, another one goes further back. \
+            For a stack, undo reverts what its last deployment changed, even if docker made \
+            that deployment. It keeps later scaling, and does not change the contents of \
+            volumes. It exits with 1 if there is nothing to restore, as after an automatic \
+            rollback.
 
             If the rollback needs a temporary update config, the command waits even without \
             --wait, so that it can restore the original config.
@@ -119,8 +121,12 @@ extension ChangeRunner {
         try await progress.confirm("Roll back stack \(stack)?")
         var runner = StackRunner(wait: wait, waits: waits)
         runner.wait.accepted = accepted
-        return try await output.finish(after: progress) {
-            try await runner.undo(plan.rollback, checksImages: false)
+        let joined = plan.rollback.joined.compactMap { snapshot.store.service(named: $0)?.spec }
+        let specs = plan.steps.changes.compactMap(\.command.spec) + joined
+        return try await reportingTemporaryConfigs(of: specs) {
+            try await output.finish(after: progress) {
+                try await runner.undo(plan.rollback, checksImages: false)
+            }
         }
     }
 
@@ -155,7 +161,7 @@ extension ChangeRunner {
                     "skep rollout undo \(choice.name)\(option)  # \(choice.summary), released \(Age.text(now - choice.releasedAt)) ago"
                 )
             }
-            return CLIError("\(text). Run the commands above for the services that you mean.")
+            return CLIError("\(text)\nRun the commands above for the services that you mean.")
         }
     }
 }

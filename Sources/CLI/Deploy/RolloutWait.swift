@@ -29,6 +29,8 @@ struct RolloutWait: Sendable {
     var accepted: [RiskAcceptance] = []
     /// Whether the user's registry login goes with a stack's specs and with rollbacks.
     var sendsRegistryAuth = false
+    /// One message for each service that the command has left out, which makes it fail.
+    var skipped: [String] = []
 
     /// Returns true when a console's user has stopped the command.
     var isStopped: @Sendable () -> Bool = { false }
@@ -184,10 +186,7 @@ struct RolloutWait: Sendable {
     /// Whether a service has a temporary update config, which skep must stay running to restore.
     func needsSupervision(_ watch: RolloutWatch) async -> Bool {
         let store = await session.snapshot().store
-        return watch.services.contains {
-            let kind = store.service($0.id)?.spec.marker?.kind
-            return kind == .supervise || kind == .rollback
-        }
+        return watch.services.contains { store.service($0.id)?.spec.needsSupervision == true }
     }
 
     /// Returns the current state of the services without waiting.
@@ -197,6 +196,7 @@ struct RolloutWait: Sendable {
         let snapshot = await session.snapshot()
         _ = watch.look(at: snapshot)
         return RolloutResult(outcome: .sent, services: watch.services, snapshot: snapshot)
+            .skipping(skipped)
     }
 
     /// Builds the result, and loads failure details for the services that failed.
@@ -207,6 +207,7 @@ struct RolloutWait: Sendable {
         in snapshot: ClusterSnapshot
     ) async -> RolloutResult {
         var result = RolloutResult(outcome: outcome, services: services, snapshot: snapshot)
+            .skipping(skipped)
         guard outcome == .failed || outcome == .timeout else { return result }
         result.details = if let known { known } else { await details(of: services) }
         return result

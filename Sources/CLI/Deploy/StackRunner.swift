@@ -41,12 +41,14 @@ struct StackRunner: Sendable {
         // A staged deployment keeps each service with its data.
         if !request.rollout.isStaged { await warnOfVolumes(request) }
         let snapshot = await session.snapshot()
-        var deployment = try StackDeployment(
-            request,
-            in: snapshot,
-            owner: .current(),
-            describedBy: RolloutDescriber()
-        )
+        var deployment = try await beforeAnyChange {
+            try StackDeployment(
+                request,
+                in: snapshot,
+                owner: .current(),
+                describedBy: RolloutDescriber()
+            )
+        }
         deployment.checksImages = true
         return try await work.run(deployment)
     }
@@ -102,6 +104,7 @@ struct StackRunner: Sendable {
         var wait = wait
         wait.sendsRegistryAuth = deployment.plan.sendsRegistryAuth
         wait.accepted = deployment.plan.acceptances
+        wait.skipped = deployment.skippedServices
         var runner = OperationRunner(
             deployment,
             accepted: wait.accepted,
@@ -159,7 +162,7 @@ struct StackRunner: Sendable {
             return try await wait.follow(services, toEnd: waits)
         }
         // Another service that is already down must not keep the command running.
-        let restored = RolloutWatch(services.filter { rollback.sent[$0.name] != nil })
+        let restored = RolloutWatch(services.filter { rollback.covers($0.name) })
         guard await wait.needsSupervision(restored) else {
             return await wait.currentProgress(at: RolloutWatch(services))
         }
@@ -204,13 +207,25 @@ extension RolloutResult {
             let isUntouched =
                 rollback.scope.kept[service.name] == nil && rollback.sent[service.name] == nil
             return isUntouched
-                && ReleaseHistory(of: service, in: snapshot.store, now: snapshot.now).current
-                    .outcome == .failed
+                && ReleaseVerdict(of: service, in: snapshot.store, now: snapshot.now) == .failing
         }
         if !failing.isEmpty {
             summary[0] =
                 "The deployment of stack \(stack) has ended. Still on a failed release: \(Amount.list(failing.map(\.name)))"
         }
         notes += summary
+    }
+}
+
+/// Runs a step of a deployment that leaves no record, so that an undo would revert the deployment before it.
+func beforeAnyChange<Value>(_ step: () async throws -> Value) async throws -> Value {
+    do {
+        return try await step()
+    } catch  where !(error is CancellationError) {
+        var message = errorText(error)
+        if case StackError.dataChanged(_, _, let next) = error {
+            message += ". Use --renew to create \(next) as its replacement."
+        }
+        throw CLIError("\(message)\nNothing was changed, so there is nothing to undo.")
     }
 }

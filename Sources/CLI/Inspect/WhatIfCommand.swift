@@ -74,7 +74,8 @@ struct WhatIfCommand: ScriptCommand {
             response.rows = [row]
             let printing = PagePrinting(output: output, progress: progress)
             try printing.print(question.page(forecast, width: printing.width), or: response)
-            return setsExitCode && expected.verdict.severity != nil ? .failed : .done
+            let hasProblem = expected.verdict.severity != nil || question.rejection != nil
+            return setsExitCode && hasProblem ? .failed : .done
         }
     }
 }

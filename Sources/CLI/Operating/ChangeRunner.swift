@@ -20,7 +20,7 @@ struct ChangeRunner: Sendable {
     var session: any ClusterSession { wait.session }
     var progress: ProgressLine { wait.progress }
 
-    /// Sends nothing unless all requests pass.
+    /// Sends nothing unless all requests pass, except that it skips a service that holds a release.
     ///
     /// - Parameters:
     ///   - verb: The first word of a console's question.
@@ -35,22 +35,42 @@ struct ChangeRunner: Sendable {
     ) async throws -> SkepExitCode {
         let before = await session.snapshot()
         let inventories = await inventories(for: requests, in: before)
-        let plans = try requests.map {
-            try $0.plan(in: before, accepting: accepted, inventories: inventories).checked()
+        var work = requests.map {
+            (request: $0, plan: $0.plan(in: before, accepting: accepted, inventories: inventories))
         }
+        var runner = self
+        if !work.allSatisfy({ $0.plan.skipReason != nil }) {
+            runner.wait.skipped = work.compactMap(\.plan.skipReason)
+            work.removeAll { $0.plan.skipReason != nil }
+        }
+        let plans = try work.map { try $0.plan.checked() }
         let rollbacks = plans.flatMap(\.draft.rollbacks)
         if !rollbacks.isEmpty {
             try await wait.checkImages(of: rollbacks.map(\.spec), accepting: accepted)
         }
         let end = await preview(plans, in: before.store)
-        if isDryRun { return end }
+        if isDryRun || progress.needsConfirmation { runner.wait.skipped.forEach(progress.warn) }
+        if isDryRun { return runner.wait.skipped.isEmpty ? end : .failed }
         let changed = plans.filter { !$0.commands.isEmpty }.map(\.draft.subject)
         if !changed.isEmpty {
             try await progress.confirm("\(verb) \(changed.joined(separator: ", "))?")
         }
 
+        let joined = plans.filter(\.draft.joinsRollback).flatMap(\.draft.services).map(\.spec)
+        let specs = plans.flatMap(\.commands).compactMap(\.spec) + joined
+        return try await reportingTemporaryConfigs(of: specs) {
+            try await runner.send(work, in: before.store, inventories, finish: finish)
+        }
+    }
+
+    private func send(
+        _ work: [(request: any ChangeRequest, plan: ChangePlan)],
+        in store: Store,
+        _ inventories: NodeInventories,
+        finish: ((RolloutWatch) async throws -> SkepExitCode)?
+    ) async throws -> SkepExitCode {
         var sent: [ServiceID: ServiceSpec] = [:]
-        for (request, plan) in zip(requests, plans) {
+        for (request, plan) in work {
             for command in try await session.send(
                 plan,
                 of: request,
@@ -59,17 +79,43 @@ struct ChangeRunner: Sendable {
                 options: options,
                 progress
             ) {
-                if let id = command.service { sent[id] = command.resultingSpec(in: before.store) }
+                if let id = command.service { sent[id] = command.resultingSpec(in: store) }
             }
             if let result = plan.draft.result { progress.note(result) }
         }
-        let watch = try await watch(plans.flatMap(\.draft.services), expecting: sent, requests)
+        let drafts = work.map(\.plan.draft)
+        let watch = try await watch(
+            drafts.flatMap(\.services),
+            expecting: sent,
+            work.map(\.request)
+        )
         if let finish { return try await finish(watch) }
-        let isTemporary = !rollbacks.isEmpty || sent.values.contains(where: \.isPinnedForUpdate)
+        let isTemporary =
+            drafts.contains { $0.joinsRollback || !$0.rollbacks.isEmpty }
+            || sent.values.contains(where: \.isPinnedForUpdate)
         guard !waits, isTemporary, await wait.needsSupervision(watch) else {
             return try await output.finish(watch, waits: waits, wait)
         }
         return try await output.finish(wait.supervise(watch), after: progress)
+    }
+
+    /// Names the services that keep a temporary update config if the work is interrupted or times out.
+    func reportingTemporaryConfigs(
+        of specs: [ServiceSpec],
+        _ work: () async throws -> SkepExitCode
+    ) async throws -> SkepExitCode {
+        try Task.checkCancellation()
+        var end: SkepExitCode?
+        defer {
+            let names = specs.filter(\.needsSupervision).map(\.name).uniqued()
+            if !names.isEmpty, end.map({ $0 == .timedOut }) ?? Task.isCancelled {
+                progress.warn(
+                    "skep: a temporary update config stays on \(Amount.list(names)), and docker would use it for the next update. To remove it, run skep wait \(names.joined(separator: " "))"
+                )
+            }
+        }
+        end = try await work()
+        return end ?? .failed
     }
 
     private func inventories(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async
@@ -142,15 +188,32 @@ struct ChangeRunner: Sendable {
         _ requests: [any ChangeRequest]
     ) async throws -> RolloutWatch {
         var replicas: [ServiceID: UInt64] = [:]
+        var joined: Set<ServiceID> = []
         for case let request as ServiceRequest in requests {
             if case .scale(let count) = request.kind { replicas[request.id] = count }
+            if case .rollback = request.kind, sent[request.id] == nil { joined.insert(request.id) }
         }
         let snapshot = try await session.snapshot(showing: services.map(\.id), reporting: progress)
         let watches = services.compactMap { snapshot.store.service($0.id) }.map {
-            ServiceWatch($0, after: .change, replicas: replicas[$0.id], now: snapshot.now)
-                .expecting(sent[$0.id], of: $0)
+            ServiceWatch(
+                $0,
+                after: joined.contains($0.id) ? .rollback : .change,
+                replicas: replicas[$0.id],
+                now: snapshot.now
+            )
+            .expecting(sent[$0.id], of: $0)
         }
         return RolloutWatch(watches)
+    }
+}
+
+extension ChangePlan {
+    /// Why a command for several services continues without this one.
+    fileprivate var skipReason: String? {
+        guard draft.rejection == nil, let refusal = refusals.first,
+            refusals.allSatisfy({ $0.override.kind == .release })
+        else { return nil }
+        return StackError.skipped(draft.subject, refusal).message
     }
 }
 

@@ -120,6 +120,8 @@ struct ClaimRunner: Sendable {
         case .volumeMove: return try await withVolume { try await $0.abort() }
         case .deployment, .canary:
             return try await runner.abort(deployment?.record.stack ?? claim.subject, in: snapshot)
+        case .rollout where service.map(store.hasLeftoverMarker) == true:
+            return try await unpin(services)
         // A rollback is already the way back, so canceling it can only complete it.
         case .rollout where service?.spec.marker?.kind == .rollback:
             return try await waitForUpdate(gates: [])

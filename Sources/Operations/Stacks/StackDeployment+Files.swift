@@ -93,7 +93,8 @@ extension StackRequest {
 
 extension StackSteps {
     fileprivate func waves(_ names: [[String]], of services: [Step]) -> [[DeploymentPlan.Item]] {
-        names.map(Set.init).map { wave in
+        let omitted = omittedServices(among: services)
+        return names.map { Set($0).subtracting(omitted) }.map { wave in
             services.filter { wave.contains($0.item.name) }.map { step in
                 DeploymentPlan.Item(
                     name: step.item.name,
@@ -128,6 +129,7 @@ extension StackSteps {
                 "Keeping \(object.title): its contents cannot be compared with the file"
             )
         }
+        setup.skipped = services.compactMap(\.item.skipReason)
         setup.cleanup = abandonedVolumes
         return setup
     }

@@ -21,6 +21,8 @@ package enum StackError: Error, Hashable, Sendable {
     case invalid(String)
     /// Another operation or a moved volume is in the way.
     case notAdmitted(Refusal)
+    /// The deployment continues without the service that has this name.
+    case skipped(String, Refusal)
     /// The cluster rejected an action.
     ///
     /// Carries the action and the error.
@@ -60,6 +62,7 @@ package enum StackError: Error, Hashable, Sendable {
                 + "not \(expected)): create a new plan"
         case .invalid(let message): message
         case .notAdmitted(let refusal): refusal.message
+        case .skipped(let name, let refusal): "service \(name) is skipped. \(refusal.message)"
         case .partial(let message, _): message
         case .written(let error, let location):
             "\(location.file):\(location.line): \(error.message)"

@@ -22,14 +22,20 @@ package struct UndoModel: Sendable {
         fileprivate let count: Int
     }
 
+    private enum Action { case deployment, undo }
+
     private struct Entry {
         let before: Stack
         let sent: Stack
         let isRecorded: Bool
         let isComplete: Bool
+        /// The services whose release the next deployment replaced before it had run.
+        var overtaken: Set<String> = []
+
+        var released: [String] { sent.keys.filter { sent[$0]?.tag != before[$0]?.tag } }
 
         var hasFailed: Bool {
-            !isComplete
+            !isComplete || !overtaken.isEmpty
                 || sent.contains { name, service in
                     service.tag == "crash" && before[name]?.tag != "crash"
                 }
@@ -38,6 +44,10 @@ package struct UndoModel: Sendable {
 
     /// The entries that are in effect, after a first deployment that worked.
     private var entries: [Entry] = []
+    /// The action that the services have yet to converge on.
+    private var running: Action?
+    /// Whether the newest deployment has failed, and has rolled itself back.
+    private var isRolledBack = false
 
     package init() {}
 
@@ -50,15 +60,34 @@ package struct UndoModel: Sendable {
         isRecorded: Bool,
         isComplete: Bool = true
     ) {
-        entries.append(
-            Entry(before: before, sent: sent, isRecorded: isRecorded, isComplete: isComplete)
+        let entry = Entry(
+            before: before,
+            sent: sent,
+            isRecorded: isRecorded,
+            isComplete: isComplete
         )
+        if running == .deployment, let last = entries.indices.last {
+            entries[last].overtaken = Set(entries[last].released).intersection(entry.released)
+        }
+        entries.append(entry)
+        running = .deployment
+        isRolledBack = false
     }
+
+    /// Adds a deployment that fails and rolls itself back.
+    package mutating func deployAndRollBack() { isRolledBack = true }
+
+    /// Ends the last action. Without this call, the next action overlaps with it.
+    package mutating func converge() { running = nil }
 
     /// An undo takes the newest entry, and the failed entries directly before it.
     ///
-    /// An entry has also failed if it ran with a crashing release that the undo must skip.
+    /// An entry has also failed if it ran with a crashing release that the undo must skip. The undo
+    /// changes nothing during a rollback, after an automatic one, or if a service would skip a
+    /// release that worked.
     package func predictUndo(of live: Stack) -> Prediction {
+        let unchanged = Prediction(stack: live, involvesOtherClient: false, count: 0)
+        if running == .undo || isRolledBack { return unchanged }
         var taken: [Entry] = []
         var stack = live
         var skipped: [String] = []
@@ -70,9 +99,7 @@ package struct UndoModel: Sendable {
             Self.revert(entry, in: &stack)
             skipped = stack.keys.filter { stack[$0]?.tag == "crash" && live[$0]?.tag != "crash" }
         }
-        guard skipped.isEmpty else {
-            return Prediction(stack: live, involvesOtherClient: false, count: 0)
-        }
+        guard skipped.isEmpty else { return unchanged }
         // Undoing another client's entry never removes a service.
         for (name, service) in live where stack[name] == nil {
             let creator = taken.first { $0.before[name] == nil }
@@ -80,12 +107,22 @@ package struct UndoModel: Sendable {
                 stack[name] = service
             }
         }
+        for entry in taken {
+            for name in entry.released where !entry.overtaken.contains(name) && live[name] != nil {
+                let kept = ["crash", live[name]?.tag, stack[name]?.tag]
+                if !kept.contains(entry.sent[name]?.tag) { return unchanged }
+            }
+        }
         let needsOtherClient =
             taken.contains { !$0.isRecorded } || entries.contains { !$0.isRecorded && $0.hasFailed }
         return Prediction(stack: stack, involvesOtherClient: needsOtherClient, count: taken.count)
     }
 
-    package mutating func undo(as prediction: Prediction) { entries.removeLast(prediction.count) }
+    package mutating func undo(as prediction: Prediction) {
+        guard prediction.count > 0 else { return }
+        entries.removeLast(prediction.count)
+        running = .undo
+    }
 
     private func hasWorked(_ name: String) -> Bool {
         entries.compactMap { $0.before[name]?.tag }.contains { $0 != "crash" }

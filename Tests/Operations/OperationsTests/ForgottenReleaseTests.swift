@@ -52,8 +52,7 @@ struct ForgottenReleaseTests {
         try cluster.deploy(web("crash"), "api: {image: 'plain:2'}")
         cluster.run(.seconds(300))
         try cluster.deployWithDocker(web("1"), "api: {image: 'plain:3'}")
-        try cluster.undoStack()
-        #expect(cluster.tags("api") == "1")
+        #expect(cluster.undoWouldSkip)
     }
 
     @Test mutating func `another client's release does not confirm skep's`() throws {

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Localization
 import SwarmModel
 import SwarmStore
 import Testing
@@ -26,16 +27,54 @@ struct HeldReleaseTests {
         try cluster.skep(#require(plan(kind).admitted().first).command)
     }
 
-    @Test(arguments: [false, true])
-    mutating func `a failing update refuses other changes, unless they stop it`(isStuck: Bool)
-        throws
-    {
+    private var verdict: ReleaseVerdict {
+        get throws {
+            try ReleaseVerdict(of: cluster.service(), in: cluster.store, now: cluster.now)
+        }
+    }
+
+    @Test mutating func `a scale-down finishes an update that waits for room`() throws {
         try cluster.docker(
             cluster.update {
-                $0.task.container.image = isStuck ? "plain:2.0" : "plain:crash"
-                if isStuck { $0.task.resources.reservations.memoryBytes = 1 << 50 }
+                $0.task.container.image = "plain:2.0"
+                $0.task.placement.maxReplicas = 1
+                $0.update?.order = .startFirst
             }
         )
+        cluster.run(.seconds(30))
+        #expect(try verdict == .waiting)
+        #expect(try plan(.scale(5)).warnings.contains { $0.english.contains("waiting for a node") })
+        try send(.scale(3))
+        cluster.run(.seconds(120))
+        #expect(cluster.images() == Array(repeating: "plain:2.0", count: 3))
+        #expect(try verdict == .working)
+    }
+
+    @Test mutating func `a canary can be scaled while an old task remains`() throws {
+        var options = RolloutOptions()
+        options.steps = "1"
+        try send(.image("plain:2.0", options.canaryPlan(labels: [:]), with: ["web"]))
+        cluster.run(.seconds(30))
+        #expect(try verdict == .unproven)
+        let refused = try [1, 2, 3, 6].map { try plan(.scale($0)).refusal != nil }
+        #expect(refused == [true, true, false, false])
+        try send(.scale(3))
+        cluster.run(.seconds(60))
+        #expect(cluster.images().contains("plain:1.0"))
+    }
+
+    @Test mutating func `a restart that fails is failing, although its release has worked`() throws
+    {
+        try send(.restart)
+        cluster.run(.seconds(4))
+        let task = try #require(cluster.running().first { $0.spec.value.forceUpdate == 1 })
+        try cluster.docker(.stopContainer(task.id, grace: .zero))
+        cluster.run(.seconds(3))
+        #expect(try verdict == .failing)
+    }
+
+    @Test mutating func `a failing update refuses other changes, unless they stop it`() throws {
+        try cluster.docker(cluster.update { $0.task.container.image = "plain:crash" })
         cluster.run(.seconds(30))
         let label = ServiceRequest.Kind.labels([try #require(KeyEdit("a=1"))])
         for kind in [label, .scale(3), .scale(5), .restart] {

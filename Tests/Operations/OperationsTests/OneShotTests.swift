@@ -41,6 +41,22 @@ struct OneShotTests {
         return watch.outcome
     }
 
+    @Test
+    mutating func `a completed run stays one-shot when an engine restart changes its end time`()
+        throws
+    {
+        try create("flyway", script: "true")
+        cluster.run(.seconds(86_400))
+        var store = cluster.store
+        let service = try cluster.service("flyway")
+        var task = try #require(store.tasks(of: service.id).first)
+        task.status.timestamp = cluster.now
+        task.milestones.ended = cluster.now
+        task.meta.updatedAt = cluster.now
+        store.mirror(tasks: [task])
+        #expect(Workload(of: service, in: store, now: cluster.now).kind == .oneShot)
+    }
+
     @Test(arguments: [
         ("s_migrate", RestartPolicy.Condition.any, "", Workload.Kind.server),
         ("s_db-migrate", .onFailure, "", .oneShot), ("s_init-db", .onFailure, "", .oneShot),

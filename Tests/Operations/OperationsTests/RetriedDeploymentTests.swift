@@ -26,16 +26,41 @@ struct RetriedDeploymentTests {
         let request = try cluster.request([Self.web("crash", settings)])
         let message = try #require(StackPlan(request, in: cluster.store).rejection).message
         #expect(message.contains("skep rollout undo s_web"))
-        #expect(message.contains("skep rollout resume s_web"))
+        #expect(message.contains("--accept release:s_web"))
+        var accepted = request
+        accepted.rollout.accepted = [RiskAcceptance(.release, name: "s_web")]
+        let before = goodReplicas
+        try cluster.deploy(accepted)
+        #expect(goodReplicas < before)
     }
 
-    @Test(arguments: ["replicas: 4", "replicas: 3, labels: {build: b}"])
-    mutating func `other settings do not spread a canary`(settings: String) throws {
+    @Test mutating func `a label does not spread a canary`() throws {
         try cluster.deploy(Self.web("2"), steps: "1")
         try #require(goodReplicas == 2)
-        let request = try cluster.request([Self.web("2", settings)])
+        let request = try cluster.request([Self.web("2", "replicas: 3, labels: {build: b}")])
         let message = try #require(StackPlan(request, in: cluster.store).rejection).message
         #expect(message.contains("--accept release:s_web"))
+    }
+
+    @Test(arguments: ["plain", "ordered", "atomic"])
+    mutating func `a paused service is skipped, unless the deployment is atomic`(mode: String)
+        throws
+    {
+        try cluster.deploy(Self.web("crash"))
+        let before = goodReplicas
+        var request = try cluster.request([
+            Self.web("crash", "replicas: 3, labels: {build: b}"), "db: {image: \"plain:1\"}",
+            "api: {image: \"plain:1\", depends_on: [db]}",
+        ])
+        request.rollout.isOrdered = mode == "ordered"
+        request.rollout.isAtomic = mode == "atomic"
+        let plan = StackPlan(request, in: cluster.store)
+        if mode == "atomic" { return #expect(plan.rejection != nil) }
+        let deployment = cluster.run(try cluster.deployment(of: request))
+        cluster.run(.seconds(30))
+        #expect(deployment.skippedServices == plan.items.compactMap(\.skipReason))
+        #expect(deployment.skippedServices.first?.hasPrefix("service s_web is skipped") == true)
+        #expect(cluster.tags("api") == "1" && goodReplicas == before)
     }
 
     @Test mutating func `another service and a fix can be deployed`() throws {
@@ -56,7 +81,7 @@ struct RetriedDeploymentTests {
         try cluster.docker(.stopContainer(task.id, grace: .zero))
         cluster.run(.seconds(30))
         let service = try cluster.service("s_web")
-        #expect(UpdatePause.isStillFailing(service, in: cluster.store, now: cluster.now))
+        #expect(ReleaseVerdict(of: service, in: cluster.store, now: cluster.now) == .failing)
         cluster.run(.seconds(120))
         try cluster.deploy(slow)
         cluster.run(.seconds(300))

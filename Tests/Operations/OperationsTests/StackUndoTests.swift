@@ -81,11 +81,17 @@ struct StackUndoTests {
         #expect(tags == ["1", "1"])
     }
 
-    @Test mutating func `skips a failed deployment as a whole`() throws {
+    @Test mutating func `skips a failed deployment, but asks if one of its releases worked`() throws
+    {
         try deploy(web: "1")
+        try deploy(web: "1", api: "crash")
+        try deploy(web: "2", api: "2")
+        try cluster.undoStack()
+        #expect(tags == ["1", "1"])
         try deploy(web: "2", api: "crash")
         try deploy(web: "3", api: "3")
-        try cluster.undoStack()
+        #expect(cluster.undoWouldSkip)
+        try cluster.undoStack(to: .deployment(1))
         #expect(tags == ["1", "1"])
     }
 
@@ -134,7 +140,7 @@ struct StackUndoTests {
         for command in [write, abort] { try cluster.docker(command) }
         try cluster.superviseAll(60)
         #expect(cluster.log.entries.last?.outcome == .incomplete)
-        #expect(cluster.undoRejection.contains("nothing to restore"))
+        #expect(cluster.undoRejection.contains("already rolled back"))
     }
 
     @Test mutating func `does not promote a canary that an earlier deployment started`() throws {
@@ -217,7 +223,8 @@ struct StackUndoTests {
             cluster.log.entries.last?.outcome == .failed
         )
         try deploy(web: "3", api: "3")
-        try cluster.undoStack()
+        #expect(cluster.undoWouldSkip)
+        try cluster.undoStack(to: .deployment(1))
         #expect(tags == ["1", "1"])
     }
 
@@ -241,13 +248,14 @@ struct StackUndoTests {
         #expect(cluster.undoRejection == "its services have no earlier good release")
     }
 
-    @Test mutating func `skips a docker deployment that Swarm has rolled back in part`() throws {
+    @Test mutating func `never returns to a docker deployment that Swarm has rolled back in part`()
+        throws
+    {
         for (web, api) in [("1", "1"), ("crash", "2"), ("1", "3")] {
             try deployWithDocker(web: web, api: api, "update_config: {failure_action: rollback}")
             cluster.run(.seconds(120))
         }
-        try cluster.undoStack()
-        #expect(tags == ["1", "1"])
+        #expect(cluster.undoWouldSkip)
     }
 
     @Test mutating func `docker's list of platforms for the same image is no release`() throws {
@@ -393,7 +401,8 @@ struct StackUndoTests {
         try updateWithDocker("3")
         try undoService()
         try deploy(web: "4")
-        try cluster.undoStack()
+        #expect(cluster.undoWouldSkip)
+        try cluster.undoStack(to: .deployment(1))
         #expect(tags == ["1", "1"])
     }
 

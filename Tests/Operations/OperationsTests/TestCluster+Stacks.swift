@@ -122,6 +122,16 @@ extension TestCluster {
         }
     }
 
+    /// Whether an undo asks, because it would take a service past a release that worked.
+    var undoWouldSkip: Bool {
+        do {
+            _ = try StackRollbackRequest("s").plan(in: snapshot)
+            return false
+        } catch {
+            return error.text(stack: "s").english.contains("would skip a release that worked")
+        }
+    }
+
     /// Supervises all services for some seconds, as a console that has just started does.
     mutating func superviseAll(_ seconds: Int, prepare: (inout CanarySupervisor) -> Void = { _ in })
         throws

@@ -104,12 +104,17 @@ struct TestCluster {
 
     mutating func skep(_ command: ClusterCommand) throws { _ = try recorded(command).get() }
 
-    mutating func recorded(_ command: ClusterCommand, isRollback: Bool = false) -> Result<
+    mutating func recorded(
+        _ command: ClusterCommand,
+        isRollback: Bool = false,
+        isAutomatic: Bool = false
+    ) -> Result<
         CommandOutcome, EngineError
     > {
         let bookkeeping = ReleaseBookkeeping(
             around: command,
             isRollback: isRollback || command.startsRollback,
+            isAutomatic: isAutomatic,
             by: "test",
             in: store,
             now: now
@@ -167,8 +172,8 @@ struct TestCluster {
     }
 
     mutating func step<Work>(_ runner: inout OperationRunner<Work>) {
-        for command in runner.step(snapshot).map(\.command) {
-            runner.receive(recorded(command), now: now)
+        for admitted in runner.step(snapshot) {
+            runner.receive(recorded(admitted.command, isAutomatic: admitted.isAutomatic), now: now)
         }
     }
 

@@ -14,11 +14,17 @@ import UndoKit
 struct UndoRuleTests {
     enum Action: CaseIterable {
         case deploy, crash, rejected, killed, prune, docker, dockerCrash, scale, election, undo
+        /// A deployment that fails and rolls itself back.
+        case atomic
+        /// The next action starts before these have finished.
+        case startDeploy, startUndo
+
+        static let basic = allCases.filter { ![.atomic, .startDeploy, .startUndo].contains($0) }
     }
 
     @Test(arguments: Action.allCases)
     func `an undo follows the rule after up to two actions`(first: Action) throws {
-        try History().check(first, depth: 2)
+        try History().check(first, then: Action.allCases, depth: 2)
     }
 
     /// In each, a crash loop hides a release, or the same crash is deployed twice.
@@ -34,17 +40,33 @@ struct UndoRuleTests {
         [.dockerCrash, .deploy, .dockerCrash, .dockerCrash],
     ]
 
-    @Test(arguments: repeatedCrashes)
-    func `an undo never mixes releases after a crash loop`(actions: [Action]) throws {
+    private static let overlaps: [[Action]] = [
+        [.deploy, .deploy, .startUndo],
+        [.docker, .docker, .startUndo, .startUndo],
+        [.deploy, .deploy, .startUndo, .docker],
+        [.deploy, .deploy, .startUndo, .undo],
+        [.deploy, .atomic, .deploy, .undo],
+        [.crash, .deploy, .crash],
+    ]
+
+    @Test(arguments: repeatedCrashes + overlaps)
+    func `an undo follows the rule after a crash loop or an overlap`(actions: [Action]) throws {
         var history = try History()
         for action in actions { try history.play(action) }
         try history.undo()
     }
 
     struct Long {
-        @Test(arguments: Action.allCases)
+        @Test(arguments: Action.basic)
         func `an undo follows the rule after up to four actions`(first: Action) throws {
-            try History().check(first, depth: 4)
+            try History().check(first, then: Action.basic, depth: 4)
+        }
+
+        @Test(arguments: Action.allCases)
+        func `an undo follows the rule after up to three actions that can overlap`(first: Action)
+            throws
+        {
+            try History().check(first, then: Action.allCases, depth: 3)
         }
     }
 
@@ -73,13 +95,13 @@ struct UndoRuleTests {
             return Dictionary(uniqueKeysWithValues: services)
         }
 
-        func check(_ action: Action, depth: Int) throws {
+        func check(_ action: Action, then others: [Action], depth: Int) throws {
             var history = self
             try history.play(action)
             guard depth > 1 else { return try history.undo() }
-            for next in Action.allCases {
+            for next in others {
                 do {
-                    try history.check(next, depth: depth - 1)
+                    try history.check(next, then: others, depth: depth - 1)
                 } catch is ExpectationFailedError {
                     // The failure is recorded, and the other histories still run.
                 }
@@ -99,9 +121,29 @@ struct UndoRuleTests {
                 try undo()
                 cluster.run(.seconds(60))
                 try cluster.superviseAll(1)
+            case .startUndo: return try undo()
+            case .startDeploy: return try deploy(action)
+            case .atomic: try deployAtomically()
             default: try deploy(action)
             }
             cluster.run(.seconds(130))
+            if actions.dropLast().last == .startUndo { try cluster.superviseAll(1) }
+            model.converge()
+        }
+
+        private mutating func deployAtomically() throws {
+            cluster.run(.seconds(130))
+            let before = live
+            // The rollback would also repair a service that was already failing.
+            guard before["web"]?.tag != "crash" else { return }
+            var file = before
+            file["api"]?.tag = "\(actions.count)"
+            file["web"]?.tag = "crash"
+            var request = try request(file)
+            request.rollout.isAtomic = true
+            cluster.run(try cluster.deployment(of: request))
+            try #require(live == before, "\(actions)")
+            model.deployAndRollBack()
         }
 
         private mutating func deploy(_ action: Action) throws {

@@ -110,10 +110,30 @@ import Testing
     @Test func `keeps the digest while the registry is down`() async throws {
         let session = try await deployed()
         await session.register([:])
-        #expect(try await session.plan(web(), as: "s") == [])
+        #expect(
+            try await session.plan(web(), as: "s") == [
+                "cannot check web:1 for a new build, so the deployment keeps the old one "
+                    + "(image web:1 could not be accessed)"
+            ]
+        )
         _ = try await session.deploy(web("web:2"), as: "s")
         _ = try await session.deploy(web(), as: "s")
         #expect(await session.image == Self.pinned("web:1", "a"))
+    }
+
+    @Test(arguments: [false, true])
+    func `a denied lookup leaves the tag to the nodes, unless they get the rejected login`(
+        sendsLogin: Bool
+    ) async throws {
+        let session = StubSession()
+        let pinned = Self.pinned("web:private", "a")
+        await session.register(["web:private": pinned])
+        _ = try await session.deploy(web("web:private"), as: "s")
+        await session.register([:])
+        let options = StackOptions(sendsRegistryAuth: sendsLogin)
+        let lines = try await session.deploy(web("web:private"), as: "s", options)
+        #expect(lines.first?.contains("unauthorized") == true)
+        #expect(await session.image == (sendsLogin ? pinned : "web:private"))
     }
 
     @Test func `makes no forecast for a tag that the registry does not have`() async throws {

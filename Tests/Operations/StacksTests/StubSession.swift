@@ -74,9 +74,8 @@ actor StubSession: ClusterSession {
         for _ in 0..<100 { await Task.yield() }
         lookups -= 1
         guard let found = registry[image] else {
-            let message =
-                image.hasSuffix(":typo")
-                ? "manifest unknown" : "image \(image) could not be accessed"
+            let errors = ["web:typo": "manifest unknown", "web:private": "unauthorized"]
+            let message = errors[image] ?? "image \(image) could not be accessed"
             throw EngineError(status: 500, message: message)
         }
         return found

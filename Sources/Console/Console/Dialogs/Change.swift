@@ -290,6 +290,8 @@ struct DialogContent: Sendable {
     var dependsOnRegistry = false
     /// The plan of an action that only sends commands.
     var plan: ChangePlan?
+    /// Why a subcommand would refuse the same change.
+    var refusal: Refusal?
     /// An alternative action with its own button.
     var alternative: AlternativeAction?
     /// Whether a button leads to the dialog for ``Change/asCanary``.

@@ -16,6 +16,7 @@ extension DialogBuilder {
         }
         let plan = contents.plan ?? plan(of: action)
         let accepted = plan.refusals.map(\.override)
+        contents.refusal = plan.refusals.first
         for warning in plan.warnings { contents.warn(warning) }
         for refusal in plan.refusals where !contents.suggestions.contains(refusal.remedy) {
             contents.needsAcceptance = true
@@ -139,7 +140,7 @@ extension DialogContent {
         self.plan = plan
         rejection = plan.draft.rejection
         action =
-            plan.commands.count > 1
+            plan.commands.count > 1 || plan.draft.joinsRollback
             ? .commands(plan.commands) : plan.commands.first.map { .command($0) }
     }
 }

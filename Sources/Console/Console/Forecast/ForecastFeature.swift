@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -176,7 +177,7 @@ extension ConsoleModel {
         forecasts.whatIfs[id] = WhatIf(
             title: dialog.contents.title,
             line: CommandArguments.line(of: words),
-            rejection: dialog.contents.rejection
+            rejection: dialog.contents.rejection ?? dialog.contents.refusal?.text
         )
         if case .fault(.kill(let nodes))? = dialog.change {
             forecasts.whatIfs[id]?.lostNodes = nodes

@@ -34,7 +34,9 @@ enum ReleaseCommands {
             guard case .text(let page) = model.pages.top.body,
                 let number = page.selectedKey.flatMap({ Int($0) }), let subject = model.selection
             else { return [] }
-            return model.rollBack(subject, to: number, origin: model.origin)
+            // The row of the undo target shows an undo, which keeps the later changes of settings.
+            let isUndo = model.undoTarget(of: subject) == number
+            return model.rollBack(subject, to: isUndo ? nil : number, origin: model.origin)
         },
         Action(
             "releases.stack",
@@ -91,11 +93,9 @@ extension ConsoleModel {
         guard case .stack(let name) = subject, let cluster else {
             return subject.service.map { ask(.rollback($0, to: number), origin: origin) } ?? []
         }
-        var target = number.map(StackRollbackRequest.Target.deployment) ?? .previous
+        let request = StackRollbackRequest(name, to: number.map { .deployment($0) } ?? .previous)
         do {
-            let plan = try StackRollbackRequest(name).plan(in: cluster.snapshot)
-            // The usual target keeps the settings that have changed since.
-            if plan.deployment == number { target = .previous }
+            _ = try request.plan(in: cluster.snapshot)
         } catch {
             if number == nil, case .unclear(let reason, let choices) = error {
                 return ask(
@@ -106,6 +106,11 @@ extension ConsoleModel {
                 )
             }
         }
-        return ask(.rollBackStack(StackRollbackRequest(name, to: target)), origin: origin)
+        return ask(.rollBackStack(request), origin: origin)
+    }
+
+    fileprivate func undoTarget(of subject: ObjectReference) -> Int? {
+        guard case .stack(let name) = subject, let cluster else { return nil }
+        return (try? StackRollbackRequest(name).plan(in: cluster.snapshot))?.deployment
     }
 }

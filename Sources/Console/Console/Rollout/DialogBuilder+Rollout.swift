@@ -51,6 +51,15 @@ extension DialogBuilder {
     {
         let plan = plan(.rollback(to: number, allAtOnce: allAtOnce), of: service)
         var contents = contents("Roll back service \(service.name)", verb: "Roll back", plan)
+        if allAtOnce {
+            contents.explanation =
+                "All tasks are replaced together. The service's settings do not change."
+        }
+        if plan.draft.joinsRollback {
+            if plan.commands.isEmpty { contents.verb = "Wait" }
+            if !allAtOnce { offerAllAtOnce(service, to: number, in: &contents) }
+            return contents
+        }
         guard let rollback = plan.draft.rollbacks.first else {
             // Without a previous spec, use the `docker service rollback` dialog, so that what-if
             // shows that Docker fails too.
@@ -63,29 +72,26 @@ extension DialogBuilder {
             contents.docker = contents.docker.commented("and the other changes shown above")
         }
         reportTasks(of: service, config: rollback.config, isRollback: true, &contents)
-        if allAtOnce {
-            contents.explanation =
-                "All tasks are replaced together. The service's settings do not change."
-        } else if isFasterAllAtOnce(rollback, of: service, to: number) {
-            let target: [QuotedCommand] = number.map { ["--to \($0)"] } ?? []
-            contents.alternative = .allAtOnce(
-                .rollback(service.id, to: number, allAtOnce: true),
-                command: .joining(["skep rollout undo \(service.name) --all-at-once"] + target)
-            )
+        let parallelism = rollback.config.parallelism
+        if !allAtOnce, parallelism > 0, parallelism < ReplicaCounts(of: service, in: store).slots {
+            offerAllAtOnce(service, to: number, in: &contents)
         }
         return contents
     }
 
-    private func isFasterAllAtOnce(_ rollback: Rollback, of service: Service, to number: Int?)
-        -> Bool
-    {
-        let parallelism = rollback.config.parallelism
-        guard parallelism > 0, parallelism < ReplicaCounts(of: service, in: store).slots else {
-            return false
-        }
+    private func offerAllAtOnce(
+        _ service: Service,
+        to number: Int?,
+        in contents: inout DialogContent
+    ) {
         // The pin of a service with data on several nodes allows only one task at a time.
-        return plan(.rollback(to: number, allAtOnce: true), of: service).commands.first?.spec?
-            .update?.parallelism == 0
+        let faster = plan(.rollback(to: number, allAtOnce: true), of: service)
+        guard faster.commands.first?.spec?.update?.parallelism == 0 else { return }
+        let target: [QuotedCommand] = number.map { ["--to \($0)"] } ?? []
+        contents.alternative = .allAtOnce(
+            .rollback(service.id, to: number, allAtOnce: true),
+            command: .joining(["skep rollout undo \(service.name) --all-at-once"] + target)
+        )
     }
 
     /// Describes `docker service rollback`, which does not always return to the previous release.

@@ -50,16 +50,17 @@ extension Describer {
         }
         text.field("Update config", (service.spec.update ?? .standard).arguments)
         text.field("Rollback config", (service.spec.rollback ?? .standard).arguments)
-        let rollback = try? Rollback(of: service, in: store, now: now)
-        let history = rollback?.history ?? ReleaseHistory(of: service, in: store, now: now)
+        let history = ReleaseHistory(of: service, in: store, now: now)
         let releases = history.releases.reversed().map { release in
             let image = ImageMessages.short(release.spec.task.container.image)
             return "\(release.number)  \(image)  \(history.releases.outcomeText(of: release))"
         }
         if releases.count > 1 { text.list("Releases", releases) }
-        guard let rollback else {
-            text.field("Rollback", "there is no earlier good release", .dim)
-            return
+        let rollback: Rollback
+        do {
+            rollback = try Rollback(of: service, in: store, now: now)
+        } catch {
+            return text.field("Rollback", error.text(service: service.name), .dim)
         }
         let changes = cluster.differences(from: service.userSpec, to: rollback.spec)
         for (index, change) in changes.enumerated() {

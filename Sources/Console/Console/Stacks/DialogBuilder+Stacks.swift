@@ -35,7 +35,9 @@ extension DialogBuilder {
             return contents
         }
         contents.addLine(plan.headline)
-        if lock?.isActive(at: cluster.snapshot.now) == true {
+        let isJoin = plan.rollback.destination == .unchanged
+        if isJoin, plan.steps.changes.isEmpty { contents.verb = "Wait" }
+        if !isJoin, lock?.isActive(at: cluster.snapshot.now) == true {
             contents.warn("The deployment is still running, and will be stopped.")
         }
         for step in plan.steps.changes {
@@ -47,7 +49,9 @@ extension DialogBuilder {
         }
         for warning in plan.warnings + plan.steps.kept.sentences { contents.warn(warning) }
         contents.action = .rollBackStack(plan.rollback)
-        if !request.allAtOnce, request.target != .beforeUnfinished, !plan.steps.releases.isEmpty {
+        if !request.allAtOnce, request.target != .beforeUnfinished,
+            isJoin || !plan.steps.releases.isEmpty
+        {
             var faster = request
             faster.allAtOnce = true
             contents.alternative = .allAtOnce(

@@ -87,19 +87,18 @@ package struct BuildCheck: Sendable {
     {
         if copies.contains(.rebuilt) { return .gone("its tag now points to another build") }
         let reason: String
-        var isDenied = false
         switch registry {
         case .resolved, .unregistered: return .available
         case .missing: reason = "the registry no longer has it"
-        case .unknown(let error):
-            reason = "the registry lookup failed (\(error))"
-            isDenied = error.contains(#/(?i)unauthorized|denied|forbidden|credentials|authenticat/#)
+        case .unknown(let error): reason = "the registry lookup failed (\(error))"
         }
         let missing = copies.count { $0 != .present }
         if missing == 0 { return .available }
         // The service can have credentials that this user lacks. An image that was built on its
         // node has no digest.
-        if copies.allSatisfy({ $0 == .absent }), registry == .missing || (!isPinned && !isDenied) {
+        if copies.allSatisfy({ $0 == .absent }),
+            registry == .missing || (!isPinned && !registry.isDenied)
+        {
             return .gone("no node has the image, and \(reason)")
         }
         return .unknown(

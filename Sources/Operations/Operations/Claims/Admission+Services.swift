@@ -15,7 +15,7 @@ extension Admission {
             spec = spec.withoutMarker
         }
         if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
-        if let refusal = refusal(ofSpreadingReleaseOf: service, by: spec) { throw refusal }
+        try checkRelease(of: service, spec, &decision)
         if requester.operation == nil, !requester.isVerbatim, command.spec != nil {
             adjustToUnfinishedUpdate(of: service, &spec, &decision)
         }
@@ -36,12 +36,22 @@ extension Admission {
         return decision
     }
 
-    private func refusal(ofSpreadingReleaseOf service: Service, by spec: ServiceSpec) -> Refusal? {
+    private func checkRelease(of service: Service, _ spec: ServiceSpec, _ decision: inout Decision)
+        throws(Refusal)
+    {
         guard [nil, .deployment].contains(requester.operation),
-            let held = HeldRelease(of: service, in: store, now: now),
-            HeldRelease.isSpread(by: spec, replacing: service)
-        else { return nil }
-        return unlessAccepted(held.refusal(for: service.name), for: service.name)
+            let held = HeldRelease(of: service, changedTo: spec, in: store, now: now)
+        else { return }
+        if let refusal = held.refusal.flatMap({ unlessAccepted($0, for: service.name) }) {
+            throw refusal
+        }
+        if let warning = held.warning { decision.warnings.append(warning) }
+        // A request for one service has its own warning.
+        if requester.operation == .deployment, service.spec.isPausedByOperator {
+            decision.warnings.append(
+                "\(service.name): the update stays paused, but Swarm replaces one more task."
+            )
+        }
     }
 
     private func adjustToUnfinishedUpdate(

@@ -51,7 +51,7 @@ package struct Claim: Hashable, Sendable {
             Claim(of: $0.record, now: now)
         }
         claims += store.services.compactMap { Claim(of: $0, in: store, now: now) }
-        claims += store.services.compactMap { Claim(ofLeftoverPinOn: $0, in: store) }
+        claims += store.services.compactMap { Claim(ofLeftoverOn: $0, in: store, now: now) }
         // The services of a drain, a rebalance or a maintenance run repeat its claim.
         return claims.uniqued()
     }
@@ -177,15 +177,20 @@ extension Claim {
         self = found
     }
 
-    /// Such a pin is only listed, and holds nothing.
-    private init?(ofLeftoverPinOn service: Service, in store: Store) {
-        guard service.spec.isPinnedForUpdate, store.hasLeftoverMarker(service) else { return nil }
+    /// The pin or the temporary update config of an update that has ended is only listed, and holds nothing.
+    private init?(ofLeftoverOn service: Service, in store: Store, now: Moment) {
+        let isPin = service.spec.isPinnedForUpdate
+        guard isPin || service.spec.needsSupervision,
+            store.hasLeftoverMarker(service)
+        else { return nil }
+        // A skep that waits for the update removes the marker within one polling interval.
+        let end = service.updateStatus?.completedAt ?? service.meta.updatedAt
         self.init(
-            kind: .pin,
+            kind: isPin ? .pin : .rollout,
             subject: service.name,
-            state: .active,
+            state: now - end < Lease.heartbeatInterval ? .active : .interrupted,
             owner: nil,
-            progress: "its update has ended",
+            progress: isPin ? "its update has ended" : "has yet to get its own update config back",
             service: service.id
         )
     }

@@ -30,9 +30,11 @@ package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
     }
 
     /// The complete message for a subcommand.
-    package var message: String {
-        "\(reason.english) \(remedy.english) To continue anyway, add --accept \(override)."
+    package var text: LocalizedText {
+        "\(reason) \(remedy) To continue anyway, add --accept \(override.description)."
     }
+
+    package var message: String { text.english }
 
     package var description: String { message }
 

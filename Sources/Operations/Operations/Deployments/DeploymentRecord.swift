@@ -101,6 +101,9 @@ package struct DeploymentRecord: Sendable {
     /// Whether a skep is running the deployment now.
     package func isActive(at now: Moment) -> Bool { lease.isActive(at: now) }
 
+    /// Whether a skep is undoing the deployment now.
+    func isRunningUndo(at now: Moment) -> Bool { progress.isUndoing == true && isActive(at: now) }
+
     /// The plan as the deployment began, or `nil` if it was too large or was not recorded.
     var plan: DeploymentPlan? {
         planText.flatMap { try? JSONValue(bytes: Array($0.utf8)).decoded(DeploymentPlan.self) }

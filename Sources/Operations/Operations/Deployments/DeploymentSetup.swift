@@ -33,6 +33,8 @@ package struct DeploymentSetup: Sendable {
     /// The file and the line of each service.
     package var locations: [String: String] = [:]
     package var warnings: [String] = []
+    /// One message for each service that the deployment leaves out.
+    package var skipped: [String] = []
     /// The commands that remove the records which a complete deployment makes obsolete.
     package var cleanup: [ClusterCommand] = []
 

@@ -87,9 +87,9 @@ extension StackDeployment {
     mutating func finishSending(_ snapshot: ClusterSnapshot) {
         hasSentAll = true
         if rollback == nil { housekeeping += setup.cleanup }
-        guard !isStaged, let start, let record = DeploymentRecord(of: stack, in: start.store) else {
-            return
-        }
+        guard !isStaged, rollback?.target.destination != .unchanged, let start,
+            let record = DeploymentRecord(of: stack, in: start.store)
+        else { return }
         // Another skep has resumed that deployment in the meantime.
         guard DeploymentRecord(of: stack, in: snapshot.store)?.lease.owner == record.lease.owner
         else { return }

@@ -45,8 +45,7 @@ extension StackDeployment {
     /// The next update by another client would erase the last good release of a failing service.
     private mutating func rememberFailingReleases(in log: StackLog, except updated: Set<String>) {
         for service in log.services where !updated.contains(service.name) {
-            guard let history = log.histories[service.name], history.current.outcome == .failed,
-                history.previousGood != nil,
+            guard log.histories[service.name]?.previousGood != nil, log.isFailing(service),
                 let write = ReleaseBookkeeping(remembering: service, in: log.store, now: log.now)
                     .write
             else { continue }

@@ -100,6 +100,9 @@ package struct StackDeployment: RolloutFollowing {
 
     package var claim: Claim.Kind? { .deployment }
     package var isOver: Bool { outcome != nil }
+    package var isUndo: Bool { rollback?.target.isAutomatic == false }
+    /// Why the deployment leaves out some services of its files.
+    package var skippedServices: [String] { setup.skipped }
     /// Whether the deployment locks the stack and waits for its services.
     package var isStaged: Bool { setup.isStaged }
     /// The number of waves that were started.
@@ -222,6 +225,7 @@ package struct StackDeployment: RolloutFollowing {
             if case .success = result, stage == .recording { return .later }
             return .now
         case .lock, .rollback, .watch:
+            if sender == .rollback, case .failure = result { rollback?.noteFailure(of: command) }
             guard case .failure(let error) = result,
                 sender == .watch ? error.isPermanent : error.endsDeployment
             else { return .later }

@@ -44,9 +44,9 @@ package struct UnfinishedDeployment: Sendable {
         }
         guard !released.isEmpty, !record.isActive(at: now) else { return }
 
-        baselines = baselines.filter { $0.spec != nil || isFailing($0) }
+        baselines = baselines.filter { $0.spec != nil || isUnsuccessful($0) }
         let isRepaired =
-            !isFailing && (lastWave.contains(where: released.contains) || !hasStepsLeft)
+            !hasUnsuccessfulWave && (lastWave.contains(where: released.contains) || !hasStepsLeft)
         guard isRepaired else { return }
         baselines = []
         if !hasStepsLeft { return nil }
@@ -70,7 +70,7 @@ package struct UnfinishedDeployment: Sendable {
     /// The services that an undo removes although they work.
     package var workingAdditions: [String] {
         baselines.filter {
-            $0.spec == nil && store.service(named: $0.name) != nil && !isFailing($0)
+            $0.spec == nil && store.service(named: $0.name) != nil && !isUnsuccessful($0)
         }
         .map(\.name)
     }
@@ -106,10 +106,12 @@ package struct UnfinishedDeployment: Sendable {
         let isRepeated = next.specs.allSatisfy { spec in
             recorded?.spec(of: spec.name)?.isSameRelease(as: spec.withoutMarker) == true
         }
-        let isOpen = now - record.lease.renewedAt < Self.adoptionTime && (hasStepsLeft || isFailing)
+        let isOpen =
+            now - record.lease.renewedAt < Self.adoptionTime
+            && (hasStepsLeft || hasUnsuccessfulWave)
         if isRepeated, isOpen, next.isAtomic == recorded?.isAtomic { return baselines }
-        guard isRepeated || isFailing else { return [] }
-        return baselines.filter { $0.spec != nil || isFailing($0) }
+        guard isRepeated || hasUnsuccessfulWave else { return [] }
+        return baselines.filter { $0.spec != nil || isUnsuccessful($0) }
     }
 
     /// The services at which the deployment stopped.
@@ -121,14 +123,14 @@ package struct UnfinishedDeployment: Sendable {
         return wave.map(\.name)
     }
 
-    private var isFailing: Bool {
+    private var hasUnsuccessfulWave: Bool {
         let names = lastWave
-        return baselines.contains { names.contains($0.name) && isFailing($0) }
+        return baselines.contains { names.contains($0.name) && isUnsuccessful($0) }
     }
 
-    private func isFailing(_ baseline: ServiceBaseline) -> Bool {
+    private func isUnsuccessful(_ baseline: ServiceBaseline) -> Bool {
         guard let service = store.service(named: baseline.name) else { return false }
-        return !ReleaseHistory(of: service, in: store, now: now).current.outcome.isGood
+        return ReleaseVerdict(of: service, in: store, now: now) != .working
     }
 
     /// Whether a service still lacks the release that the deployment or its undo would give it.

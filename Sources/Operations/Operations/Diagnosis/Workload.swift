@@ -129,7 +129,8 @@ package struct Workload: Hashable, Sendable {
     private static func observed(of spec: ServiceSpec, uptime: Duration?, lastRun run: Duration?)
         -> (Kind, Evidence)
     {
-        if max(uptime ?? .zero, run ?? .zero) >= longestRun { return (.server, .longRun) }
+        // A completed run can look long, because an engine restart gives it a new end time.
+        if let uptime, uptime >= longestRun { return (.server, .longRun) }
         let container = spec.task.container
         if let check = container.healthCheck, container.hasHealthCheck,
             run.map({ $0 >= check.timeToFail }) ?? true

@@ -223,6 +223,9 @@ extension ServiceSpec {
         }
     }
 
+    /// Whether the spec has a temporary update config, which skep must stay running to remove.
+    package var needsSupervision: Bool { [.supervise, .rollback].contains(marker?.kind) }
+
     /// Whether an operator has paused the update, with any release of skep or with docker.
     package var isPausedByOperator: Bool {
         update.map { $0.delay >= ServiceMarker.pauseDelay } ?? false

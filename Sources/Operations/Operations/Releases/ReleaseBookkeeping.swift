@@ -20,6 +20,7 @@ package struct ReleaseBookkeeping: Sendable {
     package init(
         around command: ClusterCommand,
         isRollback: Bool = false,
+        isAutomatic: Bool = false,
         removesOrphans: Bool = true,
         by author: String? = nil,
         in store: Store,
@@ -32,6 +33,7 @@ package struct ReleaseBookkeeping: Sendable {
                 of: service,
                 before: spec,
                 isRollback: isRollback,
+                isAutomatic: isAutomatic,
                 by: author,
                 in: store,
                 now: now

@@ -16,6 +16,8 @@ struct ReleaseHealth {
     private(set) var slots = 0
     private(set) var stableSlots = 0
     private(set) var failingSlots = 0
+    /// Whether a slot keeps failing, even if most others work.
+    private(set) var hasCrashLoop = false
     private(set) var hasRunningTask = false
     /// Whether tasks of another release are still meant to run.
     private(set) var hasOtherTasks = false
@@ -30,9 +32,12 @@ struct ReleaseHealth {
     var isConclusive: Bool { stableSlots + failingSlots == slots }
 
     /// `end` is the time at which the next release began.
+    ///
+    /// With `sinceRestart`, the tasks from before a forced update count as another release's.
     init(
         of release: Release,
         until end: Moment? = nil,
+        sinceRestart: Bool = false,
         _ service: Service,
         _ workload: Workload,
         in store: Store,
@@ -45,6 +50,9 @@ struct ReleaseHealth {
         var comparison = TemplateComparison(template)
         func belongs(_ task: SwarmTask) -> Bool {
             guard comparison.matches(task) else { return false }
+            if sinceRestart, task.spec.value.forceUpdate != service.spec.task.forceUpdate {
+                return false
+            }
             return task.spec.value.placement == template.placement
                 || task.nodeID.flatMap { store.node($0) }.map(constraints.allMatch) == true
         }
@@ -92,6 +100,7 @@ struct ReleaseHealth {
             stableSlots += 1
         } else if failures > 0 {
             failingSlots += 1
+            if failures >= TaskFailure.crashLoop { hasCrashLoop = true }
         }
     }
 

@@ -1,4 +1,5 @@
 package import Basics
+import ClusterSession
 package import SwarmModel
 package import SwarmStore
 
@@ -54,7 +55,9 @@ package struct ReleaseHistory: Sendable {
         for index in earlier.indices where earlier[index].restores == nil {
             earlier[index].restores = Self.restoredBySwarm(earlier[index], after: earlier[..<index])
         }
-        current.restores = current.restores ?? Self.restoredBySwarm(current, after: earlier[...])
+        let restored = Self.restoredBySwarm(current, after: earlier[...])
+        current.restores = current.restores ?? restored
+        if restored != nil || service.isRolledBackBySwarm { current.isAutomatic = true }
     }
 
     /// Recognizes an automatic rollback after the next update has cleared the service's status.
@@ -140,8 +143,9 @@ package struct ReleaseHistory: Sendable {
     }
 
     /// Whether the current release runs, so that a wrong rollback would make things worse.
-    var isWorking: Bool {
-        current.outcome != .failed && currentHealth.hasRunningTask && !currentHealth.isFailing
+    func isRunning(in service: Service, _ store: Store, now: Moment) -> Bool {
+        currentHealth.hasRunningTask
+            && ReleaseVerdict(of: service, self, in: store, now: now) != .failing
     }
 
     /// Whether Swarm may have forgotten a release between two known ones.

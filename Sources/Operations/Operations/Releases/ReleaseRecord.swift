@@ -57,6 +57,7 @@ package struct ReleaseRecord: Codable, Sendable {
         of service: Service,
         before marked: ServiceSpec,
         isRollback: Bool,
+        isAutomatic: Bool = false,
         by author: String?,
         in store: Store,
         now: Moment
@@ -78,7 +79,8 @@ package struct ReleaseRecord: Codable, Sendable {
         networks = names.isEmpty ? nil : Dictionary(names) { first, _ in first }
         let target = history.previousGood
         if !spec.isSameRelease(as: history.current.spec) {
-            if history.current.outcome == .inProgress, history.isUnfinished {
+            let hasRun = !history.isUnfinished && history.currentHealth.hasRunningTask
+            if history.current.outcome == .inProgress, !hasRun {
                 releases[releases.count - 1].outcome = .incomplete
             }
             let restored = (releases + [target].compactMap(\.self)).last {
@@ -88,6 +90,7 @@ package struct ReleaseRecord: Codable, Sendable {
                 number: history.current.number + 1,
                 spec: spec,
                 restores: restored?.number ?? (isRollback ? forgottenNumber(of: spec) : nil),
+                isAutomatic: isRollback && isAutomatic ? true : nil,
                 initialSettings: ServiceSettings(spec),
                 author: author,
                 canary: marked.hasUnpromotedRelease ? .open : nil

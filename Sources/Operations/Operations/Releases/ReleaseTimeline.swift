@@ -201,6 +201,7 @@ struct ReleaseTimeline {
         }
         if let next = record?.next, next.number == number {
             release.restores = next.restores ?? release.restores
+            release.isAutomatic = next.isAutomatic
             release.initialSettings = next.initialSettings
             release.startedAt = record?.writtenAt
             release.author = next.author

@@ -7,8 +7,13 @@ package import SwarmStore
 /// A command that has passed ``Admission``, which is the only kind that a session sends.
 package struct AdmittedCommand: Hashable, Sendable {
     package let command: ClusterCommand
+    /// Whether a rollback in this command is skep's own response to a failure.
+    package let isAutomatic: Bool
 
-    fileprivate init(_ command: ClusterCommand) { self.command = command }
+    fileprivate init(_ command: ClusterCommand, isAutomatic: Bool) {
+        self.command = command
+        self.isAutomatic = isAutomatic
+    }
 }
 
 /// The origin of a change, and the risks that the user has accepted.
@@ -108,6 +113,7 @@ package struct ChangePlan: Sendable {
 
     /// Returns the commands for a dialog in which the user has accepted the ``refusals``.
     package func acceptingRefusals() -> [AdmittedCommand] {
-        draft.rejection == nil ? commands.map(AdmittedCommand.init) : []
+        guard draft.rejection == nil else { return [] }
+        return commands.map { AdmittedCommand($0, isAutomatic: draft.isAutomatic) }
     }
 }

@@ -38,13 +38,7 @@ extension ChangeRequest {
         _ conflicts: [ServiceID],
         of draft: ChangeDraft,
         in snapshot: ClusterSnapshot
-    ) -> ConflictResolution {
-        // A second rollback would undo the other client's release.
-        let hasNewRelease = draft.services.contains {
-            snapshot.store.service($0.id)?.userSpec.isSameRelease(as: $0.userSpec) == false
-        }
-        return hasNewRelease && !draft.rollbacks.isEmpty ? .outdated : .planAgain
-    }
+    ) -> ConflictResolution { .planAgain }
 }
 
 /// The commands that a request needs, before ``Admission`` has seen them.
@@ -60,6 +54,10 @@ package struct ChangeDraft: Sendable {
     /// The services to wait for, as they are before the change.
     package var services: [Service] = []
     package var rollbacks: [Rollback] = []
+    /// Whether a rollback among the commands follows from a failure, and not from the user's request.
+    var isAutomatic = false
+    /// Whether the request only waits for a rollback that has begun, or speeds it up.
+    package var joinsRollback = false
     package var lines: [LocalizedText] = []
     package var details: [LocalizedText] = []
     /// What to report when the commands are sent.

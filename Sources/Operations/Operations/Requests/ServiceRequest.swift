@@ -88,6 +88,23 @@ package struct ServiceRequest: ChangeRequest {
         return draft
     }
 
+    package func resolve(
+        _ conflicts: [ServiceID],
+        of draft: ChangeDraft,
+        in snapshot: ClusterSnapshot
+    ) -> ConflictResolution {
+        guard let planned = draft.services.first?.userSpec,
+            let live = snapshot.store.service(id)?.userSpec,
+            draft.joinsRollback || !draft.rollbacks.isEmpty
+        else { return .planAgain }
+        let target = draft.rollbacks.first?.spec ?? planned
+        if !draft.joinsRollback, live.isSameRelease(as: planned) { return .planAgain }
+        // A second rollback would undo the other client's release.
+        guard live.isSameRelease(as: target) else { return .outdated }
+        // The other client has sent the same rollback, which may even have finished.
+        return self.draft(in: snapshot).joinsRollback ? .planAgain : .done
+    }
+
     package static func rejection(ofPausing service: Service) -> LocalizedText? {
         if UpdatePause.canPause(service) { return nil }
         if service.spec.canary != nil { return canaryRejection }
@@ -184,6 +201,7 @@ extension ChangeDraft {
             now: snapshot.now
         ) {
             rollbacks = [rollback]
+            isAutomatic = true
             warnings.append(
                 "New tasks have failed and the failure action is rollback, so skep rolls back to \(rollback.target.name)."
             )
@@ -230,7 +248,7 @@ extension ChangeDraft {
             guard service.spec.canary == nil,
                 history.mayLackRelease(between: rollback.target, and: history.current)
             else { return }
-            if history.isWorking {
+            if history.isRunning(in: service, store, now: snapshot.now) {
                 rejection = Rollback.Rejection.uncertainTarget(rollback.target.number).text(
                     service: service.name
                 )
@@ -238,7 +256,12 @@ extension ChangeDraft {
                 warnings.append(Rollback.gapWarning(for: service.name))
             }
         } catch {
-            rejection = error.text(service: service.name)
+            let text = error.text(service: service.name)
+            guard case .inProgress = error else { return rejection = text }
+            joinsRollback = true
+            lines = [text]
+            let faster = allAtOnce ? service.acceleratingRollback(in: store) : nil
+            commands = [faster ?? service.resumingRollback].compactMap(\.self)
         }
     }
 }

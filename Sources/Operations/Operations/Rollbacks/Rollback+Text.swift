@@ -53,3 +53,12 @@ extension Rollback {
         "Swarm may have forgotten a newer good release of \(service), because it no longer lists the tasks from before another client's release."
     }
 }
+
+extension LocalizedText {
+    /// The way past the last rollback of a service or a stack.
+    init(undoing name: String, furtherTo number: Int?) {
+        self =
+            number.map { "To go further back, run skep rollout undo \(name) --to \($0)" }
+            ?? "No earlier release is known to be good"
+    }
+}

@@ -18,6 +18,11 @@ package struct Rollback: Sendable {
         case unknownRelease(Int, known: [Int])
         case alreadyCurrent(Int)
         case cannotRun(Int, RollbackObstacle)
+        /// The service is already on its way to this release.
+        case inProgress(Release)
+        /// The number is that of the good release before the one that the last rollback restored.
+        case rolledBack(further: Int?)
+        case rollbackFails(further: Int?)
     }
 
     package let history: ReleaseHistory
@@ -56,6 +61,7 @@ package struct Rollback: Sendable {
             version: service.meta.version
         )
         self.history = history
+        try Self.check(LastRollback(of: service, history, in: store, now: now), number, history)
         if number == nil, let previous = service.previousSpec,
             Self.undoesSettings(of: service, history)
         {
@@ -103,6 +109,23 @@ package struct Rollback: Sendable {
         command = service.rollingBack(to: spec, allAtOnce: allAtOnce, in: store)
     }
 
+    /// Only a number takes a service past its ``LastRollback``.
+    private static func check(_ last: LastRollback?, _ number: Int?, _ history: ReleaseHistory)
+        throws(Rejection)
+    {
+        let current = history.current
+        let chosen = history.releases.first { $0.number == number }
+        switch last {
+        case .running where number == nil || chosen?.spec.isSameRelease(as: current.spec) == true:
+            throw .inProgress(history.origin(of: current))
+        case .failing where number == nil:
+            throw .rollbackFails(further: history.previousGood?.number)
+        case .automatic where number == nil:
+            throw .rolledBack(further: history.previousGood?.number)
+        default: break
+        }
+    }
+
     /// Whether the rollback only undoes the last change of settings, such as a scale, because the
     /// service has only one release.
     private static func undoesSettings(of service: Service, _ history: ReleaseHistory) -> Bool {
@@ -146,6 +169,11 @@ extension Rollback.Rejection {
         case .alreadyCurrent(let number): "the service already has the spec of release \(number)"
         case .cannotRun(let number, let obstacle):
             "cannot roll back to release \(number): \(obstacle.text)"
+        case .inProgress(let release): "the service is already rolling back to \(release.name)"
+        case .rolledBack(let number):
+            "the failed release was already rolled back automatically. \(LocalizedText(undoing: service, furtherTo: number))"
+        case .rollbackFails(let number):
+            "the release that the last rollback restored is failing too. Run skep why \(service). \(LocalizedText(undoing: service, furtherTo: number))"
         }
     }
 }

@@ -19,6 +19,11 @@ package struct RollbackSender: Sendable {
     /// Whether later releases have left the rollback nothing that it may restore.
     package var isSuperseded: Bool { sent.isEmpty && scope.kept.values.contains { $0 != .job } }
 
+    /// Whether the undo has rolled a service back, or has joined its rollback.
+    package func covers(_ service: String) -> Bool {
+        sent[service] != nil || target.joined.contains(service)
+    }
+
     func steps(in snapshot: ClusterSnapshot) -> RollbackSteps {
         RollbackSteps(scope, allAtOnce: target.allAtOnce, in: snapshot.store, now: snapshot.now)
     }
@@ -42,7 +47,14 @@ package struct RollbackSender: Sendable {
             // After an automatic undo, `skep status` reports the failed release from this status.
             let isFinal = store.service(named: step.name)?.updateStatus?.state == .rollbackCompleted
             return sent[step.name] == nil && !(target.takesLock && isFinal)
+                && !target.joined.contains(step.name)
         }
+    }
+
+    /// Makes a step due again whose effect the cluster does not show.
+    mutating func noteFailure(of command: ClusterCommand) {
+        guard let name = command.spec?.name, sent[name]?.action == .resume else { return }
+        sent[name] = nil
     }
 }
 

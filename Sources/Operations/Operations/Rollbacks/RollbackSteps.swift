@@ -48,7 +48,7 @@ package struct RollbackSteps: Sendable {
     package struct Step: Sendable {
         package enum Action: Sendable {
             case remove, restore, create
-            /// The service has its spec again, but a failure has paused its rollback.
+            /// The service has its spec again, but its rollback is paused or too slow.
             case resume
             /// Swarm has rolled the service back, and that status would make a later wait fail.
             case clearStatus
@@ -138,6 +138,10 @@ package struct RollbackSteps: Sendable {
         let isHeld = service.spec.canary != nil || service.spec.isPausedByOperator
         if isHeld || !current.isSameSpec(as: spec) {
             all.append(Step(action: .restore, spec: spec, command: service.updating(to: spec)))
+        } else if allAtOnce, let command = service.acceleratingRollback(in: store),
+            isRollingBack(service)
+        {
+            all.append(Step(action: .resume, spec: current, command: command))
         } else if service.hasPausedRollback || service.isRolledBackBySwarm {
             // Any update continues a paused one, and resets the status (UPD-64).
             let action: Step.Action = service.hasPausedRollback ? .resume : .clearStatus
@@ -145,6 +149,11 @@ package struct RollbackSteps: Sendable {
                 Step(action: action, spec: current, command: service.updating(to: service.spec))
             )
         }
+    }
+
+    private func isRollingBack(_ service: Service) -> Bool {
+        let history = ReleaseHistory(of: service, in: store, now: now)
+        return LastRollback(of: service, history, in: store, now: now) == .running
     }
 
     private mutating func remove(_ service: Service) {
@@ -204,12 +213,5 @@ package struct RollbackSteps: Sendable {
 
     private mutating func report(_ found: RollbackObstacle, for step: Step) {
         obstacle = obstacle ?? "\(step.name): \(found.text)"
-    }
-}
-
-extension Service {
-    fileprivate var hasPausedRollback: Bool {
-        updateStatus?.state == .rollbackPaused
-            || (updateStatus?.state == .paused && spec.marker?.kind == .rollback)
     }
 }

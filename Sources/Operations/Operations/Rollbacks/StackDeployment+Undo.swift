@@ -23,6 +23,7 @@ extension StackDeployment {
             describedBy: text
         )
         rollback = RollbackSender(undo)
+        isRecorded = undo.destination != .unchanged
         lock?.progress.isUndoing = true
         lock?.progress.baselines = undo.scope.baselines
     }
@@ -31,6 +32,7 @@ extension StackDeployment {
         guard let progress = lock?.progress else { return end(.failed) }
         let log = StackLog(of: stack, in: snapshot.store, now: snapshot.now)
         rollback = RollbackSender(log.abort(progress, progress.scope(of: stack)))
+        rollback?.target.isAutomatic = true
         stage = .planning
     }
 
@@ -46,6 +48,7 @@ extension StackDeployment {
         let log = StackLog(of: stack, in: store, now: snapshot.now)
         var draft = StackEntry(by: owner)
         draft.restores = undo.restores
+        draft.isAutomatic = undo.isAutomatic
         draft.message = undo.message
         draft.files = log.entries.first { $0.number == undo.restores }?.files ?? []
         // Later readers of the history have not asked for the credentials.
@@ -95,9 +98,10 @@ extension StackDeployment {
         }
         let watches = services.map { service in
             let sent = undo.sent[service.name]?.spec
+            let unsent: ServiceWatch.WaitPurpose = undo.covers(service.name) ? .rollback : .presence
             return ServiceWatch(
                 service,
-                after: sent == nil ? .presence : .change,
+                after: sent == nil ? unsent : .change,
                 now: snapshot.now,
                 describedBy: text
             )

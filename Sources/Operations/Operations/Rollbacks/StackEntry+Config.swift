@@ -68,6 +68,7 @@ extension StackEntry {
         }
         let stored = json["Restores"]?.integer.flatMap { Int32(exactly: $0) }.map(Int.init)
         restores = format == .resultOnly ? numberInMessage : stored
+        isAutomatic = json["Automatic"] == .bool(true)
         // An entry is written before its networks, secrets and configs have IDs.
         transformSpecs { [networks] in $0.adapted(to: nil, networks: networks, in: store) }
     }
@@ -165,6 +166,7 @@ extension StackEntry {
             "Message": .string(message), "Changes": .array(lines.map(JSONValue.string)),
         ]
         if let restores { json["Restores"] = JSONValue(restores) }
+        if isAutomatic { json["Automatic"] = .bool(true) }
         return json
     }
 

@@ -34,6 +34,8 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     package var outcome = ReleaseOutcome.incomplete
     /// For an undo, the number of the entry whose state it returns to.
     package var restores: Int?
+    /// Whether the entry is the undo that a failed atomic deployment ran by itself.
+    var isAutomatic = false
 
     var format = Format.writtenFirst
     var changes: [ServiceChange] = []
@@ -64,6 +66,8 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
 
     /// All services after the entry, sorted by name.
     package var services: [ServiceSpec] { (specs ?? [:]).values.sorted { $0.name < $1.name } }
+
+    var changesNothing: Bool { changes.isEmpty && !isPartial && specs != nil }
 
     var specsBefore: [String: ServiceSpec] {
         var earlier = specs ?? [:]

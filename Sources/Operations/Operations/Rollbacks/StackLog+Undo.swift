@@ -43,8 +43,15 @@ extension StackLog {
             undo.revertLastEntry()
             return try rollback(after: undo)
         case .previous:
+            if let unfinished, unfinished.record.isRunningUndo(at: now) {
+                var rollback = join
+                rollback.scope = unfinished.scope
+                return rollback
+            }
             guard let unfinished, unfinished.released.isEmpty else {
+                if let join = try joinOfLastUndo() { return join }
                 try revertNewestEntry(&undo)
+                if isRolledBack(to: undo.state) { return try joinOfRollback(to: undo.restores) }
                 try revertFailedEntries(&undo)
                 return try lastGoodState(after: undo)
             }
@@ -71,8 +78,14 @@ extension StackLog {
         if let other = UnrecordedDeployment(in: undo.state, after: inEffect.last, of: self) {
             undo.removesServices = false
             try revert(other, &undo)
+            let isRollingBack = servicesRollingBack.contains {
+                undo.state.changed.contains($0.name)
+            }
             guard
-                other.changes.contains(where: { !$0.isEmpty && ($0.before ?? $0.lastGood) != nil })
+                isRollingBack
+                    || other.changes.contains(where: {
+                        !$0.isEmpty && ($0.before ?? $0.lastGood) != nil
+                    })
             else {
                 throw question("its last deployment has left nothing that skep can restore", undo)
             }
@@ -211,6 +224,8 @@ extension StackLog {
             rollback.restores = good.number
         }
 
+        try requireOneStep(to: rollback, undo)
+
         // With only an entry to go by, the other services' later releases are no known combination.
         let good = undo.remaining.last
         let isEntry =
@@ -219,7 +234,10 @@ extension StackLog {
             guard !isEntry, let spec = result[name] else { return false }
             return good?.specs?[name]?.isSameRelease(as: spec) == true
         }
-        let working = rollback.uncertain.filter { histories[$0]?.isWorking == true }
+        let working = services.filter { service in
+            rollback.uncertain.contains(service.name)
+                && histories[service.name]?.isRunning(in: service, store, now: now) == true
+        }.map(\.name)
         if working.isEmpty, mixed.isEmpty { return rollback }
         let names = Amount.list((working + mixed).uniqued())
         guard let number = good?.number, isEntry || !mixed.isEmpty else {
@@ -228,6 +246,29 @@ extension StackLog {
         throw .impossible(
             "Swarm may have forgotten the last good release of \(names). To return to deployment \(number), run skep rollout undo \(stack) --to \(number)"
         )
+    }
+
+    /// Throws if one service's failure would take another service past a release that worked.
+    private func requireOneStep(to rollback: StackRollback, _ undo: Undo) throws(Rejection) {
+        let skipping = undo.state.passed.filter { change in
+            guard let baseline = rollback.scope.baselines.first(where: { $0.name == change.name }),
+                let history = histories[change.name],
+                let service = store.service(named: change.name),
+                let release = history.releases.first(where: { $0.number == change.release }),
+                history.releases.isGood(release), !Workload(of: service, in: store, now: now).exits
+            else { return false }
+            return ![baseline.spec, service.userSpec].contains {
+                $0?.isSameRelease(as: release.spec) == true
+            }
+        }
+        guard !skipping.isEmpty else { return }
+        var reason: LocalizedText =
+            "an earlier deployment has failed too, and \(Amount.list(skipping.map(\.name).uniqued())) would skip a release that worked"
+        if case .deployment(let number, _) = rollback.destination {
+            reason =
+                "\(reason). To return to deployment \(number), run skep rollout undo \(stack) --to \(number)"
+        }
+        throw question(reason, undo)
     }
 
     private func rollback(after undo: Undo) throws(Rejection) -> StackRollback {
@@ -279,8 +320,7 @@ extension StackLog {
     {
         guard change.before == nil else { return nil }
         if change.isRecreated {
-            let isFailing = histories[service.name]?.current.outcome == .failed
-            return isFailing && change.lastGood != nil ? nil : .noGoodRelease
+            return isFailing(service) && change.lastGood != nil ? nil : .noGoodRelease
         }
         if case .deployment = undo.destination { return nil }
         let creator = entries.last { $0.hasCreated(service.name) }
@@ -303,6 +343,7 @@ extension StackLog {
             return RollbackChoice(
                 service,
                 history,
+                needsNumber: lastRollback(of: service) != nil,
                 isSelected: undo.state.reverted[service.name] != nil
             )
         }

@@ -43,7 +43,7 @@ package struct StackLog: Sendable {
             } else if let restored = entry.restores {
                 abandoned += inEffect.filter { $0.number > restored }
                 inEffect = states.last { $0.number <= restored }?.inEffect ?? []
-            } else if !entry.changes.isEmpty || entry.isPartial || entry.specs == nil {
+            } else if !entry.changesNothing {
                 inEffect.append(entry)
             }
             entries.append(entry)
@@ -67,6 +67,11 @@ package struct StackLog: Sendable {
             let outcome = release(sentBy: change, in: entry)?.outcome ?? entry.outcome
             return !outcome.isGood
         }
+    }
+
+    func isFailing(_ service: Service) -> Bool {
+        histories[service.name].map { ReleaseVerdict(of: service, $0, in: store, now: now) }
+            == .failing
     }
 
     // MARK: - Comparing an entry with the cluster

@@ -15,6 +15,7 @@ extension StackRollbackPlan {
             "Stack \(stack) returns to its state before the deployment that \(owner.author) started at \(owner.startedAt.toTheSecond.rfc3339):"
         case .beforeOtherClient:
             "Stack \(stack) returns to its state before the last deployment, which skep did not record:"
+        case .unchanged: "Stack \(stack) is already rolling back. This joins that rollback."
         }
     }
 

@@ -9,6 +9,8 @@ package struct StackRollback: Hashable, Sendable {
         /// The state before the deployment that holds the stack's lock.
         case beforeUnfinished(OperationOwner)
         case beforeOtherClient
+        /// That of the rollback that is already running, which the undo only joins.
+        case unchanged
     }
 
     package internal(set) var scope: RollbackScope
@@ -19,6 +21,10 @@ package struct StackRollback: Hashable, Sendable {
     var uncertain: [String] = []
     /// Whether the deployment to revert may still be running, and start more waves.
     var isAbort = false
+    /// Whether a failed atomic deployment undoes itself.
+    var isAutomatic = false
+    /// The services that were already rolling back.
+    package internal(set) var joined: [String] = []
     /// Whether each service replaces all its tasks at the same time.
     package var allAtOnce = false
 
@@ -44,7 +50,7 @@ package struct StackRollback: Hashable, Sendable {
         case .deployment(let number, _): StackEntry.restoringPrefix + "\(number)"
         case .beforeDeployment(let number): StackEntry.undoingPrefix + "\(number)"
         case .beforeUnfinished: "back to before an unfinished deployment"
-        case .beforeOtherClient: "back to before an unrecorded deployment"
+        case .beforeOtherClient, .unchanged: "back to before an unrecorded deployment"
         }
     }
 }

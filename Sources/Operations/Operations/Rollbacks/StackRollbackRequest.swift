@@ -43,13 +43,15 @@ package struct StackRollbackRequest: Hashable, Sendable {
     package func plan(in snapshot: ClusterSnapshot) throws(Rejection) -> StackRollbackPlan {
         let requester = Requester(.deployment, accepting: accepted)
         let lock = ChangePlan(using: [.stack(stack)], by: requester, in: snapshot)
-        if target != .beforeUnfinished, let refusal = lock.refusals.first {
+        let record = DeploymentRecord(of: stack, in: snapshot.store)
+        let joinsLock = target == .previous && record?.isRunningUndo(at: snapshot.now) == true
+        if target != .beforeUnfinished, !joinsLock, let refusal = lock.refusals.first {
             throw .notAdmitted(refusal)
         }
         if let warning = snapshot.hiddenRecordsWarning { throw .impossible(warning) }
 
         let log = StackLog(of: stack, in: snapshot.store, now: snapshot.now)
-        var rollback = try log.undo(target)
+        var rollback = log.joiningRollbacks(try log.undo(target))
         rollback.allAtOnce = allAtOnce
         let steps = RollbackSteps(
             rollback.scope,
@@ -57,7 +59,12 @@ package struct StackRollbackRequest: Hashable, Sendable {
             in: snapshot.store,
             now: snapshot.now
         )
-        if steps.changes.isEmpty, let reason = rejection(ofEmpty: rollback, log) {
+        if !rollback.joined.isEmpty, steps.changes.allSatisfy({ $0.action == .resume }) {
+            rollback.destination = .unchanged
+        }
+        if steps.changes.isEmpty, rollback.destination != .unchanged,
+            let reason = rejection(ofEmpty: rollback, log)
+        {
             throw .impossible(reason)
         }
         if let obstacle = steps.obstacle { throw .impossible(obstacle) }
@@ -85,7 +92,7 @@ package struct StackRollbackRequest: Hashable, Sendable {
                 "its unfinished deployment has left nothing to restore. End it with skep rollout abort \(stack)."
         case .previous:
             return
-                "its last deployment has left nothing to restore, because it was rejected, is already rolled back or changed only jobs. To go further back, run skep rollout history \(stack), and choose a deployment with --to."
+                "its last deployment has left nothing to restore, because it was rejected, is already rolled back or changed only jobs. \(log.advice(goingPast: rollback.restores))"
         }
     }
 }
@@ -114,7 +121,7 @@ package struct RollbackChoice: Hashable, Sendable {
     /// Whether the service was part of the last deployment, as far as skep can tell.
     package var isSelected: Bool
 
-    init?(_ service: Service, _ history: ReleaseHistory, isSelected: Bool) {
+    init?(_ service: Service, _ history: ReleaseHistory, needsNumber: Bool, isSelected: Bool) {
         guard let good = history.previousGood else { return nil }
         let fields = SpecDifference.between(service.userSpec, good.spec).filter {
             $0.effect != .none
@@ -129,6 +136,7 @@ package struct RollbackChoice: Hashable, Sendable {
             images[0] == images[1]
             ? Amount.list(fields.map(\.field)) : images.joined(separator: " → ")
         releasedAt = history.start(of: history.current, of: service)
-        release = history.mayLackRelease(between: good, and: history.current) ? good.number : nil
+        let isUncertain = history.mayLackRelease(between: good, and: history.current)
+        release = needsNumber || isUncertain ? good.number : nil
     }
 }

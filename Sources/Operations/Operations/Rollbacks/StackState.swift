@@ -7,6 +7,8 @@ struct StackState {
     private(set) var changed: Set<String> = []
     /// For each service, the oldest change whose release was reverted.
     private(set) var reverted: [String: ServiceChange] = [:]
+    /// The changes whose releases lie between a service's live release and the reverted one.
+    private(set) var passed: [ServiceChange] = []
 
     init(of services: [Service]) {
         specs = Dictionary(services.map { ($0.name, $0.userSpec) }) { first, _ in first }
@@ -30,6 +32,7 @@ struct StackState {
         specs[name] = spec
         guard change.isRelease, spec.isSameRelease(as: sent) else { return }
         specs[name] = change.before.map(spec.withRelease)
+        if reverted[name] != nil { passed.append(change) }
         let wasUncertain = reverted[name]?.isUncertain == true
         reverted[name] = change
         if wasUncertain { reverted[name]?.isUncertain = true }

@@ -48,7 +48,10 @@ struct UnrecordedDeployment {
         self.last = last
         isLatest = state.changed.isEmpty
         rewritten = log.store.servicesRewrittenByElection
-        var updates = log.services.compactMap { release(of: $0, in: state) }
+        let rollingBack = isLatest ? Set(log.servicesRollingBack.map(\.id)) : []
+        var updates = log.services.compactMap {
+            rollingBack.contains($0.id) ? revertedRelease(of: $0) : release(of: $0, in: state)
+        }
         if isLatest {
             resendTimes = log.services.filter { $0.wasResent && !rewritten.contains($0.id) }.map(
                 \.lastUpdate
@@ -181,6 +184,18 @@ struct UnrecordedDeployment {
         )
     }
 
+    /// While a service rolls back, its part of the last deployment is the release that it leaves.
+    private func revertedRelease(of service: Service) -> Update? {
+        guard let history = log.histories[service.name],
+            let release = history.release(before: history.current),
+            last?.specs?[service.name]?.isSameRelease(as: release.spec) != true
+        else { return nil }
+        let time = history.start(of: release, of: service)
+        guard isAfterLog(time) else { return nil }
+        let change = ServiceChange(service.name, from: service.userSpec, to: service.userSpec)
+        return Update(service: service, change: change, time: time, author: release.author)
+    }
+
     /// Other labels or update settings count if they arrived together with the rest of the stack.
     private func settingsChange(of service: Service) -> Update? {
         let spec = service.spec
@@ -253,8 +268,9 @@ struct UnrecordedDeployment {
     /// The user probably means a service that fails.
     private func failingServices(after time: Moment) -> [Service] {
         log.services.filter { service in
-            guard let history = log.histories[service.name], history.current.outcome == .failed
-            else { return false }
+            guard let history = log.histories[service.name], log.isFailing(service) else {
+                return false
+            }
             return history.previousGood != nil || service.lastUpdate - time > Self.longestGap
         }
     }

@@ -55,6 +55,8 @@ package struct ServiceWatch: Sendable {
         ///
         /// An automatic rollback counts as a failure.
         case lastUpdate
+        /// Waits for a rollback that had already begun, so that an automatic one counts as a success.
+        case rollback
     }
 
     /// How long after a change the manager's own writes may still advance the service's `UpdatedAt`
@@ -133,7 +135,7 @@ package struct ServiceWatch: Sendable {
         beganAt =
             switch occasion {
             case .change: change
-            case .lastUpdate: service.updateStatus?.startedAt ?? change
+            case .lastUpdate, .rollback: service.updateStatus?.startedAt ?? change
             case .presence: now
             }
         state = .turning(up: 0, desired: 0, obstacle: nil)
@@ -296,7 +298,9 @@ extension ServiceWatch {
         if let status, isBehind(status, in: snapshot) {
             return .turning(up: up, desired: desired, obstacle: nil)
         }
-        if let status, service.isRolledBackBySwarm { return rollback(status, diagnosis) }
+        if let status, service.isRolledBackBySwarm, occasion != .rollback {
+            return rollback(status, diagnosis)
+        }
         let isSameTask =
             (!isCanary && service.taskSpec == revision) || service.userSpec.task.equals(userTask)
         guard isSameTask, !isReplaced,

@@ -56,27 +56,6 @@ package enum UpdatePause {
         return Set(updated.map(store.shownSlot)).count
     }
 
-    /// Whether a failure has paused the update, and resuming it would spread that failure.
-    ///
-    /// The new tasks are healthy once each has run for the monitor period.
-    package static func isStillFailing(_ service: Service, in store: Store, now: Moment) -> Bool {
-        guard service.updateStatus?.state.isPaused == true else { return false }
-        let tasks = store.tasks(of: service.id).filter { $0.desiredState != .remove }
-        if let runs = OneShotRuns(of: service, in: store, now: now) {
-            return !runs.needsResume && EarlierRuns(of: service, among: tasks).areRunning
-        }
-        var dirtiness = TaskDirtiness(service: service, rules: store.rules)
-        let updated = tasks.filter { task in
-            !store.isGivenUp(task.slotKey, by: service)
-                && !dirtiness.isDirty(task, on: task.nodeID.flatMap { store.node($0) })
-        }
-        if updated.isEmpty { return tasks.contains(where: \.isLive) }
-        let monitor = (service.userSpec.update ?? .standard).effectiveMonitor
-        return Dictionary(grouping: updated, by: store.shownSlot).values.contains { slot in
-            !slot.contains { $0.isServing && now - $0.startTime >= monitor }
-        }
-    }
-
     /// The command that resumes an update with the user's update config, or that rolls back if the
     /// failures so far require it.
     package static func resume(_ service: Service, in store: Store, now: Moment) -> ClusterCommand {

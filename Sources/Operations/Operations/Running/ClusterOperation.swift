@@ -22,6 +22,8 @@ package protocol ClusterOperation: Sendable {
     var cleanupTime: Duration { get }
     /// Whether the operation continues only after the user has made a decision.
     var needsDecision: Bool { get }
+    /// Whether the user has asked for the rollbacks that the operation sends.
+    var isUndo: Bool { get }
     /// One line for each part of the work that was not possible.
     var obstacles: [String] { get }
 
@@ -50,6 +52,7 @@ extension ClusterOperation {
     package var stallTimeout: Duration? { nil }
     package var cleanupTime: Duration { .seconds(3) }
     package var needsDecision: Bool { false }
+    package var isUndo: Bool { false }
     package var obstacles: [String] { [] }
 
     package mutating func observe(_ snapshot: ClusterSnapshot) {}

@@ -76,7 +76,13 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
                 followsDocker: operation.followsDocker(command)
             )
             do {
-                let allowed = try ChangePlan([command], by: requester, in: snapshot).admitted()
+                let draft = ChangeDraft(commands: [command], isAutomatic: !operation.isUndo)
+                let allowed = try ChangePlan(
+                    draft,
+                    by: requester,
+                    in: snapshot.store,
+                    now: snapshot.now
+                ).admitted()
                 admitted += allowed
                 unanswered += allowed.map { (command, $0.command) }
             } catch {

@@ -31,7 +31,7 @@ extension StackSteps {
     /// The warnings from registry lookups: one for all failures, and one for each moved tag.
     var notes: [StackNote] {
         let images = unresolvedImages
-        return [missingImages(among: images), failedLookups(among: images)].compactMap {
+        return [missingImages(among: images), failedLookups(among: images), oldBuilds].compactMap {
             $0.map(StackNote.unknown)
         } + movedTags
     }
@@ -65,6 +65,15 @@ extension StackSteps {
                 + "versions (\(image): \(reason))"
     }
 
+    private var oldBuilds: String? {
+        let images = imagesWithOldDigest
+        guard let first = images.first else { return nil }
+        var reason = "the registry does not have \(first)"
+        if case .unknown(let error)? = request.facts.images[first] { reason = error }
+        return
+            "cannot check \(Amount.list(images)) for a new build, so the deployment keeps the old one (\(reason))"
+    }
+
     private var movedTags: [StackNote] {
         let deployed = StackContents(of: name.text, in: store).services.map(
             \.spec.task.container.image
@@ -84,7 +93,7 @@ extension StackSteps {
 }
 
 extension ImageResponse {
-    fileprivate var isFailure: Bool {
+    var isFailure: Bool {
         switch self {
         case .unknown, .missing: true
         case .resolved, .unregistered: false

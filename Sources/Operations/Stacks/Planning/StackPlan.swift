@@ -43,6 +43,18 @@ package struct StackPlan: Hashable, Sendable {
         package var change: Change
         /// Whether the service is a job or a one-shot service, which an update can rerun (JOB-6).
         package var isJob = false
+
+        /// The error that stops the whole deployment at this object.
+        var rejection: StackError? {
+            guard case .refused(let error) = change, skipReason == nil else { return nil }
+            return error
+        }
+
+        /// Why the deployment continues without this service, and then fails.
+        package var skipReason: String? {
+            guard case .refused(let error) = change, case .skipped = error else { return nil }
+            return error.message
+        }
     }
 
     /// The items in execution order: networks, secrets, configs, services.
@@ -68,10 +80,7 @@ package struct StackPlan: Hashable, Sendable {
     ///
     /// Errors that a new version of a secret or config can fix come last.
     package var rejection: StackError? {
-        let all = items.compactMap { item -> StackError? in
-            if case .refused(let error) = item.change { return error }
-            return nil
-        }
+        let all = items.compactMap(\.rejection)
         return all.first { !$0.hasReplacement } ?? all.first
     }
 

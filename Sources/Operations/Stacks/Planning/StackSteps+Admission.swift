@@ -71,10 +71,9 @@ extension StackSteps {
         let unaccepted = Requester(.deployment, followsDocker: true)
         return services(resolver: nil).compactMap(\.command).flatMap {
             command -> [ClusterCommand] in
+            let refusals = ChangePlan([command], by: unaccepted, in: store, now: now).refusals
             guard let spec = command.spec,
-                let refusal = ChangePlan([command], by: unaccepted, in: store, now: now).refusals
-                    .first,
-                refusal.claim == nil
+                refusals.contains(where: { $0.claim == nil && $0.override.kind == .data })
             else { return [] }
             return VolumeRecord.all(of: spec, in: store).map(\.removal)
         }

@@ -3,52 +3,57 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-// How a deployment avoids spreading a release that Swarm has stopped.
+// How a deployment avoids spreading a release that is failing or a canary.
 extension StackSteps {
-    /// Removes the updates that would resume a failing release, as any update does (UPD-64).
+    /// Removes the updates that would spread such a release, as any update does (UPD-64).
     ///
     /// A change of another service can be the fix, so the deployment is refused only if it has none.
-    func keepingFailedUpdatesPaused(_ steps: [Step]) -> [Step] {
-        let failing = steps.indices.filter { resumesFailingRelease(steps[$0]) }
-        guard !failing.isEmpty else { return steps }
+    func keepingReleasesHeld(_ steps: [Step]) -> [Step] {
+        let refusals = steps.map(releaseRefusal)
+        guard refusals.contains(where: { $0 != nil }) else { return steps }
         // The later waves of a failed deployment are part of the same file.
         let unsent = UnfinishedDeployment(of: name.text, in: store, now: now)?.plan
         func isLeftToSend(_ step: Step) -> Bool {
             guard let spec = step.command?.spec?.withoutMarker else { return false }
             return unsent?.spec(of: spec.name)?.isSameSpec(as: spec) == true
         }
-        let hasOtherChanges = steps.indices.contains { index in
-            switch steps[index].item.change {
-            case .add, .change: !failing.contains(index) && !isLeftToSend(steps[index])
+        let hasOtherChanges = zip(steps, refusals).contains { step, refusal in
+            switch step.item.change {
+            case .add, .change: refusal == nil && !isLeftToSend(step)
             default: false
             }
         }
-        var steps = steps
-        for index in failing {
-            var item = steps[index].item
-            let message = """
-                the update of \(item.name) stays paused, because its new tasks are not healthy. \
-                Deploy a fix, roll back with skep rollout undo \(item.name), or continue anyway \
-                with skep rollout resume \(item.name).
-                """
-            // Skipping a service that has changes would drop them, although the command succeeds.
-            let isSkipped = hasOtherChanges && item.change == .resume(isRolledBack: false)
-            item.change = isSkipped ? .unchanged : .refused(.invalid(message))
-            steps[index] = Step(item: item, note: isSkipped ? message : nil)
+        return zip(steps, refusals).map { step, refusal in
+            guard let refusal else { return step }
+            var item = step.item
+            let rollout = request.rollout
+            // The waves of an ordered deployment must not wait for a service that stays paused.
+            let hasItsSpec = item.change == .resume(isRolledBack: false)
+            if hasOtherChanges, hasItsSpec, rollout.isAtomic || !rollout.isOrdered {
+                item.change = .unchanged
+                return Step(item: item, note: refusal.message)
+            }
+            let isSkipped = hasOtherChanges && !rollout.isAtomic
+            item.change = .refused(isSkipped ? .skipped(item.name, refusal) : .notAdmitted(refusal))
+            return Step(item: item)
         }
-        return steps
     }
 
-    private func resumesFailingRelease(_ step: Step) -> Bool {
-        guard let stored = store.service(named: step.item.name),
-            stored.updateStatus?.state.isPaused == true,
-            let spec = step.command?.spec?.withoutMarker
-        else { return false }
-        // Other update settings and scaling to 0 are deliberate responses to the failure.
-        var retried = stored.userSpec
-        retried.update = spec.update
-        return spec.mode.replicas != 0 && spec.isSameRelease(as: retried)
-            && retried.isSameSpec(as: stored.userSpec)
-            && UpdatePause.isStillFailing(stored, in: store, now: now)
+    private func releaseRefusal(of step: Step) -> Refusal? {
+        guard let stored = store.service(named: step.item.name), let command = step.command,
+            let state = stored.updateStatus?.state, state.isActive || state.isPaused,
+            !request.rollout.accepted.accepts(.release, service: stored.name, node: stored.name)
+        else { return nil }
+        if step.item.change == .resume(isRolledBack: false) {
+            return stored.refusalOfRetry(in: store, now: now)
+        }
+        return changePlan(command).refusals.first { $0.override.kind == .release }
+    }
+
+    /// The services that the waves leave out, because they are skipped and no later wave needs them.
+    func omittedServices(among steps: [Step]) -> Set<String> {
+        let dependencies = request.stack.services.flatMap(\.dependencies).map(name.scoped)
+        return Set(steps.filter { $0.item.skipReason != nil }.map(\.item.name))
+            .subtracting(request.rollout.isOrdered ? dependencies : [])
     }
 }

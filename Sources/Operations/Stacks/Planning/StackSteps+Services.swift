@@ -36,7 +36,7 @@ extension StackSteps {
             store.put(Service(id: id, spec: spec))
             return step
         }
-        return startingCanaries(keepingFailedUpdatesPaused(steps)).map(admitted)
+        return startingCanaries(keepingReleasesHeld(steps)).map(admitted)
     }
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.
@@ -203,6 +203,17 @@ extension StackSteps {
         return Set(asked.map(\.task.container.image)).sorted()
     }
 
+    /// The images whose lookups failed, and whose services keep the digest of an earlier lookup.
+    var imagesWithOldDigest: [String] {
+        guard request.facts.images.values.contains(where: \.isFailure) else { return [] }
+        let kept = ((try? specs(planned)) ?? []).filter { spec in
+            response(for: spec)?.isFailure == true
+                && Self.image(of: pinned(spec, stored: store.service(named: spec.name)))
+                    != Self.image(of: spec)
+        }
+        return Set(kept.map(Self.image)).sorted()
+    }
+
     /// Returns the registry lookup result for a spec's image, or `nil` if there was no lookup.
     func response(for spec: ServiceSpec) -> ImageResponse? {
         request.facts.images[Self.image(of: spec)]
@@ -253,6 +264,8 @@ extension StackSteps {
         guard let image = ImageReference(Self.image(of: desired)), image.digest == nil else {
             return nil
         }
+        // The nodes pull with the service's stored credentials, so they can still get a new build.
+        if response(for: desired)?.isDenied == true, !options.sendsRegistryAuth { return nil }
         func isPinned(_ spec: ServiceSpec) -> Bool {
             ImageReference(Self.image(of: spec))?.familiar.hasPrefix(image.familiar + "@") == true
         }

@@ -36,8 +36,7 @@ struct StackSteps {
         }
         if let error = rolloutRejection { return error }
         let all = networks + secrets + configs + services(resolver: nil) + leftOvers
-        for case .refused(let error) in all.lazy.map(\.item.change) { return error }
-        return nil
+        return all.lazy.compactMap(\.item.rejection).first
     }
 
     func refused(_ action: String, _ error: EngineError) -> StackPlan.Change {

@@ -33,6 +33,7 @@ extension ClusterSession {
         var outcome = try await recordingReleases(
             around: command,
             isRollback: isRollback || admitted.command.startsRollback,
+            isAutomatic: admitted.isAutomatic,
             removesOrphans: removesOrphans
         ) { () async throws(EngineError) in
             try await perform(command, options: options)
@@ -113,6 +114,7 @@ extension ClusterSession {
     private func recordingReleases(
         around command: ClusterCommand,
         isRollback: Bool = false,
+        isAutomatic: Bool = false,
         removesOrphans: Bool = true,
         _ send: () async throws(EngineError) -> CommandOutcome
     ) async throws(EngineError) -> CommandOutcome {
@@ -120,6 +122,7 @@ extension ClusterSession {
         let bookkeeping = ReleaseBookkeeping(
             around: command,
             isRollback: isRollback,
+            isAutomatic: isAutomatic,
             removesOrphans: removesOrphans,
             by: command.service == nil ? nil : ReleaseAuthor.current,
             in: snapshot.store,

@@ -68,10 +68,18 @@ extension KoreanTexts {
             %@{은} 카나리 릴리스 중이며, 이 변경은 그 릴리스를 더 많은 태스크에 적용합니다.
         First run skep rollout promote %@ --full, or skep rollout abort %@.
             먼저 skep rollout promote %@ --full 또는 skep rollout abort %@ 명령을 실행하세요.
-        The update of %@ is paused, and this change would give its release to more tasks.
-            %@의 업데이트가 일시 중지되어 있으며, 이 변경은 그 릴리스를 더 많은 태스크에 적용합니다.
-        First run skep rollout resume %@, or skep rollout undo %@.
-            먼저 skep rollout resume %@ 또는 skep rollout undo %@ 명령을 실행하세요.
+        %@ is in a canary release, and this change can leave no task of the old release.
+            %@{은} 카나리 릴리스 중이며, 이 변경 후에는 이전 릴리스의 태스크가 남지 않을 수 있습니다.
+        The update of %@ stays paused, because its new tasks are not healthy.
+            새 태스크가 정상이 아니므로 %@의 업데이트는 일시 중지 상태로 유지됩니다.
+        First deploy a fix.
+            먼저 수정된 릴리스를 배포하세요.
+        %@: a new task is waiting for a node, and this change can stop another working task for one that must wait too.
+            %@: 새 태스크가 노드를 기다리고 있으며, 이 변경은 정상 태스크를 하나 더 중지하고 대기하는 태스크로 바꿀 수 있습니다.
+        %@: the update stays paused, but Swarm replaces one more task.
+            %@: 업데이트는 일시 중지 상태로 유지되지만 스웜이 태스크를 하나 더 교체합니다.
+        %@ %@ To continue anyway, add --accept %@.
+            %@ %@ 그래도 계속하려면 --accept %@ 옵션을 추가하세요.
         This release replaces the paused update, and reaches every task.
             이 릴리스는 일시 중지된 업데이트를 대체하며 모든 태스크에 적용됩니다.
         %@ is meant to exit, and this change runs it again.

@@ -174,8 +174,26 @@ extension KoreanTexts {
             릴리스
         Rollback
             롤백
-        there is no earlier good release
-            이전 정상 릴리스가 없습니다
+        the service is already rolling back to %@
+            서비스가 이미 롤백 중입니다. 대상: %@
+        the failed release was already rolled back automatically. %@
+            실패한 릴리스는 이미 자동으로 롤백되었습니다. %@
+        the release that the last rollback restored is failing too. Run skep why %@. %@
+            마지막 롤백이 복원한 릴리스도 실패하고 있습니다. skep why %@ 명령을 실행하세요. %@
+        To go further back, run skep rollout undo %@ --to %@
+            더 이전으로 돌아가려면 skep rollout undo %@ --to %@ 명령을 실행하세요
+        No earlier release is known to be good
+            정상으로 확인된 이전 릴리스가 없습니다
+        its last deployment is already rolled back. %@
+            마지막 배포는 이미 롤백되었습니다. %@
+        Stack %@ is already rolling back. This joins that rollback.
+            스택 %@{은} 이미 롤백 중입니다. 진행 중인 롤백에 합류합니다.
+        an earlier deployment has failed too, and %@ would skip a release that worked
+            이전 배포도 실패했으며, %@의 정상 릴리스를 건너뛰게 됩니다
+        %@. To return to deployment %@, run skep rollout undo %@ --to %@
+            %@. 배포 %@ 상태로 돌아가려면 skep rollout undo %@ --to %@ 명령을 실행하세요
+        Wait
+            기다리기
         The update stays paused, but Swarm replaces one more task.
             업데이트는 일시 중지 상태로 남지만 Swarm이 태스크를 하나 더 교체합니다.
         Pause the update

@@ -237,6 +237,8 @@ struct HistoryJudge {
         let before = seen.before.modelStack
         let after = seen.after.modelStack
         let prediction = model.predictUndo(of: before)
+        // Each step of a history waits for an idle cluster.
+        defer { model.converge() }
         let hasCanary = (seen.before.services + seen.after.services).contains(where: \.isHeld)
         let isComplete = step.releases.allSatisfy { name, tag in after[name]?.tag == tag }
         let isRepeated = before == after && isComplete && !(step.isSkep && step.isDeployment)
