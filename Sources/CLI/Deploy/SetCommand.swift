@@ -106,7 +106,10 @@ struct SetImageCommand: RequestCommand {
                 ?? unresolved
         } catch {
             runner.progress.warn("\(service.name): \(error.message)")
-            // A node that pulled an image by digest has no tag for it.
+            let failure = FailedLookup(message: error.message)
+            guard failure.keepsDigest(sendsLogin: runner.options.sendsRegistryAuth) else {
+                return unresolved
+            }
             let running = service.spec.task.container.image
             return running.hasPrefix((ImageReference(image)?.familiar ?? image) + "@")
                 ? ResolvedImage(reference: running) : unresolved

@@ -173,10 +173,9 @@ package enum ImageResponse: Hashable, Sendable {
     /// The cluster does not use registries.
     case unregistered
 
-    /// Whether the registry responded, but wants other credentials.
-    package var isDenied: Bool {
-        guard case .unknown(let error) = self else { return false }
-        return error.contains(#/(?i)unauthorized|denied|forbidden|credentials|authenticat/#)
+    package var failedLookup: FailedLookup? {
+        guard case .unknown(let error) = self else { return nil }
+        return FailedLookup(message: error)
     }
 
     package init(_ image: String, from session: any ClusterSession, _ options: RequestOptions) async

@@ -50,7 +50,7 @@ import UncheckedWrites
             key: .character("s"),
             input: "2",
             decisions: [
-                .sent, .warned, .stopped, .warned, .sent, .stopped, .stopped, .stopped, .sent,
+                .sent, .warned, .stopped, .warned, .sent, .stopped, .stopped, .warned, .sent,
             ]
         ),
         Verb(
@@ -75,14 +75,14 @@ import UncheckedWrites
             input: " a=1",
             isForOne: true,
             decisions: [
-                .sent, .sent, .stopped, .warned, .sent, .stopped, .stopped, .stopped, .sent,
+                .sent, .sent, .stopped, .warned, .sent, .stopped, .stopped, .warned, .sent,
             ]
         ),
         Verb(
             line: "restart s_db",
             key: .character("r"),
             decisions: [
-                .pinned, .warned, .warned, .warned, .stopped, .stopped, .stopped, .stopped, .sent,
+                .pinned, .warned, .warned, .warned, .stopped, .stopped, .stopped, .warned, .sent,
             ]
         ),
         Verb(
@@ -139,7 +139,7 @@ import UncheckedWrites
 
     private static let warnings = [
         "write to volume", "volume s_db stays on", "job tasks are stopped", "resumes the paused",
-        "replaces the paused", "runs it again",
+        "replaces the paused", "runs it again", "replaces one more task",
     ]
 
     @Test(arguments: verbs)
@@ -231,6 +231,8 @@ import UncheckedWrites
                 #expect(after.map(\.id) == before.map(\.id), "\(text)")
                 continue
             }
+            // An operator's pause is no evidence against the release, so a warning is enough.
+            if hazard == .operatorPause, text.contains("replaces one more task") { continue }
             let old = before.filter { $0.isServing && $0.image == "plain:1.0" }.map(\.id)
             #expect(old.count > 0)
             #expect(

@@ -155,6 +155,26 @@ import Testing
         await stage.stop()
     }
 
+    @Test(arguments: [(401, "unauthorized", false), (500, "connection refused", true)])
+    func `keeps the digest of the same tag only if the nodes cannot pull it either`(
+        status: Int,
+        message: String,
+        keepsDigest: Bool
+    ) async throws {
+        let stage = try await Stage.set { _ in (status, #"{"message":"\#(message)"}"#) }
+        let id = try await stage.createService("web")
+        let pinned = "a.test/web:1@" + Self.digest
+        _ = try await stage.change(id, options: RequestOptions()) {
+            $0.task.container.image = pinned
+        }
+        let (_, service) = try await stage.change(
+            id,
+            options: RequestOptions(resolvesImage: true)
+        ) { $0.task.container.image = "a.test/web:1" }
+        #expect(service.spec.task.container.image == (keepsDigest ? pinned : "a.test/web:1"))
+        await stage.stop()
+    }
+
     @Test func `does not query the registry if the image is unchanged`() async throws {
         let stage = try await Stage.set()
         let id = try await stage.createService("web")

@@ -8,7 +8,7 @@ import Testing
 
 @testable import Operations
 
-/// Tests that one bad release is undone once, whoever has started its rollback.
+/// Tests that one bad release is undone once, no matter who started its rollback.
 struct RepeatedUndoTests {
     enum Starter: CaseIterable { case stackUndo, serviceUndo, docker, swarm }
     enum Failure: CaseIterable { case swarm, atomic, canary }

@@ -92,10 +92,12 @@ extension EngineSession {
             do throws(EngineError) {
                 resolved = try await resolve(image, as: credentials, through: connection)
             } catch {
-                // A node that pulled an image by digest has no tag for it, and needs the registry to get one.
                 let service = await snapshot().store.service(named: spec["Name"]?.text ?? "")
                 let running = service?.spec.task.container.image ?? ""
-                let isPinned = running.hasPrefix(image.familiar + "@")
+                let isPinned =
+                    running.hasPrefix(image.familiar + "@")
+                    && FailedLookup(message: error.message)
+                        .keepsDigest(sendsLogin: options.sendsRegistryAuth)
                 resolved = ResolvedImage(reference: isPinned ? running : image.familiar)
                 let result =
                     isPinned ? "the service keeps its digest" : "nodes may run different versions"

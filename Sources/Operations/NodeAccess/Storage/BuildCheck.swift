@@ -97,7 +97,7 @@ package struct BuildCheck: Sendable {
         // The service can have credentials that this user lacks. An image that was built on its
         // node has no digest.
         if copies.allSatisfy({ $0 == .absent }),
-            registry == .missing || (!isPinned && !registry.isDenied)
+            registry == .missing || (!isPinned && registry.failedLookup?.isDenied != true)
         {
             return .gone("no node has the image, and \(reason)")
         }

@@ -9,7 +9,7 @@ enum LastRollback {
     case running
     /// It has not finished, because the restored release fails now.
     case failing
-    /// It has finished, but nobody asked for it.
+    /// It has finished, but no user asked for it.
     case automatic
 
     /// Returns `nil` if an undo may go back by one good release.

@@ -34,7 +34,7 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     package var outcome = ReleaseOutcome.incomplete
     /// For an undo, the number of the entry whose state it returns to.
     package var restores: Int?
-    /// Whether the entry is the undo that a failed atomic deployment ran by itself.
+    /// Whether the entry is the undo that a failed atomic deployment ran automatically.
     var isAutomatic = false
 
     var format = Format.writtenFirst

@@ -3,7 +3,7 @@ import Localization
 import SwarmModel
 import SwarmStore
 
-// Keeps an undo from going past a rollback that is running, or that nobody asked for.
+// Keeps an undo from going past a rollback that is running, or that no user asked for.
 extension StackLog {
     func lastRollback(of service: Service) -> LastRollback? {
         histories[service.name].flatMap { LastRollback(of: service, $0, in: store, now: now) }

@@ -264,8 +264,8 @@ extension StackSteps {
         guard let image = ImageReference(Self.image(of: desired)), image.digest == nil else {
             return nil
         }
-        // The nodes pull with the service's stored credentials, so they can still get a new build.
-        if response(for: desired)?.isDenied == true, !options.sendsRegistryAuth { return nil }
+        let failure = response(for: desired)?.failedLookup
+        if failure?.keepsDigest(sendsLogin: options.sendsRegistryAuth) == false { return nil }
         func isPinned(_ spec: ServiceSpec) -> Bool {
             ImageReference(Self.image(of: spec))?.familiar.hasPrefix(image.familiar + "@") == true
         }
