@@ -1,5 +1,6 @@
 package import Compose
 import FoundationEssentials
+import Operations
 import POSIX
 
 /// Loads Compose files from the local disk.
@@ -21,8 +22,15 @@ enum StackFiles {
         rules: StackRules = .stack,
         input text: String? = nil
     ) throws -> ComposeStack {
-        try ComposeLoader.load(input(paths, rules, text)) { path throws(UnreadableFile) in
-            try read(path)
+        do {
+            return try ComposeLoader.load(input(paths, rules, text)) {
+                path throws(UnreadableFile) in
+                try read(path)
+            }
+        } catch ComposeError.interpolation(let template, let path, let location) {
+            // A password often has a `$` that was not meant as a variable.
+            let shown = CredentialMask.shown(template, named: path.split(separator: ".").last ?? "")
+            throw ComposeError.interpolation(shown, path: path, at: location)
         }
     }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import Console
+import NodeAccess
 import POSIX
 import SwarmModel
 import SwarmStore
@@ -66,14 +67,26 @@ struct WhatIfCommand: ScriptCommand {
                 case .forecast(let request): try await session.forecast(request)
                 case .rehearsal(let script): try await session.rehearse(script)
                 }
-            let expected = ExpectedResult(forecast, before: snapshot.store)
+            let moved = forecast.replicas.filter { $0.from != nil }.map(\.service).uniqued()
+            let inventories = await NodeEngines.inventories(
+                for: moved.compactMap { snapshot.store.service($0) },
+                in: session
+            )
+            let expected = ExpectedResult(
+                forecast,
+                before: snapshot.store,
+                inventories: inventories
+            )
             var response = CommandReport(schema: "skep.what-if/1", list: nil, titles: [])
             var row = CommandReport.Row(name: expected.verdict.message, json: [:], cells: [])
             let json = expected.json(question: question.title, rejection: question.rejection)
             if case .object(let members) = json { row.json = members }
             response.rows = [row]
             let printing = PagePrinting(output: output, progress: progress)
-            try printing.print(question.page(forecast, width: printing.width), or: response)
+            try printing.print(
+                question.page(forecast, inventories: inventories, width: printing.width),
+                or: response
+            )
             let hasProblem = expected.verdict.severity != nil || question.rejection != nil
             return setsExitCode && hasProblem ? .failed : .done
         }

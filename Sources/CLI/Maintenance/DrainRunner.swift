@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import NodeAccess
 import Operations
 import Reports
 import SwarmModel
@@ -21,21 +22,42 @@ struct DrainRunner: Sendable {
         var forecast = try await nodes.session.rehearse(
             DrainRisk.dryRun(of: node, parallelism: options.parallelism)
         )
+        let inventories = await inventories(of: node, in: snapshot.store)
         let risks =
             DrainRisk.operations(on: node, in: snapshot, for: requester)
-            + DrainRisk.all(of: node, in: snapshot, forecast: forecast)
+            + DrainRisk.all(of: node, in: snapshot, forecast: forecast, inventories: inventories)
         forecast.obstacles = []
-        return (risks, ExpectedResult(forecast, before: snapshot.store, nodes.progress))
+        return (
+            risks,
+            ExpectedResult(
+                forecast,
+                before: snapshot.store,
+                inventories: inventories,
+                nodes.progress
+            )
+        )
     }
 
     /// Forecasts Docker's drain.
     func plainRisks(of node: Node) async throws -> (risks: [DrainRisk], expected: ExpectedResult) {
         let snapshot = await nodes.session.snapshot()
         let forecast = try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
-        let expected = ExpectedResult(forecast, before: snapshot.store, nodes.progress)
+        let expected = await ExpectedResult(
+            forecast,
+            before: snapshot.store,
+            inventories: inventories(of: node, in: snapshot.store),
+            nodes.progress
+        )
         let risks =
             DrainRisk.operations(on: node, in: snapshot) + expected.warnings.map(DrainRisk.init)
         return (risks, expected)
+    }
+
+    private func inventories(of node: Node, in store: Store) async -> NodeInventories {
+        await NodeEngines.inventories(
+            for: DrainRisk.replicatedServices(on: node, in: store),
+            in: nodes.session
+        )
     }
 
     private static func request(draining node: Node, in snapshot: ClusterSnapshot)
@@ -81,7 +103,11 @@ struct DrainRunner: Sendable {
 
     private func warnOfHarm(to node: Node, in snapshot: ClusterSnapshot) async {
         guard snapshot.runningTasks(on: node.id) > 0 else { return }
-        let expected = await ExpectedResult(before: snapshot.store, nodes.progress) {
+        let expected = await ExpectedResult(
+            before: snapshot.store,
+            inventories: inventories(of: node, in: snapshot.store),
+            nodes.progress
+        ) {
             () throws(EngineError) in
             try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
         }

@@ -16,10 +16,15 @@ struct ExpectedResult {
     private let failing: ExistingFailures
 
     /// Names the services that are already failing, if it gets a progress line.
-    init(_ forecast: Forecast, before store: Store, _ progress: ProgressLine? = nil) {
+    init(
+        _ forecast: Forecast,
+        before store: Store,
+        inventories: NodeInventories = [:],
+        _ progress: ProgressLine? = nil
+    ) {
         self.forecast = forecast
         self.store = store
-        warnings = ForecastWarning.all(in: forecast, before: store)
+        warnings = ForecastWarning.all(in: forecast, before: store, inventories: inventories)
         let response = ForecastResponse(forecast, warnings: warnings)
         verdict = (response.text.english, response.severity)
         let cluster = ClusterState(ClusterSnapshot(of: store, now: store.now), receivedAt: .now)
@@ -32,12 +37,13 @@ struct ExpectedResult {
     /// If the forecast fails, this prints that the result is unknown and returns `nil`.
     init?(
         before store: Store,
+        inventories: NodeInventories = [:],
         _ progress: ProgressLine,
         _ compute: () async throws(EngineError) -> Forecast
     ) async {
         progress.show("computing the forecast", changes: [])
         do {
-            self.init(try await compute(), before: store, progress)
+            self.init(try await compute(), before: store, inventories: inventories, progress)
         } catch {
             progress.warn("The expected result is unknown: \(error.message)")
             return nil

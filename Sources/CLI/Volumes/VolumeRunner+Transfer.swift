@@ -12,9 +12,9 @@ extension VolumeRunner {
 
     /// Connects to the named node, or to the one that has the volume's data.
     func open(on name: String?, _ inventories: NodeInventories) async throws -> NodeVolume {
-        guard volume.wholeMatch(of: #/[a-zA-Z0-9][a-zA-Z0-9_.-]*/#) != nil else {
+        guard volume.wholeMatch(of: #/[a-zA-Z0-9][a-zA-Z0-9_.-]+/#) != nil else {
             throw CLIError(
-                "\(volume) is not the name of a volume. Only letters, digits, and the characters _ . - are allowed."
+                "\(volume) is not the name of a volume. It needs two or more characters. Only letters, digits, and the characters _ . - are allowed."
             )
         }
         let found =

@@ -97,6 +97,8 @@ struct CredentialTests {
             let output = try run(line)
             #expect(!output.contains("hunter") && !output.contains("Usage:"), "\(line): \(output)")
         }
+        try home.write(Self.crashing.replacing("hunter0echo", with: "'hunter${'"), to: "typo.yml")
+        #expect(try run("plan -c typo.yml s").contains("DB_PASSWORD: \"****\""))
         #expect(try run("why bad_app").contains("cannot log in with ****"))
         #expect(try pipeline.run("grep -rl hunter out state").output == "")
         try pipeline.end()

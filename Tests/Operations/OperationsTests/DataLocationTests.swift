@@ -3,6 +3,7 @@ import ClusterSession
 import Localization
 import SwarmModel
 import SwarmStore
+import SwarmWorld
 import Testing
 
 @testable import Operations
@@ -102,6 +103,27 @@ struct DataLocationTests {
         let chosen = try cluster.home(of: "web").displayName
         try docker { $0.labels[DataMount.label] = chosen }
         #expect(copy(on: home) == .outdated)
+    }
+
+    @Test
+    mutating func `an older task does not outweigh another copy after docker has scaled to 0`()
+        throws
+    {
+        let other = try #require(cluster.store.nodes.last { $0.id != home.id })
+        try docker { $0.task.placement.constraints = ["node.id == \(other.id)"] }
+        try docker {
+            $0.task.placement.constraints = []
+            $0.mode = .replicated(replicas: 0)
+        }
+        let volumes = Dictionary(grouping: cluster.world.store.volumes, by: \.node)
+        let inventories = volumes.mapValues { NodeInventory(volumes: $0, containers: []) }
+        let location = try DataLocation(
+            of: cluster.service(),
+            inventories: inventories,
+            in: cluster.store,
+            now: cluster.now
+        )
+        #expect(location.needsVolumeLists && location.nodes == nil)
     }
 
     @Test mutating func `a disposable volume causes no refusal, pin or warning`() throws {

@@ -160,6 +160,29 @@ struct VolumeTransferTests {
         #expect(cluster.running("worker").count == 2)
     }
 
+    @Test mutating func `a restore marks no overwrite while one of the services still runs`() throws
+    {
+        try cluster.create("worker", replicas: 0) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/in")]
+        }
+        let plans = try VolumeMovePlan.all(
+            for: VolumeTransfer(of: "data", .restore),
+            on: home,
+            in: cluster.store
+        )
+        try #require(plans.count == 2)
+        var runner = OperationRunner(
+            VolumeMoveGroup(plans.map { VolumeMove($0, owner: .named("a")) })
+        )
+        for _ in 0..<20 { cluster.step(&runner) }
+        try #require(cluster.store.tasks(on: home.id).contains { $0.isLive && !$0.isDesired })
+        #expect(
+            cluster.store.services.compactMap { $0.spec.marker?.transfer?.stage } == [
+                .restore, .restore,
+            ]
+        )
+    }
+
     @Test mutating func `a restore on another node takes the service there`() throws {
         let other = try #require(cluster.store.nodes.last { $0.id != home.id })
         try finish(start(.restore, on: other), .succeeded)
@@ -172,7 +195,9 @@ struct VolumeTransferTests {
 
     @Test(
         arguments: [
-            ("postgres:16", "/other", [], "/var/lib/postgresql"),
+            ("postgres:16", "/other", [], "/var/lib/postgresql/data"),
+            ("postgres:18", "/other", [], "/var/lib/postgresql"),
+            ("bitnami/mysql", "/bitnami/mysql", [], nil),
             ("postgres:16", "/var/lib/postgresql/data", [], nil),
             (
                 "own", "/var/lib/postgresql", ["/var/lib/postgresql/data"],

@@ -27,7 +27,11 @@ struct ForecastEntry: Sendable {
     mutating func show(_ forecast: Forecast, of cluster: ClusterState?) {
         self.forecast = forecast
         guard let cluster else { return }
-        warnings = ForecastWarning.all(in: forecast, before: cluster.store)
+        warnings = ForecastWarning.all(
+            in: forecast,
+            before: cluster.store,
+            inventories: cluster.inventories
+        )
         failing = ExistingFailures(besides: forecast, in: cluster)
     }
 }

@@ -2,6 +2,7 @@ package import Basics
 import Cells
 package import ClusterSession
 import Localization
+package import Operations
 package import Reports
 import SwarmModel
 
@@ -71,10 +72,13 @@ package struct WhatIfQuestion: Sendable {
     }
 
     /// Renders the answer as a page.
-    package func page(_ forecast: Forecast, width: Int) -> [PageLine] {
-        guard let cluster = model.cluster, let question = model.forecasts.whatIfs[id],
+    package func page(_ forecast: Forecast, inventories: NodeInventories = [:], width: Int)
+        -> [PageLine]
+    {
+        guard var cluster = model.cluster, let question = model.forecasts.whatIfs[id],
             var entry = model.forecasts.requests[id]
         else { return [] }
+        cluster.inventories = inventories
         entry.show(forecast, of: cluster)
         return ForecastText(cluster: cluster, entry: entry, width: width).pageLines(of: question)
             .map { PageLine($0) }

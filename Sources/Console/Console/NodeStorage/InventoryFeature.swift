@@ -81,6 +81,11 @@ extension ConsoleModel {
             let isStopped = service.spec.mode.replicas == 0 && !location.volumes.isEmpty
             return isStopped ? cluster.nodes(asked: .all) : location.nodesToInspect
         }
+        if case .dialog(let dialog) = layer,
+            case .node(let id)? = dialog.parts.first?.change.subject
+        {
+            return [id]
+        }
         switch pages.top.body {
         case .table(let table):
             switch table.kind {

@@ -41,7 +41,8 @@ package struct DrainRisk: Hashable, Sendable {
     package static func all(
         of node: Node,
         in snapshot: ClusterSnapshot,
-        forecast: Forecast
+        forecast: Forecast,
+        inventories: NodeInventories = [:]
     ) -> [DrainRisk] {
         let store = snapshot.store
         let services = replicatedServices(on: node, in: store)
@@ -56,7 +57,7 @@ package struct DrainRisk: Hashable, Sendable {
         var risks = runs + blocking.map { DrainRisk(RiskKind(message: $0), $0) }
         let reduced = Set(forecast.services.filter { $0.lowest < $0.before }.map(\.service))
         for service in services {
-            risks += [data(of: service, on: node, in: store)].compactMap(\.self)
+            risks += [data(of: service, on: node, inventories, in: store)].compactMap(\.self)
             let data = DataUse(of: service, on: node.id, in: store)
             if !data.allowsOverlap, reduced.contains(service.id) {
                 risks.append(DrainRisk(.downtime, downtime(of: service, data)))
@@ -105,7 +106,7 @@ package struct DrainRisk: Hashable, Sendable {
         replicatedServices(on: node, in: store).filter { service in
             let fit = TaskFit(service, in: store)
             return store.nodes.contains { $0.id != node.id && fit.mismatch(with: $0) == nil }
-        }.compactMap { data(of: $0, on: node, in: store) }
+        }.compactMap { data(of: $0, on: node, [:], in: store) }
     }
 
     package static func replicatedServices(on node: Node, in store: Store) -> [Service] {
@@ -114,8 +115,15 @@ package struct DrainRisk: Hashable, Sendable {
         return store.services.filter { $0.isReplicated && present.contains($0.id) }
     }
 
-    private static func data(of service: Service, on node: Node, in store: Store) -> DrainRisk? {
-        let volumes = DataUse(of: service, on: node.id, in: store).localVolumes
+    private static func data(
+        of service: Service,
+        on node: Node,
+        _ inventories: NodeInventories,
+        in store: Store
+    ) -> DrainRisk? {
+        let anonymous = inventories[node.id]?.anonymousMounts[service.id] ?? []
+        let volumes = DataUse(of: service, on: node.id, in: store, anonymous: anonymous)
+            .localVolumes
         guard !volumes.isEmpty else { return nil }
         let names = Amount.list(volumes)
         let message = volumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"

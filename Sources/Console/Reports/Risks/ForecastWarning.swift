@@ -1,7 +1,7 @@
 import Basics
 package import ClusterSession
 package import Localization
-import Operations
+package import Operations
 import SwarmModel
 package import SwarmStore
 
@@ -58,7 +58,11 @@ package struct ForecastWarning: Hashable, Sendable {
     ///   - forecast: The forecast.
     ///   - store: The cluster before the change.
     /// - Returns: The warnings.
-    package static func all(in forecast: Forecast, before store: Store) -> [ForecastWarning] {
+    package static func all(
+        in forecast: Forecast,
+        before store: Store,
+        inventories: NodeInventories = [:]
+    ) -> [ForecastWarning] {
         var warnings =
             forecast.rejections.uniqued().map { Self(.rejected, "rejected by the cluster: \($0)") }
             + forecast.obstacles.map { Self(.blocked, "stops and needs your decision: \($0)") }
@@ -72,7 +76,8 @@ package struct ForecastWarning: Hashable, Sendable {
                 replicas: replicas[outlook.service] ?? [],
                 tasks: tasks[outlook.service] ?? [],
                 forecast: forecast,
-                store: store
+                store: store,
+                inventories: inventories
             )
         }
         warnings += services.flatMap { $0.data + $0.others }.sorted { $0.harm < $1.harm }

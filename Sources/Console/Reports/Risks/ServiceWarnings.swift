@@ -13,6 +13,7 @@ struct ServiceWarnings {
     let forecast: Forecast
     /// The cluster before the change.
     let store: Store
+    var inventories = NodeInventories()
 
     private var name: String { outlook.name }
 
@@ -30,9 +31,10 @@ struct ServiceWarnings {
         guard let service = store.service(outlook.service),
             replicas.contains(where: { $0.from != nil })
         else { return nil }
-        return DataLocation(of: service, in: store, now: forecast.start).discardWarning.map {
-            warning(.data, $0)
-        }
+        return DataLocation(of: service, inventories: inventories, in: store, now: forecast.start)
+            .discardWarning.map {
+                warning(.data, $0)
+            }
     }
 
     /// Warns if a replacement task can start on another node than the one that has its volumes.

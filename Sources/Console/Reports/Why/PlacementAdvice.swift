@@ -40,6 +40,11 @@ struct PlacementAdvice {
             (reason, fix) = Self.unavailable(node, in: store)
             unavailableNode = node
             if node.status.state == .ready { command = Self.activation(of: node, in: store) }
+        } else if service.spec.marker?.kind.isPin == true,
+            let claim = Claim(of: service, in: store, now: store.now)
+        {
+            // The constraint keeps the service away from missing or partial data.
+            (reason, fix) = ("it is held by \(claim.signature)", claim.remedy)
         } else if available.isEmpty {
             (reason, fix) = ("no node is ready and active", "activate a node, or add a node")
         } else if let node = allowed.first(where: { fit.missingPlugins(on: $0).isEmpty }) {

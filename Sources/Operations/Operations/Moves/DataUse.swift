@@ -18,9 +18,9 @@ package struct DataUse: Hashable, Sendable {
     package var localVolumes: [String] { mounts.protected.names(of: .named, .perTask) }
     package var writtenMounts: [String] { mounts.filter(\.isWritable).map(\.name) }
 
-    package init(of service: Service, on node: NodeID, in store: Store) {
+    package init(of service: Service, on node: NodeID, in store: Store, anonymous: [String] = []) {
         let spec = service.userSpec
-        mounts = spec.dataMounts(on: node, in: store)
+        mounts = spec.dataMounts(on: node, in: store, anonymous: anonymous)
         allowsOverlap =
             switch spec.labels[Self.overlapLabel] {
             case nil: !mounts.contains(where: \.isWritable) || spec.update?.order == .startFirst

@@ -26,7 +26,8 @@ extension ContainerSpec {
         let declared = mounts.filter { $0.kind == .volume && $0.source.isEmpty && !$0.readOnly }
             .map(\.target)
         let own =
-            programName.flatMap { Self.dataDirectories[$0] } ?? (keepsRedisFiles ? "/data" : nil)
+            programName.flatMap { Self.dataDirectories[$0] }
+            ?? (keepsRedisFiles(declared) ? "/data" : nil)
         guard own != nil || !declared.isEmpty || !observed.isEmpty, !runsClient else { return nil }
         let lasting = mounts.map(\.target).filter { !declared.contains($0) }
         if let chosen = chosenDirectory {
@@ -40,16 +41,26 @@ extension ContainerSpec {
             known.contains(where: path.isInside) && !lasting.contains { $0.isInside(path) }
         }
         if let found { return found }
-        guard let own, !lasting.contains(where: { $0.isInside(own) || own.isInside($0) }) else {
-            return nil
-        }
-        return own
+        // An image with the same name, such as Bitnami's, can keep its data elsewhere.
+        guard let own,
+            !lasting.contains(where: { own.isInside($0) || known.contains(where: $0.isInside) })
+        else { return nil }
+        return hasOldPostgresLayout ? own + "/data" : own
     }
 
-    /// Redis is usually a cache, unless its user has turned on its log.
-    private var keepsRedisFiles: Bool {
-        ["redis", "valkey"].contains(programName)
-            && (command + args).joined(separator: " ").contains("appendonly yes")
+    /// Before version 18, the image declares the subdirectory `data`, which hides a mount of its parent.
+    ///
+    /// - Source: docker-library/docs, `postgres/README.md`, "PGDATA".
+    private var hasOldPostgresLayout: Bool {
+        let major = ImageReference(image)?.tag.flatMap { Int($0.prefix(while: \.isNumber)) }
+        return programName == "postgres" && major.map { $0 < 18 } == true
+    }
+
+    /// Redis is usually a cache, unless its user has turned on its log or has asked for a volume.
+    private func keepsRedisFiles(_ declared: [String]) -> Bool {
+        guard ["redis", "valkey"].contains(programName) else { return false }
+        return declared.contains("/data")
+            || (command + args).joined(separator: " ").contains("appendonly yes")
     }
 
     /// The data directory that the user has chosen instead of the image's.

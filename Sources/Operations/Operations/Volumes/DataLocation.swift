@@ -72,7 +72,7 @@ package struct DataLocation: Sendable {
     package var needsVolumeLists: Bool {
         if volumes.isEmpty { return false }
         let (homes, isObserved) = search()
-        return !isObserved && homes != []
+        return !isObserved && (homes != [] || isStopped)
     }
 
     /// The nodes whose engines could show a database in a volume that only the image declares.
@@ -90,6 +90,8 @@ package struct DataLocation: Sendable {
     /// The volumes and host paths that stay on a node after a task has ended.
     var sources: [String] { mounts.names(of: .named, .bind) }
 
+    private var isStopped: Bool { service.spec.mode.replicas == 0 }
+
     var record: DataRecord? {
         DataRecord(of: service.name, in: store).flatMap {
             $0.volumes.contains(where: sources.contains) ? $0 : nil
@@ -101,18 +103,21 @@ package struct DataLocation: Sendable {
         if sources.isEmpty { return ([], false) }
         let history = ReleaseHistory(of: service, in: store, now: now)
         let writers = lastWriters(history)
-        if let observed = pinnedNodes(besides: writers)?.homes ?? writers, !observed.isEmpty {
-            return (observed, true)
-        }
+        // A scale to 0 deletes the last task of each slot, so the remaining tasks can be outdated.
+        let observed = pinnedNodes(besides: writers)?.homes ?? (isStopped ? nil : writers)
+        if let observed, !observed.isEmpty { return (observed, true) }
         if let recorded = recordedHomes(history, wereTasksLost: writers == nil) {
             return (recorded, false)
         }
-        let wasStopped =
-            service.previousSpec != nil && service.spec.mode.replicas == 0
-            && mountsData(service.spec.task)
-        guard writers == nil || wasStopped else { return ([], false) }
-        if let allowedNodes { return (allowedNodes.homes, false) }
         let listed = listedCopies.map(\.node).uniqued()
+        if let writers, !writers.isEmpty, Set(writers.map(\.node)).isSuperset(of: listed) {
+            return (writers, false)
+        }
+        let hasRun = service.previousSpec != nil && mountsData(service.spec.task)
+        guard writers == nil || (isStopped && (hasRun || !listed.isEmpty)) else {
+            return ([], false)
+        }
+        if let allowedNodes { return (allowedNodes.homes, false) }
         let isListComplete = store.nodes.allSatisfy { inventories[$0.id] != nil }
         return (isListComplete && listed.count <= 1 ? listed.homes : nil, false)
     }

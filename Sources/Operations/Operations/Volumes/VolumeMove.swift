@@ -46,6 +46,9 @@ package struct VolumeMove: ClusterOperation {
     /// The bytes that were copied and verified so far, which the front end reports.
     package var transferredBytes: Int64 = 0
 
+    /// Whether another user of the volume has yet to stop.
+    var waitsForOthers = false
+
     private let name: String
     private let owner: OperationOwner
     /// The latest spec with this move's marker.
@@ -101,6 +104,12 @@ package struct VolumeMove: ClusterOperation {
 
     /// Whether the service's marker still says that the volume is incomplete.
     var isOverwriting: Bool { marked?.marker?.transfer?.stage == .overwriting }
+
+    func hasStopped(in store: Store) -> Bool {
+        let hosts = store.tasks(of: service).filter(\.isLive).compactMap(\.nodeID)
+        return store.service(service)?.spec.mode.replicas == 0
+            && hosts.allSatisfy { store.node($0)?.status.state == .down }
+    }
 
     package var status: String {
         switch phase {
@@ -288,9 +297,9 @@ package struct VolumeMove: ClusterOperation {
         } else if isSourceDown, needsSource, phase != .switching {
             abort(because: "\(plan.source.displayName) is down")
         } else if phase == .stopping {
-            let hosts = store.tasks(of: service.id).filter(\.isLive).compactMap(\.nodeID)
-            let isStopped = hosts.allSatisfy { store.node($0)?.status.state == .down }
-            guard isStopped, recordUpdates(snapshot).isEmpty else { return nil }
+            guard hasStopped(in: store), !waitsForOthers, recordUpdates(snapshot).isEmpty else {
+                return nil
+            }
             if plan.isInPlace, current.transfer?.stage == .restore {
                 var marker = current
                 marker.transfer?.stage = .overwriting

@@ -33,6 +33,11 @@ package struct VolumeMoveGroup: ClusterOperation {
     }
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
+        // Once a marker says that the volume is being overwritten, the restore cannot be canceled.
+        let isStopping = moves.contains {
+            $0.phase == .stopping && !$0.hasStopped(in: snapshot.store)
+        }
+        for index in moves.indices { moves[index].waitsForOthers = isStopping }
         let unmarking = moves.indices.filter {
             moves[$0].isOverwriting && [.switching, .starting].contains(moves[$0].phase)
         }

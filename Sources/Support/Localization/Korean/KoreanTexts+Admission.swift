@@ -72,6 +72,8 @@ extension KoreanTexts {
             %@{은} 카나리 릴리스 중이며, 이 변경 후에는 이전 릴리스의 태스크가 남지 않을 수 있습니다.
         The update of %@ stays paused, because its new tasks are not healthy.
             새 태스크가 정상이 아니므로 %@의 업데이트는 일시 중지 상태로 유지됩니다.
+        it is held by %@
+            다음 작업이 점유하고 있습니다: %@
         First deploy a fix.
             먼저 수정된 릴리스를 배포하세요.
         %@: a new task is waiting for a node, and this change can stop another working task for one that must wait too.

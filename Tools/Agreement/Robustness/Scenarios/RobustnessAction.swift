@@ -293,7 +293,7 @@ package struct RobustnessAction: Sendable {
             $0.restoreVolume().adding(.mustSucceed)
         },
         Self("volume-restore", "node", on: ShopService.databases) {
-            $0.restoreVolume("--node \($0.home)")
+            $0.restoreVolume("--node \($0.home) --directory .")
         },
         Self("restore", "service", after: { removeAfterBackup($0) }) { _ in restore("") },
         Self("restore", "jobs", after: { removeAfterBackup($0) }) { _ in
