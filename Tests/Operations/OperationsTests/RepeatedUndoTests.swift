@@ -84,21 +84,36 @@ struct RepeatedUndoTests {
         #expect(try cluster.service("s_web").spec.marker == nil)
     }
 
-    @Test mutating func `a scale does not hide a rollback, and the next undo goes further back`()
-        throws
-    {
+    @Test(arguments: [false, true])
+    mutating func `a scale does not hide a rollback, and the next undo goes further back`(
+        usesDocker: Bool
+    ) throws {
         try startRollback(by: .serviceUndo)
-        try cluster.skep(
-            cluster.update("s_web") {
-                $0.mode = .replicated(replicas: 4)
-                $0.update?.parallelism = 1
-                $0.update?.delay = .seconds(100)
-            }
-        )
+        let scale = try cluster.update("s_web") {
+            $0.mode = .replicated(replicas: 4)
+            $0.update?.parallelism = 1
+            $0.update?.delay = .seconds(100)
+        }
+        if usesDocker { try cluster.docker(scale) } else { try cluster.skep(scale) }
         cluster.run(.seconds(10))
         #expect(try undo().draft.joinsRollback && undo(to: 2).draft.joinsRollback)
         cluster.run(.seconds(600))
         #expect(try undo().draft.rollbacks.map(\.target.number) == [1])
+    }
+
+    @Test mutating func `a service that is back first stays until its stack's rollback has ended`()
+        throws
+    {
+        for tag in ["1", "2", "3"] {
+            try cluster.deploy(Self.web(tag), "api: {image: \"plain:\(tag)\"}")
+        }
+        try cluster.complete(cluster.undo())
+        cluster.run(.seconds(60))
+        let request = ServiceRequest(.rollback(to: nil), of: try cluster.service("s_api").id)
+        let early = request.plan(in: cluster.snapshot)
+        #expect(early.draft.joinsRollback && early.commands.isEmpty)
+        cluster.run(.seconds(600))
+        #expect(request.draft(in: cluster.snapshot).rollbacks.map(\.target.number) == [1])
     }
 
     @Test
@@ -146,11 +161,13 @@ struct RepeatedUndoTests {
     @Test mutating func `an interrupted rollback is listed until its update config is restored`()
         throws
     {
-        for tag in ["1", "2"] { try cluster.deploy(Self.web(tag)) }
+        for tag in ["1", "2", "3"] { try cluster.deploy(Self.web(tag)) }
         try send(undo(allAtOnce: true))
         cluster.run(.seconds(120))
         let claims = Claim.all(in: cluster.store, now: cluster.now)
         #expect(claims.map { "\($0.name) \($0.state)" } == ["rollout/s_web interrupted"])
+        #expect(try undo().draft.joinsRollback && undo().commands.isEmpty)
+        #expect(try StackRollbackRequest("s").plan(in: cluster.snapshot).steps.changes.isEmpty)
         try cluster.superviseAll(5)
         #expect(Claim.all(in: cluster.store, now: cluster.now).isEmpty)
     }

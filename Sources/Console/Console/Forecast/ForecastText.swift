@@ -77,7 +77,11 @@ struct ForecastText {
         var text = Description()
         if let forecast = entry.forecast {
             let response = ForecastResponse(forecast, warnings: entry.warnings)
-            text.respond(response.text, response.role)
+            if question.rejection != nil, response.severity == nil {
+                text.respond("Rejected", .bad)
+            } else {
+                text.respond(response.text, response.role)
+            }
             for line in existingFailures { text.line(line) }
             if !question.lostNodes.isEmpty {
                 write(

@@ -44,7 +44,8 @@ struct PlacementAdvice {
             let claim = Claim(of: service, in: store, now: store.now)
         {
             // The constraint keeps the service away from missing or partial data.
-            (reason, fix) = ("it is held by \(claim.signature)", claim.remedy)
+            reason = "it is held by \(claim.signature)"
+            fix = claim.remedy
         } else if available.isEmpty {
             (reason, fix) = ("no node is ready and active", "activate a node, or add a node")
         } else if let node = allowed.first(where: { fit.missingPlugins(on: $0).isEmpty }) {

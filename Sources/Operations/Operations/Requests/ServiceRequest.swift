@@ -261,7 +261,7 @@ extension ChangeDraft {
             joinsRollback = true
             lines = [text]
             let faster = allAtOnce ? service.acceleratingRollback(in: store) : nil
-            commands = [faster ?? service.resumingRollback].compactMap(\.self)
+            commands = [faster ?? service.resumingRollback(in: store)].compactMap(\.self)
         }
     }
 }

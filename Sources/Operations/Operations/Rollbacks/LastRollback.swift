@@ -15,11 +15,13 @@ enum LastRollback {
     /// Returns `nil` if an undo may go back by one good release.
     init?(of service: Service, _ history: ReleaseHistory, in store: Store, now: Moment) {
         let current = history.current
+        let isMarked = service.spec.marker?.kind == .rollback
+        // A scale clears the status. A leftover marker shows that the command was interrupted.
+        let hasWorkLeft = history.currentHealth.hasOtherTasks || isMarked
         let isActive =
             service.updateStatus?.state == .rollbackStarted
-            || (service.spec.marker?.kind == .rollback && !store.hasLeftoverMarker(service))
-            // A scale during a rollback clears its status.
-            || (current.restores != nil && history.currentHealth.hasOtherTasks)
+            || (isMarked && !store.hasLeftoverMarker(service))
+            || (current.restores != nil && hasWorkLeft)
         let isUnfinished = isActive || service.hasPausedRollback
         guard isUnfinished || current.isAutomatic == true, service.spec.canary == nil,
             !service.spec.mode.isJob
@@ -41,6 +43,12 @@ enum LastRollback {
 }
 
 extension Service {
+    /// Whether an undo of its stack has restored the service, and still replaces the tasks of others.
+    func isInRunningStackUndo(_ history: ReleaseHistory, in store: Store, now: Moment) -> Bool {
+        guard let stack, history.current.restores != nil else { return false }
+        return StackLog(of: stack, in: store, now: now).runningUndoHasRestored(self)
+    }
+
     var hasPausedRollback: Bool {
         updateStatus?.state == .rollbackPaused
             || (updateStatus?.state == .paused && spec.marker?.kind == .rollback)
@@ -55,8 +63,9 @@ extension Service {
     }
 
     /// The command that continues an unfinished rollback, if Swarm has stopped it.
-    var resumingRollback: ClusterCommand? {
-        let isStopped = spec.isPausedByOperator || updateStatus?.state.isActive == false
-        return isStopped ? updating(to: userSpec.markedAsRollback) : nil
+    func resumingRollback(in store: Store) -> ClusterCommand? {
+        let hasEndedEarly = updateStatus?.state.isActive == false && store.hasOutdatedTasks(self)
+        guard hasEndedEarly || UpdatePause.isPaused(self) else { return nil }
+        return updating(to: userSpec.markedAsRollback)
     }
 }

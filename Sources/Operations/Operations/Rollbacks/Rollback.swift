@@ -61,7 +61,11 @@ package struct Rollback: Sendable {
             version: service.meta.version
         )
         self.history = history
-        try Self.check(LastRollback(of: service, history, in: store, now: now), number, history)
+        var last = LastRollback(of: service, history, in: store, now: now)
+        if last == nil, service.isInRunningStackUndo(history, in: store, now: now) {
+            last = .running
+        }
+        try Self.check(last, number, history)
         if number == nil, let previous = service.previousSpec,
             Self.undoesSettings(of: service, history)
         {

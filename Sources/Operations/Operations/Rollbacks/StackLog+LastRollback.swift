@@ -11,6 +11,15 @@ extension StackLog {
 
     var servicesRollingBack: [Service] { services.filter { lastRollback(of: $0) == .running } }
 
+    func runningUndoHasRestored(_ service: Service) -> Bool {
+        guard let last = entries.last(where: { !$0.changesNothing }), last.restores != nil,
+            last.specs?[service.name]?.isSameRelease(as: service.userSpec) == true
+        else { return false }
+        let restored = Set(last.changes.filter(\.isRelease).map(\.name))
+        return restored.contains(service.name)
+            && servicesRollingBack.contains { restored.contains($0.name) }
+    }
+
     /// The undo that changes no release, and waits for the running rollbacks.
     var join: StackRollback {
         StackRollback(
