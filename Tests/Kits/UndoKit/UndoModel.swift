@@ -77,7 +77,7 @@ package struct UndoModel: Sendable {
     /// Adds a deployment that fails and rolls itself back.
     package mutating func deployAndRollBack() { isRolledBack = true }
 
-    /// Ends the last action. Without this call, the next action overlaps with it.
+    /// Ends the last action, so that the next one does not overlap with it.
     package mutating func converge() { running = nil }
 
     /// An undo takes the newest entry, and the failed entries directly before it.

@@ -57,6 +57,7 @@ package struct ForecastWarning: Hashable, Sendable {
     /// - Parameters:
     ///   - forecast: The forecast.
     ///   - store: The cluster before the change.
+    ///   - inventories: What the nodes have reported about their volumes.
     /// - Returns: The warnings.
     package static func all(
         in forecast: Forecast,
