@@ -45,7 +45,7 @@ struct CredentialTests {
         "volume move s_data --to node3 --dry-run", "deploy -c bad.yml bad --wait --timeout 5s",
         "why bad_app", "why s_web",
         "status", "status --checks", "events --since 1h --timeout 1s",
-        "watch --after 1s --timeout 2s",
+        "watch --after 1s 2>&1 & sleep 2; kill -9 $!",
         "nodes", "services", "ps s", "ps bad", "top", "logs s", "access", "network check",
         "what-if --all",
         "drain node2 --safe --dry-run", "activate node2", "promote node2 --dry-run",
