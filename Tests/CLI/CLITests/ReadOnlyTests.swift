@@ -107,7 +107,7 @@ struct ReadOnlyTests {
         let special = [
             "deploy": ["-c", file + ".missing", "shop"], "scale": ["shop_web=2000000000"],
             "set image": ["missing=a"],
-            "set env": ["missing", "A=1"], "label": ["paused_web", "a=1"],
+            "set env": ["missing", "A=1"], "label": ["canary_web", "a=1"],
             "rollout pause": ["shop_web"],
             "rollout promote": ["shop"], "rollout undo": ["shop_web", "--to", "9"],
             "pull": ["a", "--service", "missing"],

@@ -45,7 +45,7 @@ extension EndToEndTests {
             }
             #expect(error?.description.contains("line 5") == true)
             #expect(error?.description.contains("nothing of the kind") == true)
-            #expect(error?.description.contains("skep 0.4") == true)
+            #expect(error?.description.contains("skep 0.5") == true)
         }
     }
 }
