@@ -113,7 +113,14 @@ struct ComparisonRun {
 
         var predictions = try dryRuns.map { arguments in
             let response = try cluster.skep(arguments + ["--format", "json"])
-            return Prediction(dryRun: response, command: arguments[0])
+            var prediction = Prediction(dryRun: response, command: arguments[0])
+            // `what-if` has no `--accept`, and a confirmed dialog accepts every risk.
+            if let risk = prediction.refusedRisk,
+                commands.shell?.contains("--accept=\(risk)") ?? true
+            {
+                prediction.isRejected = false
+            }
+            return prediction
         }
         predictions.append(try readDialog(commands, before: before, action: action))
 

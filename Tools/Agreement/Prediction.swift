@@ -19,6 +19,8 @@ struct Prediction {
     /// The full output, for the report and to search for the names of volumes.
     let text: String
     var isRejected: Bool
+    /// The kind of risk that overrides the rejection, if `--accept` can override it.
+    var refusedRisk: String?
     /// Whether the output contains a warning, or `nil` if it has no verdict.
     var warns: Bool?
     /// The services that change, or `nil` if the output has no replica counts.
@@ -38,9 +40,11 @@ extension Prediction {
         let forecast = json["Expected"] ?? json
         guard let severity = forecast[path: "Severity"].text else { return }
         warns = severity != "well"
-        isRejected =
-            isRejected || forecast[path: "Refused"] != .null
-            || !forecast[path: "Refusals"].elements.isEmpty
+        isRejected = isRejected || !forecast[path: "Refusals"].elements.isEmpty
+        if let reason = forecast[path: "Refused"].text, !isRejected {
+            isRejected = true
+            refusedRisk = reason.firstMatch(of: #/--accept (\w+)/#).map { String($0.1) }
+        }
         managers = forecast[path: "Managers.After.Total"].int
         services = forecast[path: "Services"].elements.reduce(into: [:]) { services, service in
             services[service[path: "Name"].text ?? ""] = Replicas(
