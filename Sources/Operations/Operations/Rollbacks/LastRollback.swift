@@ -46,7 +46,12 @@ extension Service {
     /// Whether an undo of its stack has restored the service, and still replaces the tasks of others.
     func isInRunningStackUndo(_ history: ReleaseHistory, in store: Store, now: Moment) -> Bool {
         guard let stack, history.current.restores != nil else { return false }
-        return StackLog(of: stack, in: store, now: now).runningUndoHasRestored(self)
+        // A stack's log is slow to build, and the describe page asks with every snapshot.
+        let isChanging = store.services(of: .stack(stack)).contains {
+            $0.updateStatus?.state.isActive == true || $0.spec.marker != nil
+                || store.hasOutdatedTasks($0)
+        }
+        return isChanging && StackLog(of: stack, in: store, now: now).runningUndoHasRestored(self)
     }
 
     var hasPausedRollback: Bool {
