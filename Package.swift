@@ -321,7 +321,10 @@ let parserTests: Target =
         name: "ParserFuzzer",
         dependencies: parsers,
         path: "Tests/Tools/ParserTests",
-        exclude: ["FindingTests.swift", "MutationTests.swift", "limits.dict", "Samples"],
+        exclude: [
+            "FindingTests.swift", "LogLevelTests.swift", "MutationTests.swift", "limits.dict",
+            "Samples",
+        ],
         swiftSettings: house + [.unsafeFlags(["-parse-as-library"])]
     )
 

@@ -28,7 +28,7 @@ struct Measurement: Sendable {
     /// All measurements, in output order.
     static let all: [Measurement] =
         scheduling + store + raft + wholeCluster + copies + slopes + frames + usage + attaching
-        + commands + program + day + server + balancing + access + local + lessons
+        + commands + logs + program + day + server + balancing + access + local + lessons
 }
 
 /// The skep binary to benchmark.

@@ -21,6 +21,10 @@ enum ProcessUsage {
     /// The largest resident size so far, in MB of 1,000,000 bytes.
     static var peakMegabytes: Double { field("VmHWM:", of: "self") * 1_024 / 1e6 }
 
+    static func peakMegabytes(of process: Int32) -> Double {
+        field("VmHWM:", of: String(process)) * 1_024 / 1e6
+    }
+
     /// The resident size of a process, in MB of 1,000,000 bytes.
     static func residentMegabytes(of process: Int32) -> Double {
         field("VmRSS:", of: String(process)) * 1_024 / 1e6

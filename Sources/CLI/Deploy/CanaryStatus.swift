@@ -20,6 +20,7 @@ struct CanaryStatus: Sendable {
     let member: ServiceCanary
     /// The comparison, or `nil` if it was not requested.
     var comparison: CanaryComparison?
+    var errors: ReleaseErrors?
 
     static func all(of services: [ServiceID], in snapshot: ClusterSnapshot) -> [ServiceID:
         CanaryStatus]
@@ -42,19 +43,9 @@ struct CanaryStatus: Sendable {
         guard !all.isEmpty else { return all }
         let snapshot = await session.snapshot()
         async let usage = usage(of: all.values.map(\.member), in: session)
-        let errors = await withTaskGroup(of: (ServiceID, ErrorLines?).self) { group in
-            for id in all.keys {
-                group.addTask {
-                    (
-                        id,
-                        await FailureDetails.within(timeLimit) {
-                            await errorLines(of: id, in: session, now: snapshot.now)
-                        }
-                    )
-                }
-            }
-            return await group.reduce(into: [ServiceID: ErrorLines]()) { $0[$1.0] = $1.1 }
-        }
+        let sampler = ErrorSampler(session)
+        sampler.include(Array(all.keys), in: snapshot.store)
+        let errors = await sampler.finish(within: timeLimit)
         let history = await usage
         return all.mapValues { status in
             var status = status
@@ -62,27 +53,11 @@ struct CanaryStatus: Sendable {
                 status.member,
                 usage: history,
                 errors: errors[status.member.service.id],
-                in: snapshot.store,
-                now: snapshot.now
+                in: snapshot.store
             )
+            status.errors = errors[status.member.service.id]
             return status
         }
-    }
-
-    private static func errorLines(
-        of service: ServiceID,
-        in session: any ClusterSession,
-        now: Moment
-    ) async -> ErrorLines {
-        var errors = ErrorLines()
-        let request = LogRequest(
-            target: .service(service),
-            follow: false,
-            tail: nil,
-            since: now - ErrorLines.window
-        )
-        for await lines in await session.logs(request) { errors.add(lines, now: now) }
-        return errors
     }
 
     private static func usage(of members: [ServiceCanary], in session: any ClusterSession) async
@@ -120,6 +95,7 @@ struct CanaryStatus: Sendable {
         [
             "\(member.service.name): canary \(canary.statusText().english); \(canary.shareText(of: member).english)"
         ] + (comparison?.text ?? [])
+            + (errors?.messages ?? []).map { "new error: \($0.line)" }
     }
 
     var json: JSONValue {

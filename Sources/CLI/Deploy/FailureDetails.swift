@@ -68,10 +68,10 @@ struct FailureDetails: Sendable {
     }
 
     private static func log(of task: TaskID, in session: any ClusterSession) async -> [String] {
-        let request = LogRequest(target: .task(task), follow: false, tail: lines)
+        let request = LogRequest(target: .task(task), follow: false, tail: LogExcerpt.searchedLines)
         var found: [String] = []
         for await batch in await session.logs(request) { found += batch.map(\.text) }
-        return found.suffix(lines)
+        return found.suffix(LogExcerpt.searchedLines)
     }
 
     /// Runs `work`, and returns `nil` if it takes longer than `time`.
@@ -97,7 +97,8 @@ struct FailureDetails: Sendable {
         if let cause = advice.cause { text.append("    cause: \(cause.english)") }
         if let fix = advice.fix { text.append("    fix: \(fix.english)") }
         if !health.isEmpty { text += ["    health check output:"] + health.map { "      \($0)" } }
-        if !log.isEmpty { text += ["    last log lines:"] + log.map { "      \($0)" } }
+        let excerpt = LogExcerpt(log, limit: Self.lines).raw
+        if !log.isEmpty { text += ["    last log lines:"] + excerpt.map { "      \($0)" } }
         return text
     }
 
@@ -106,7 +107,8 @@ struct FailureDetails: Sendable {
             "Task": .string("\(failure.task)"), "Name": .string(failure.location),
             "Node": .string(failure.node), "Error": .string(failure.error),
             "ExitCode": failure.exitCode.map { .number("\($0)") } ?? .null,
-            "Log": .array(log.map { .string($0) }), "Health": .array(health.map { .string($0) }),
+            "Log": .array(log.suffix(Self.lines).map { .string($0) }),
+            "Health": .array(health.map { .string($0) }),
         ]
     }
 }

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Operations
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -39,6 +40,7 @@ struct RolloutResult: Sendable {
     let snapshot: ClusterSnapshot
     var details: [ServiceID: [FailureDetails]] = [:]
     var canaries: [ServiceID: CanaryStatus]
+    var errors: [ServiceID: ReleaseErrors] = [:]
     var probe: JSONValue?
     /// Whether the whole stack was returned to its last good release.
     var isRolledBack = false
@@ -113,6 +115,7 @@ struct RolloutResult: Sendable {
                 "Wanted": .number("\(service.desired)"), "Image": .string(image),
                 "Reason": .string(service.state.reason), "Paused": .bool(service.isPaused),
                 "Canary": canaries[service.id]?.json ?? .null,
+                "LogErrors": (errors[service.id] ?? canaries[service.id]?.errors)?.json ?? .null,
                 "Failures": .array((details[service.id] ?? []).map(\.json)),
             ],
             cells: [

@@ -100,6 +100,9 @@ struct RolloutWait: Sendable {
         var details: [ServiceID: [FailureDetails]]?
         var restored: [ServiceID: ServiceSpec] = [:]
         var loop = loop
+        let sampler = ErrorSampler(session)
+        let sampling = Task { [progress] in await sampler.run(warningTo: progress) }
+        defer { sampling.cancel() }
         addConditions(to: &runner.operation.watch)
         loop.report = { runner, snapshot in
             // Each wave has a new watch.
@@ -120,6 +123,7 @@ struct RolloutWait: Sendable {
             }
             for service in runner.services.compactMap({ snapshot.store.service($0.id) })
             where service.isRolledBackBySwarm { restored[service.id] = service.spec }
+            sampler.include(runner.services.map(\.id), in: snapshot.store)
             isLost = snapshot.lostContact != nil
             latest = snapshot
             if details == nil, runner.failure != nil, !Task.isCancelled {
@@ -127,6 +131,7 @@ struct RolloutWait: Sendable {
             }
         }
         try await loop.run(&runner)
+        sampling.cancel()
         await warnOfCredentials(restoredWith: restored.values.sorted { $0.name < $1.name })
         if runner.failure == nil, probe?.failure == nil {
             await session.confirmReleases(of: runner.services, in: latest)
@@ -134,6 +139,11 @@ struct RolloutWait: Sendable {
         var outcome = runner.outcome.map { RolloutResult.Outcome($0) } ?? .timeout
         if case .timedOut = runner.stopReason, runner.failure != nil { outcome = .timeout }
         var result = await result(of: runner.services, outcome, details, in: latest)
+        // A failure has its own details.
+        if outcome.end != .failed {
+            result.errors = await sampler.finish()
+            sampler.warn(of: result.errors.values, to: progress)
+        }
         await probe?.finish()
         result.probe = probe?.json(in: result.snapshot)
         return result

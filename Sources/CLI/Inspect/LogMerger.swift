@@ -1,5 +1,7 @@
 import Basics
 import ClusterSession
+import EngineClient
+import FoundationEssentials
 import POSIX
 import Reports
 
@@ -7,6 +9,8 @@ import Reports
 struct LogMerger: Sendable {
     let session: any ClusterSession
     let follows: Bool
+    /// The time at which to stop following.
+    var until: Moment?
     let request: @Sendable (LogRequest.Target) -> LogRequest
 
     private enum Event: Sendable {
@@ -18,6 +22,8 @@ struct LogMerger: Sendable {
     }
 
     private static let tick = Duration.milliseconds(400)
+    /// The time that a line may take from its node to skep.
+    private static let delay = Duration.seconds(2)
     /// The ticks without a new line after which an unfinished log is printed.
     ///
     /// An engine does not end a service's log while one of its nodes is unreachable.
@@ -31,14 +37,16 @@ struct LogMerger: Sendable {
     {
         let (events, sink) = AsyncStream<Event>.makeStream()
         var feed = feed
-        var waiting: [LogFeed.Entry] = []
+        var sorter = LogSorter(directory: FileManager.default.temporaryDirectory.path)
         var open = 0
         var quiet = 0
         var end = SkepExitCode.done
         func flush() throws -> Bool {
-            defer { waiting = [] }
-            // The sort is stable, so the lines of a task keep their order.
-            return try waiting.isEmpty || deliver(waiting.sorted { $0.time < $1.time })
+            while case let lines = try sorter.take(), !lines.isEmpty {
+                let entries = feed.entries(for: lines)
+                if !entries.isEmpty, try !deliver(entries) { return false }
+            }
+            return true
         }
         sink.yield(.snapshot(await session.snapshot()))
         try await withThrowingDiscardingTaskGroup { group in
@@ -69,17 +77,19 @@ struct LogMerger: Sendable {
                     }
                 case .lines(let lines):
                     quiet = 0
-                    for line in lines where feed.isEngineError(line) {
-                        progress.warn("skep: \(line.text)")
+                    let (errors, lines) = feed.separateErrors(lines)
+                    for error in errors {
+                        progress.warn("skep: \(error)")
                         end = .failed
                     }
-                    for line in lines where !feed.isEngineError(line) {
-                        waiting += [feed.entry(for: line)].compactMap(\.self)
-                    }
+                    sorter.add(lines)
                 case .ended: open -= 1
                 case .tick:
                     quiet += 1
                     if follows || quiet == Self.quietTicks, try !flush() { return }
+                    if follows, let until, await session.snapshot().now > until + Self.delay {
+                        return
+                    }
                     if !follows, quiet == Self.hangingTicks {
                         progress.warn(
                             "skep: the engine has sent nothing for 20s and has not ended the log, so lines may be missing. "

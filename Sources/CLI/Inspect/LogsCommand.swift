@@ -13,12 +13,13 @@ struct LogsCommand: ScriptCommand {
         abstract: "Print the merged logs of a stack, service or node.",
         discussion: """
             Prints the lines of all tasks in time order, each after the name of its task and node. \
-            Lines from stderr also go to stdout. Times are in UTC. JSON output has one object per \
+            --quiet omits those names. Lines from stderr also go to stdout. Times are in UTC. JSON output has one object per \
             line.
 
             Examples:
               skep logs shop --since 10m --grep 'error|timeout'
-              skep logs shop_web shop_api --follow
+              skep logs shop_web shop_api --follow --level warning
+              skep logs shop --since 1h --until 30m
               skep logs node3 --tail 20 --timestamps
             """
     )
@@ -39,6 +40,23 @@ struct LogsCommand: ScriptCommand {
         )
     )
     var since: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Print only lines until a duration ago, or an RFC 3339 time.",
+            valueName: "time"
+        )
+    )
+    var until: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Print only lines of at least this level, with their stack traces: debug, info, warning, error or fatal.",
+            valueName: "level"
+        ),
+        completion: .list(LogLevel.allCases.map { "\($0)" })
+    )
+    var level: String?
 
     @Option(
         help: ArgumentHelp(
@@ -68,6 +86,12 @@ struct LogsCommand: ScriptCommand {
     func validate() throws {
         if let tail, tail < 0 { throw ValidationError("--tail must be 0 or more, not \(tail)") }
         try since.map(SinceOption.validate)
+        if let until { try SinceOption.validate(until, of: "--until") }
+        if let level, LogLevel(name: level) == nil {
+            throw ValidationError(
+                "invalid --level \(level): use debug, info, warning, error or fatal"
+            )
+        }
     }
 
     func run(in console: HostingConsole?) async throws {
@@ -76,31 +100,48 @@ struct LogsCommand: ScriptCommand {
         run.onlyReads = true
         try await run.run { session in
             let snapshot = await session.snapshot()
-            let feed = try LogFeed(names, pattern: grep, in: snapshot, at: .now)
-            let request =
-                {
-                    [start = since.flatMap { SinceOption.moment($0, in: snapshot) }]
-                    (source: LogRequest.Target) in
-                    LogRequest(target: source, follow: follow, tail: tail, since: start)
-                } as @Sendable (LogRequest.Target) -> LogRequest
-            let merger = LogMerger(session: session, follows: follow, request: request)
-            return try await merger.run(feed, progress: progress) { try print($0, progress) }
+            let start = since.flatMap { SinceOption.moment($0, in: snapshot) }
+            let end = until.flatMap { SinceOption.moment($0, in: snapshot) }
+            if let start, let end, end < start {
+                throw CLIError("--until is before --since, so no line can match; swap the two")
+            }
+            let isColored = output.format == "table" && progress.standardOutput.isColored
+            let lowest = level.flatMap(LogLevel.init(name:)) ?? (isColored ? .debug : nil)
+            let options = LogFeed.Options(pattern: grep, until: end, level: lowest)
+            let feed = try LogFeed(names, options: options, in: snapshot, at: .now)
+            let follows = follow && end.map { $0 > snapshot.now } ?? true
+            let merger = LogMerger(session: session, follows: follows, until: end) {
+                LogRequest(target: $0, follow: follows, tail: tail, since: start)
+            }
+            return try await merger.run(feed, progress: progress) {
+                try print($0, isColored: isColored, progress)
+            }
         }
     }
 
+    private func colored(_ entry: LogFeed.Entry) -> TerminalText {
+        let color: ANSIColors.Color? =
+            switch entry.level {
+            case .error, .fatal: .bad
+            case .warning: .warning
+            case .debug: .dim
+            case .info, nil: nil
+            }
+        let prefix = entry.prefix(withTime: timestamps, withSource: !output.quiet)
+        let colors = ANSIColors(isColored: true)
+        return colors.paint(prefix, .accent) + colors.paint(entry.text, color) + "\n"
+    }
+
     /// Prints lines, and returns false if the reader has closed the pipe.
-    private func print(_ entries: [LogFeed.Entry], _ progress: ProgressLine) throws -> Bool {
+    private func print(_ entries: [LogFeed.Entry], isColored: Bool, _ progress: ProgressLine) throws
+        -> Bool
+    {
         var output = output
         if output.format == "table" {
             progress.end()
-            let lines = entries.map { entry in
-                let source =
-                    entry.node.isEmpty || entry.task.contains("@")
-                    ? entry.task : "\(entry.task)@\(entry.node)"
-                return (timestamps ? entry.time.rfc3339 + " " : "")
-                    + (output.quiet ? "" : source + " | ") + entry.text.string + "\n"
-            }
-            return try progress.write(TerminalText(lines.joined()))
+            if isColored { return try progress.write(TerminalText(joining: entries.map(colored))) }
+            let lines = entries.lines(withTime: timestamps, withSource: !output.quiet)
+            return try progress.write(TerminalText(lines: lines))
         }
         // A stream never closes a JSON array, so use JSON Lines.
         if output.format == "json" { output.format = "jsonl" }

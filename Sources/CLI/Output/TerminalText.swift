@@ -32,6 +32,11 @@ struct TerminalText: ExpressibleByStringLiteral {
         string = color.map { "\u{1B}[\($0.rawValue)m\(text.string)\u{1B}[0m" } ?? text.string
     }
 
+    /// Ends each line with a newline.
+    init(lines: [SafeText]) {
+        string = lines.isEmpty ? "" : lines.map { $0.string }.joined(separator: "\n") + "\n"
+    }
+
     init(joining parts: [TerminalText]) { string = parts.map(\.string).joined() }
 
     private init(trusted: String) { string = trusted }

@@ -3,12 +3,14 @@ import Basics
 import ClusterSession
 import Grammar
 
-/// The value of `--since`: a duration ago, or an RFC 3339 time.
+/// The value of `--since` or `--until`: a duration ago, or an RFC 3339 time.
 enum SinceOption {
-    static func validate(_ text: String) throws {
+    static func validate(_ text: String) throws { try validate(text, of: "--since") }
+
+    static func validate(_ text: String, of option: String) throws {
         guard TimeLimit(argument: text) == nil, WallTime(rfc3339: text) == nil else { return }
         throw ValidationError(
-            "invalid --since \(text): use a duration such as 10m, or a time such as 2026-01-31T09:30:00Z"
+            "invalid \(option) \(text): use a duration such as 10m, or a time such as 2026-01-31T09:30:00Z"
         )
     }
 

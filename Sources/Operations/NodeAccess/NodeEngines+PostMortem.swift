@@ -7,7 +7,8 @@ import SwarmModel
 import SwarmStore
 
 extension NodeEngines {
-    private static let lines = 15
+    /// More lines than a report shows, so that it can find the start of a long stack trace.
+    private static let lines = 200
     /// The timeout for logs, because a request for a lost node may never fail.
     private static let timeout = Duration.seconds(4)
     private static let pause = Duration.seconds(2)

@@ -36,4 +36,52 @@ struct LogsCommandTests {
                 && unknown.errors.contains("no service, stack, task or node matches nope")
         )
     }
+
+    private func stack(logging script: String, version: Int = 1) -> String {
+        """
+        services:
+          web:
+            image: "shop/web:\(version)"
+            command: [sh, -c, '\(script)']
+            stop_grace_period: 1s
+            deploy: {update_config: {monitor: 20s}}
+
+        """
+    }
+
+    @Test func `selects lines by level and time, and keeps a stack trace with its error`()
+        async throws
+    {
+        let swarm = try await ServedSwarm(nodes: 1, managers: 1, flags: ["--speed", "20"])
+        let script = #"echo INFO error=1; echo WARN slow; echo ERROR boom; echo "  at a"; sleep 1d"#
+        let path = try swarm.write(stack(logging: script), to: "s.yml")
+        #expect(try await swarm.skep("deploy", "-c", path, "s", "--wait").code == 0)
+        func text(_ arguments: String...) async throws -> String {
+            try await swarm.skep(["logs", "s", "--quiet"] + arguments).output
+        }
+        #expect(try await text("--level", "error") == "ERROR boom\n  at a\n")
+        #expect(try await text("--level", "warn") == "WARN slow\nERROR boom\n  at a\n")
+        #expect(try await text("--until", "2001-01-01T00:00:00Z", "--follow") == "")
+        #expect(
+            try await text("--until", "2099-01-01T00:00:00Z", "--grep", "slow") == "WARN slow\n"
+        )
+        let invalid = try await swarm.skep("logs", "s", "--level", "loud")
+        #expect(invalid.code != 0 && invalid.errors.contains("use debug, info, warning"))
+    }
+
+    @Test func `a wait warns about new errors once, and still succeeds`() async throws {
+        let swarm = try await ServedSwarm(nodes: 1, managers: 1, flags: ["--speed", "5"])
+        func deploy(_ line: String, version: Int) async throws -> String {
+            let script = "while true; do echo \(line); sleep 0.5; done"
+            let path = try swarm.write(stack(logging: script, version: version), to: "s.yml")
+            let result = try await swarm.skep("deploy", "-c", path, "s", "--wait")
+            #expect(result.code == 0, "\(result.errors)")
+            return result.errors
+        }
+        _ = try await deploy("INFO saved", version: 1)
+        let bad = try await deploy("ERROR cannot save", version: 2)
+        #expect(bad.ranges(of: "s_web logs new errors: 0 → ").count == 1, "\(bad)")
+        #expect(bad.contains("× cannot save"))
+        #expect(try await !deploy("ERROR cannot save", version: 3).contains("new errors"))
+    }
 }

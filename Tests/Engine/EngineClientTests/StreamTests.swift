@@ -77,31 +77,43 @@ import Testing
 }
 
 @Suite struct LogTextTests {
-    private let text = LogLinePrefix(epoch: WallTime(nanoseconds: 0), stream: .stdout)
+    private var text = LogLinePrefix(epoch: WallTime(nanoseconds: 0))
     private let task = "2bwf4xctn23m0000000000000"
 
-    @Test func `parses the timestamp, task and node of a service log line`() throws {
+    @Test mutating func `parses the timestamp, task and node of a service log line`() throws {
         let details =
             "com.docker.swarm.node.id=0cnwi3r00kuz28e6uted988wt,"
             + "com.docker.swarm.service.id=x,com.docker.swarm.task.id=\(task)"
-        let line = try #require(
-            text.parts(Array("1970-01-01T00:00:01.5Z \(details) hello  world\n".utf8), of: nil)
-                .first?.line
+        let parts = text.parts(
+            Array("1970-01-01T00:00:01.5Z \(details) hello  world\n".utf8),
+            of: nil
         )
+        let line = try #require(parts.first?.line)
         #expect(line.moment.nanoseconds == 1_500_000_000)
         #expect(line.task == TaskID(task))
         #expect(line.node == NodeID("0cnwi3r00kuz28e6uted988wt"))
         #expect(line.text == "hello  world")
     }
 
-    @Test func `accepts a leading combining mark and a trailing carriage return`() throws {
+    @Test mutating func `accepts a leading combining mark and a trailing carriage return`() throws {
         let bytes = Array("1970-01-01T00:00:01Z a=b \u{301}hm\u{FE0F}\r\n".utf8)
-        let line = try #require(text.parts(bytes, of: TaskID(task)).first?.line)
+        let parts = text.parts(bytes, of: TaskID(task))
+        let line = try #require(parts.first?.line)
         #expect(line.text == "\u{301}hm\u{FE0F}")
     }
 
-    @Test func `skips a line without a task ID or timestamp`() {
-        #expect(text.parts(Array("1970-01-01T00:00:01Z  hello\n".utf8), of: nil).isEmpty)
-        #expect(text.parts(Array("no time at all\n".utf8), of: TaskID(task)).isEmpty)
+    @Test mutating func `skips a line without a task ID or timestamp`() {
+        let nameless = text.parts(Array("1970-01-01T00:00:01Z  hello\n".utf8), of: nil)
+        let timeless = text.parts(Array("no time at all\n".utf8), of: TaskID(task))
+        #expect(nameless.isEmpty && timeless.isEmpty)
+    }
+
+    @Test mutating func `reads the times of a minute that it has already seen`() {
+        let times = ["01:02.000000003", "01:59.999999999", "02:00.000000001", "01:00.500000000"]
+        let found = times.flatMap {
+            text.parts(Array("1970-01-01T00:\($0)Z  a\n".utf8), of: TaskID(task))
+        }
+        let expected: [Int64] = [62_000_000_003, 119_999_999_999, 120_000_000_001, 60_500_000_000]
+        #expect(found.map(\.moment.nanoseconds) == expected)
     }
 }

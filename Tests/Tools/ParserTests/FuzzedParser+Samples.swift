@@ -48,7 +48,9 @@ extension FuzzedParser {
                     [0xF8, 0xED, 0x95, 0x9C, 13, 0xFD, 0xF9, 27, 0x31, 0xFA]
                         + "0;12;5M\u{1B}[1;5A".utf8
                 ]
-            case .logs: Self.logSamples
+            case .logs:
+                try Self.logSamples
+                    + Self.levelSamples().map { Array($0.lines.joined(separator: "\n").utf8) }
             case .record:
                 try Self.files(in: "Tests/Tools/ParserTests/Samples", ending: ".jsonl").flatMap {
                     $0.split(separator: 10)
@@ -77,6 +79,20 @@ extension FuzzedParser {
         let json = #"{"level":"warn","a":[1,-2.5e3,{"b":"\u00e9"}],"c":null}"#
         let lines = bytes(prefix + "\u{1B}[1;38;2;9;9;9mred\u{1B}[0m\n", prefix + json + "\n", json)
         return lines + lines.map { [1, 0, 0, 0, 0, 0, 0, UInt8($0.count)] + $0 }
+    }
+
+    /// Returns the output of real programs, each line with the symbol of its level.
+    static func levelSamples() throws -> [(program: String, levels: [String], lines: [String])] {
+        try files(in: "Tests/Tools/ParserTests/Samples/levels", ending: ".txt").map { file in
+            let rows = file.split(separator: 10)
+            func text(_ bytes: ArraySlice<UInt8>) -> String {
+                String(decoding: bytes, as: UTF8.self)
+            }
+            return (
+                text(rows[0]), rows.dropFirst().map { text($0.prefix(1)) },
+                rows.dropFirst().map { text($0.dropFirst(2)) }
+            )
+        }
     }
 
     private static func bytes(_ texts: String...) -> [[UInt8]] { texts.map { Array($0.utf8) } }

@@ -199,12 +199,17 @@ enum FuzzedParser: String, CaseIterable {
         var stream = LogBytes()
         let half = bytes.count / 2
         let frames = stream.feed(Array(bytes[..<half])) + stream.feed(Array(bytes[half...]))
-        let prefix = LogLinePrefix(epoch: epoch, stream: .stdout)
+        var prefix = LogLinePrefix(epoch: epoch)
         let lines = frames.flatMap { prefix.parts($0.payload, of: nil) }.map(\.line.text)
         for line in lines + [String(decoding: bytes, as: UTF8.self)] {
             _ = StyledText(sanitizing: line)
             _ = JSONValue(logLine: line)?.lines()
             _ = JSONLine.line(line)
+        }
+        let texts = bytes.split(separator: 10, omittingEmptySubsequences: false)
+        for reading in LogClassifier.readings(of: texts.map { String(decoding: $0, as: UTF8.self) })
+        {
+            _ = (reading.parsed.formatted, reading.parsed.summary)
         }
         return !lines.isEmpty
     }

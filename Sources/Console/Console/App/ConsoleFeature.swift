@@ -45,7 +45,7 @@ extension ConsoleModel {
         DockerFeature.self, StackFeature.self, AccessFeature.self, ShellFeature.self,
         StorageFeature.self, UsageFeature.self, ForecastFeature.self, PostMortemFeature.self,
         ForwardFeature.self, NetworkFeature.self, PluginFeature.self, PromptFeature.self,
-        PresenterFeature.self, ReplayFeature.self, TypingFeature.self, CanaryFeature.self,
+        PresenterFeature.self, ReplayFeature.self, TypingFeature.self, ErrorSampleFeature.self,
         ProbeFeature.self, DiagnosticsFeature.self, SubcommandFeature.self, ClaimFeature.self,
         IncidentFeature.self, InventoryFeature.self, FireDrillFeature.self,
     ]

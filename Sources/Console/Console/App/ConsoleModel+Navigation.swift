@@ -63,6 +63,10 @@ extension ConsoleModel {
             applyFilter("")
             return []
         }
+        if case .logs(let page) = pages.top.body, !page.filter.text.isEmpty {
+            applyLogFilter("")
+            return []
+        }
         if !pages.pop() { remark("to quit, type :q and press Enter") }
         arrive()
         return []

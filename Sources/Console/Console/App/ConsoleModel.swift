@@ -62,7 +62,7 @@ package struct ConsoleModel: Sendable {
 
     var access = AccessFeature()
     var background = BackgroundFeature()
-    var canaries = CanaryFeature()
+    var errorSample = ErrorSampleFeature()
     var probe = ProbeFeature()
     var claims = ClaimFeature()
     var diagnostics = DiagnosticsFeature()

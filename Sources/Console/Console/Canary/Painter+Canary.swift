@@ -20,9 +20,8 @@ extension Painter {
             let comparison = CanaryComparison(
                 member,
                 usage: model.history.past == nil ? model.usage.history : UsageHistory(),
-                errors: model.canaries.errors[service.id],
-                in: store,
-                now: model.clusterNow
+                errors: model.errorSample.errors[service.id],
+                in: store
             )
             draw([headline] + comparison.lines, in: &area)
         }

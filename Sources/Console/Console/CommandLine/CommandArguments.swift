@@ -9,6 +9,8 @@ struct CommandArguments {
     private static let escapedInDoubleQuotes = "$`\"\\\n".unicodeScalars
 
     private var finished: [String] = []
+    /// The finished words with their quotes, and then the text after them.
+    private var typed = [""]
     /// The word that reaches the end of the line.
     private var word: String?
     /// The open quote, or a backslash at the end of the line.
@@ -17,7 +19,12 @@ struct CommandArguments {
     static func split(_ line: String) -> [String] { Self(line).words }
 
     /// Splits a filter, whose backslashes belong to its patterns.
-    static func split(filter: String) -> [String] { Self(filter, hasEscapes: false).words }
+    ///
+    /// Each word is also returned as it was typed, with its quotes.
+    static func split(filter: String) -> [(word: String, typed: String)] {
+        let arguments = Self(filter, hasEscapes: false)
+        return zip(arguments.words, arguments.typed).map { ($0, $1) }
+    }
 
     static func hasUnclosedQuote(_ line: String) -> Bool { Self(line).quote != nil }
 
@@ -41,6 +48,9 @@ struct CommandArguments {
     private init(_ line: String, hasEscapes: Bool = true) {
         var rest = line.unicodeScalars[...]
         while let scalar = rest.popFirst() {
+            if quote != nil || !Self.blanks.contains(scalar) {
+                typed[finished.count].unicodeScalars.append(scalar)
+            }
             if scalar == "\\", hasEscapes, quote != "'" {
                 escape(rest.popFirst())
             } else if let open = quote {
@@ -49,7 +59,10 @@ struct CommandArguments {
                 quote = scalar
                 word = word ?? ""
             } else if Self.blanks.contains(scalar) {
-                if let word { finished.append(word) }
+                if let word {
+                    finished.append(word)
+                    typed.append("")
+                }
                 word = nil
             } else {
                 append(scalar)

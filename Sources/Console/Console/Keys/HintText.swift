@@ -10,6 +10,9 @@ extension ConsoleModel {
         switch (action.id, pages.top.body) {
         case ("logs.follow", .logs(let page)) where page.view.follows: "stop following"
         case ("logs.pause", .logs(let page)) where page.view.pausedAt != nil: "resume"
+        case ("logs.raw", .logs(let page)) where page.view.json == .raw: "formatted"
+        case ("logs.level", .logs(let page))
+        where page.filter.value(after: LogFilter.lowestLevel) != nil: "all levels"
         case ("swarm.reveal", .text(let page)) where page.content == .swarm(reveals: true): "hide"
         case ("node.role", _): situation.node?.spec.role == .manager ? "demote" : "promote"
         case ("problem.fix", _)

@@ -39,6 +39,8 @@ package struct Keymap: Sendable {
         "view.services": .character("3"), "view.replicas": .character("4"),
         "view.updates": .character("5"), "view.problems": .character("6"),
         "node.whatIf": .character("w"), "text.reveal": .character("x"),
+        "logs.level": .character("!"), "logs.raw": .character("r"),
+        "logs.nextError": .character("e"), "logs.previousError": .character("E"),
     ]
 
     /// The default key bindings.

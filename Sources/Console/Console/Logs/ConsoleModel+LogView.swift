@@ -16,7 +16,24 @@ extension ConsoleModel {
 
     mutating func openLogFilter() {
         let text = logBuffer?.scan.filter.text ?? ""
-        openPrompt(.logFilter(before: text), text: text)
+        // The level comes from a key, so the user is about to add a term instead of editing it.
+        let isLevel = text.split(separator: " ").last?.hasPrefix(LogFilter.lowestLevel) == true
+        openPrompt(.logFilter(before: text), text: isLevel ? text + " " : text)
+    }
+
+    /// How to reach the lines that the log has not loaded, or `nil` if it has all of them.
+    var olderLinesNotice: LocalizedText? {
+        guard case .logs(let page) = pages.top.body, let buffer = logBuffer,
+            page.lacksOlderLines(in: buffer)
+        else { return nil }
+        if buffer.dropped > 0 { return "older lines were dropped; skep logs --grep searches all" }
+        let key = settings.keymap.text(for: "logs.since.\(LogSpan.all)")
+        return "older lines may be missing; press \(key) to load the full log"
+    }
+
+    /// Reports that a search has found nothing, until the next key, which can load more lines.
+    mutating func remarkOnLog(_ result: LocalizedText) {
+        remark(olderLinesNotice.map { "\(result): \($0)" } ?? result)
     }
 
     /// Shows only the lines that match a filter.
@@ -52,28 +69,52 @@ extension ConsoleModel {
             toast("these log lines have no node information", .information)
             return []
         }
-        let arguments = CommandArguments.split(filter: buffer.scan.filter.text)
-        let others = arguments.filter { !$0.hasPrefix("node:") }
-        let current = arguments.first { $0.hasPrefix("node:") }.map { String($0.dropFirst(5)) }
-        let index = current.flatMap { names.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
-        let next = names.indices.contains(index) ? ["node:" + names[index]] : []
-        applyLogFilter(CommandArguments.line(of: others + next))
+        let filter = buffer.scan.filter
+        let index = filter.value(after: "node:").flatMap(names.firstIndex).map { $0 + 1 } ?? 0
+        applyLogFilter(filter.text(setting: "node:", to: names.dropFirst(index).first))
         return []
+    }
+
+    /// Shows only warnings and errors, or all levels again.
+    mutating func toggleLogLevel() -> [ConsoleEffect] {
+        guard let filter = logBuffer?.scan.filter else { return [] }
+        let isOn = filter.value(after: LogFilter.lowestLevel) != nil
+        applyLogFilter(filter.text(setting: LogFilter.lowestLevel, to: isOn ? nil : "warning"))
+        return []
+    }
+
+    mutating func goToLogError(forward: Bool) -> [ConsoleEffect] {
+        guard case .logs(let page) = pages.top.body, let buffer = logBuffer else { return [] }
+        guard let next = logWindow(on: buffer, page.view).atError(forward: forward) else {
+            remarkOnLog("no errors")
+            return []
+        }
+        if let from = page.view.found, let to = next.found, forward ? to <= from : to >= from {
+            remark(
+                forward
+                    ? "wrapped around to the oldest error" : "wrapped around to the newest error"
+            )
+        }
+        return changeLogs { $1 = next }
     }
 
     /// The number of recent lines to scan for node names.
     private static let nodeSample = 10_000
 
-    /// Cycles the JSON display through pretty-printed, selected fields (if any) and raw.
+    /// Cycles the JSON display through pretty-printed, selected fields (if any) and formatted.
     mutating func turnLogJSON() -> [ConsoleEffect] {
-        let fields = logs.fields
+        let (fields, rows) = (logs.fields, layout.logArea.rows)
         return changeLogs { _, view in
             view.json =
                 switch view.json {
-                case .raw: .pretty
-                case .pretty: fields.isEmpty ? .raw : .fields(fields)
-                case .fields: .raw
+                case .formatted, .raw: .pretty
+                case .pretty: fields.isEmpty ? .formatted : .fields(fields)
+                case .fields: .formatted
                 }
+            // Expanded lines above the selected one would push it off the screen.
+            if let found = view.found, let top = view.top, (top..<top + rows).contains(found) {
+                view.top = found
+            }
             view.topRow = 0
         }
     }

@@ -6,6 +6,42 @@ enum LogActions {
     static let all: [Action] =
         [
             Action(
+                "logs.filter",
+                "Filter: word, a|b, !word, key=value, -r PATTERN, node:NAME, task:N",
+                hint: "filter",
+                keys: [.character("f")],
+                in: [.logs]
+            ) {
+                $0.openLogFilter()
+                return []
+            },
+            Action(
+                "logs.level",
+                "Show only warnings and errors",
+                hint: "warn+error",
+                keys: [.character("!")],
+                in: [.logs]
+            ) { $0.toggleLogLevel() },
+            Action(
+                "logs.nextError",
+                "Next error",
+                hint: "next error",
+                keys: [.character("e")],
+                in: [.logs]
+            ) { $0.goToLogError(forward: true) },
+            Action("logs.previousError", "Previous error", keys: [.character("E")], in: [.logs]) {
+                $0.goToLogError(forward: false)
+            },
+            Action(
+                "logs.raw",
+                "Show raw or formatted lines",
+                hint: "raw",
+                keys: [.character("r")],
+                in: [.logs]
+            ) {
+                $0.changeLogs { $1.json = $1.json == .raw ? .formatted : .raw }
+            },
+            Action(
                 "logs.follow",
                 "Follow new lines",
                 hint: "follow",
@@ -44,16 +80,6 @@ enum LogActions {
                 $0.changeLogs { $1.times = $1.times.next }
             },
             Action(
-                "logs.filter",
-                "Filter: word, a|b, !word, -r PATTERN, node:NAME, task:N, stderr",
-                hint: "filter",
-                keys: [.character("f")],
-                in: [.logs]
-            ) {
-                $0.openLogFilter()
-                return []
-            },
-            Action(
                 "logs.node",
                 "Filter by the next node",
                 hint: "node",
@@ -62,7 +88,7 @@ enum LogActions {
             ) { $0.turnLogNode() },
             Action(
                 "logs.json",
-                "JSON format: pretty, selected fields, raw",
+                "JSON format: pretty, selected fields, one line",
                 hint: "JSON",
                 keys: [.character("x")],
                 in: [.logs]

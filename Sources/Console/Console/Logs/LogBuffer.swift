@@ -1,11 +1,16 @@
 import Basics
 import ClusterSession
+import Reports
 
 /// A log line in a buffer.
 struct LogEntry: Sendable {
     let line: LogLine
     /// Whether the line arrived after newer lines were already displayed.
     let isLate: Bool
+    /// The level of the line's record.
+    let level: LogLevel?
+    /// Whether the line starts a record, as opposed to continuing a stack trace.
+    let startsRecord: Bool
 }
 
 /// A bounded buffer of a stream's newest lines in time order.
@@ -49,6 +54,7 @@ struct LogBuffer: Sendable {
     /// The number of dropped lines, which is also the number of the first retained line.
     private(set) var dropped = 0
     private(set) var isEnded = false
+    private(set) var records = LogRecords()
     /// The filter and search results.
     var scan = LogScan()
 
@@ -64,7 +70,12 @@ struct LogBuffer: Sendable {
 
     /// Returns the line with the given number, which must be in ``numbers``.
     subscript(number: Int) -> LogEntry {
-        LogEntry(line: lines[start + number - dropped], isLate: late.contains(number))
+        LogEntry(
+            line: lines[start + number - dropped],
+            isLate: late.contains(number),
+            level: records.level(of: number),
+            startsRecord: records.startsRecord(number)
+        )
     }
 
     /// Adds lines.
@@ -144,6 +155,7 @@ struct LogBuffer: Sendable {
             newest = max(newest, new.last?.moment ?? newest)
         }
         lines.append(contentsOf: new)
+        for line in new { records.append(line) }
         bytes += new.reduce(0) { $0 + $1.text.utf8.count }
         dropSurplus()
         takeNew(from: max(firstNew, dropped), names)
@@ -165,6 +177,7 @@ struct LogBuffer: Sendable {
             start = 0
         }
         if !late.isEmpty { late = late.filter { $0 >= dropped } }
+        records.drop(before: dropped)
         scan.drop(before: dropped)
     }
 }

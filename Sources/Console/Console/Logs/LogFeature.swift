@@ -34,7 +34,9 @@ struct LogFeature: ConsoleFeature {
                 model.logs.buffers[id]?.release(at: now, names: names)
             }
             model.goOnScanning()
-        case .sync: return model.syncStreams()
+        case .sync:
+            defer { model.updateLogMarks() }
+            return model.syncStreams()
         default: break
         }
         return []
@@ -244,6 +246,12 @@ extension ConsoleModel {
         return []
     }
 
+    fileprivate mutating func updateLogMarks() {
+        guard case .logs(let page) = pages.top.body, let present = history.past?.present ?? cluster
+        else { return }
+        _ = changeLogs { $1.marks.update(for: page, $0, in: present) }
+    }
+
     mutating func moveInLogs(_ movement: Movement) {
         guard case .logs(var page) = pages.top.body, let buffer = logBuffer else { return }
         let window = logWindow(on: buffer, page.view)
@@ -298,7 +306,9 @@ extension ConsoleModel {
             pages.top.body = .text(page)
         case .dashboard, .table, .rollout: return []
         }
-        if !isFound {
+        if !isFound, logBuffer?.isScanning == false {
+            remarkOnLog("not found")
+        } else if !isFound {
             toast(logBuffer?.isScanning == true ? "still searching" : "not found", .information)
         }
         return []

@@ -1,29 +1,36 @@
 import Basics
 import Cells
+import ClusterSession
 import Localization
 import Reports
 import SwarmModel
 
 /// One screen row of a log line, with either the line's own colors or the theme's styles.
 enum LogRow: Sendable {
-    /// The line's original text, with the colors that the application set.
-    case styled(StyledText)
-    /// A member of a JSON object.
+    /// The line's original text, with the colors that the application set, or else that of its level.
+    case styled(StyledText, StyleRole)
+    /// A formatted line, or a member of a JSON object.
     case line(Line)
+    /// An event between two lines.
+    case mark(LogMark)
 
     var text: SafeText {
         switch self {
-        case .styled(let text): text.text
+        case .styled(let text, _): text.text
         case .line(let line): line.text
+        case .mark(let mark): mark.text
         }
     }
 }
 
 extension LogView {
     /// Returns the rows for a line: one row, or several for a pretty-printed JSON object.
-    func rows(of text: String) -> [LogRow] {
-        let plain = { [LogRow.styled(StyledText(sanitizing: text))] }
+    func rows(of entry: LogEntry) -> [LogRow] {
+        let text = entry.line.text
+        let plain = { [LogRow.styled(StyledText(sanitizing: text), entry.level.role)] }
         switch json {
+        case .formatted:
+            return ParsedLine(entry.line.plainText).formatted.map { [.line($0)] } ?? plain()
         case .raw: return plain()
         case .pretty:
             guard let object = JSONValue(logLine: text) else { return plain() }
@@ -35,7 +42,7 @@ extension LogView {
             var line = Line()
             for (index, (name, value)) in found.enumerated() {
                 line += Span((index > 0 ? "  " : "") + name + "=", .dim)
-                line += Span(value)
+                line += Span(value, entry.level.role)
             }
             return [.line(line)]
         }

@@ -80,6 +80,12 @@ extension LogBuffer {
         return 100 - min(100, max(left, unsearched) * 100 / count)
     }
 
+    /// Returns whether the line at an index in ``indices`` is the first line of an error.
+    func isError(at index: Int) -> Bool {
+        let number = number(at: index)
+        return records.level(of: number).isAtLeast(.error) && records.startsRecord(number)
+    }
+
     /// Applies a filter, starting with the newest lines.
     mutating func keep(_ filter: LogFilter, names: LogNames) {
         scan.filter = filter
@@ -103,17 +109,42 @@ extension LogBuffer {
         searchOlder()
     }
 
+    /// Returns whether the filter keeps a line, and the cost of finding that out.
+    ///
+    /// `verdicts` has the results for records of several lines, so that each is tested once.
+    private func test(_ number: Int, _ verdicts: inout [Int: Bool], _ names: LogNames) -> (
+        isKept: Bool, cost: Int
+    ) {
+        let first = records.first(of: number)
+        if let verdict = verdicts[first] { return (verdict, 1) }
+        let lines = records.lines(ofRecordWith: number).map { self[$0].line }
+        var record = SearchedRecord(
+            lines[0],
+            rest: Array(lines.dropFirst()),
+            level: records.level(of: number)
+        )
+        let isKept = scan.filter.keeps(&record, names: names)
+        if lines.count > 1 { verdicts[first] = isKept }
+        return (isKept, record.cost)
+    }
+
+    /// Returns whether the search matches a line, and the cost of finding that out.
+    private func search(_ number: Int) -> (isFound: Bool, cost: Int) {
+        var record = SearchedRecord(self[number].line, level: nil)
+        return (record.contains(anyOf: [scan.search]), record.cost)
+    }
+
     private mutating func filterOlder(_ names: LogNames) {
         guard !scan.filter.isEmpty, scan.filteredTo > dropped else { return }
         var budget = LogScan.piece / scan.costs
         var found: [Int] = []
+        var verdicts: [Int: Bool] = [:]
         var number = scan.filteredTo
         while number > dropped, budget > 0 {
             number -= 1
-            let line = self[number].line
-            let message = line.plainText
-            budget -= message.utf8.count + 32
-            if scan.filter.keeps(line, message: message, names: names) { found.append(number) }
+            let (isKept, cost) = test(number, &verdicts, names)
+            budget -= cost
+            if isKept { found.append(number) }
         }
         scan.filteredTo = number
         guard !found.isEmpty else { return }
@@ -129,9 +160,9 @@ extension LogBuffer {
         var index = scan.searchedTo
         while index > lowest, budget > 0 {
             index -= 1
-            let message = entry(at: index).line.plainText
-            budget -= message.utf8.count + 32
-            if scan.search.isFound(in: message) { found.append(index) }
+            let (isFound, cost) = search(number(at: index))
+            budget -= cost
+            if isFound { found.append(index) }
         }
         scan.searchedTo = index
         if !found.isEmpty { scan.matches.insert(contentsOf: found.reversed(), at: 0) }
@@ -145,16 +176,32 @@ extension LogBuffer {
             scan.searchedTo = endNumber
             return
         }
-        for number in first..<max(first, endNumber) {
-            let line = self[number].line
-            let message = line.plainText
+        let new = first..<max(first, endNumber)
+        var verdicts: [Int: Bool] = [:]
+        for number
+            in (scan.filter.isEmpty ? first : reopenRecords(continuedIn: new))..<new.upperBound
+        {
             var index = number
             if !scan.filter.isEmpty {
-                guard scan.filter.keeps(line, message: message, names: names) else { continue }
+                guard test(number, &verdicts, names).isKept else { continue }
                 index = scan.firstIndex + scan.kept.count
                 scan.kept.append(number)
             }
-            if !scan.search.isEmpty, scan.search.isFound(in: message) { scan.matches.append(index) }
+            if !scan.search.isEmpty, search(number).isFound { scan.matches.append(index) }
         }
+    }
+
+    /// Discards the results from the first record that new lines continue, which can change them.
+    ///
+    /// - Parameter new: the numbers of the new lines.
+    /// - Returns: the number of the line at which to resume.
+    private mutating func reopenRecords(continuedIn new: Range<Int>) -> Int {
+        let first = new.prefix(LogClassifier.longestRecord).map(records.first).min()
+        let start = min(new.lowerBound, max(first ?? new.lowerBound, scan.filteredTo))
+        scan.kept.removeSubrange(scan.kept.partitioningIndex { $0 >= start }...)
+        let end = indices.upperBound
+        scan.matches.removeSubrange(scan.matches.partitioningIndex { $0 >= end }...)
+        scan.searchedTo = min(scan.searchedTo, end)
+        return start
     }
 }

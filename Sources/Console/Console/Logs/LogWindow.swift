@@ -19,12 +19,20 @@ struct LogWindow {
     /// The number of columns that are available for the text.
     let columns: Int
     let rows: Int
+    /// Whether events appear between the lines, which they do unless a filter selects some tasks.
+    private let showsMarks: Bool
+
+    /// The maximum number of marks between two lines.
+    private static let marksInRow = 8
+    /// The number of late lines to look past for the time that the log has reached.
+    private static let lateLines = 200
 
     init(buffer: LogBuffer, view: LogView, area: Rect, prefix: LogPrefix) {
         self.buffer = buffer
         self.view = view
         columns = max(1, area.columns - prefix.width(view.times))
         rows = max(1, area.rows)
+        showsMarks = !buffer.scan.filter.selectsTasks
     }
 
     /// The indices of the log lines that the view can scroll to.
@@ -50,15 +58,39 @@ struct LogWindow {
         return isBefore(bottom, desired) ? bottom : desired
     }
 
-    /// Returns the screen rows of a line, each with the range of text columns that it shows.
+    /// Returns the screen rows of a line and its marks, each with the text columns that it shows.
     func rows(at position: Int) -> [(row: LogRow, columns: Range<Int>)] {
-        view.rows(of: buffer.entry(at: position).line.text).flatMap { row in
+        let own = view.rows(of: buffer.entry(at: position)).flatMap { row in
             let starts = rowStarts(of: row.text)
             return starts.indices.map { index in
                 let end = index + 1 < starts.count ? starts[index + 1] : Int.max
-                return (row, starts[index]..<end)
+                return (row: row, columns: starts[index]..<end)
             }
         }
+        let (before, after) = marks(at: position)
+        let row = { (mark: LogMark) in (row: LogRow.mark(mark), columns: 0..<Int.max) }
+        return before.map(row) + own + after.map(row)
+    }
+
+    /// Returns the marks since the previous line, and for the last line also the later ones.
+    private func marks(at position: Int) -> (before: [LogMark], after: [LogMark]) {
+        guard showsMarks else { return ([], []) }
+        let all = buffer.indices
+        // A late line is out of order, and would repeat the marks before it.
+        func reached(at index: Int) -> Moment {
+            guard index >= all.lowerBound else {
+                let oldest = buffer[buffer.dropped].line.moment - .nanoseconds(1)
+                return view.marks.isFromStart ? .zero : oldest
+            }
+            let entries = (all.lowerBound...index).reversed().lazy.map(buffer.entry)
+            let inOrder = entries.prefix(Self.lateLines).first { !$0.isLate }
+            return (inOrder ?? buffer.entry(at: index)).line.moment
+        }
+        let end = reached(at: position)
+        let before = view.marks.between(reached(at: position - 1), end)
+        let isLast = position == all.upperBound - 1 && view.pausedAt == nil
+        let after = isLast ? view.marks.between(end, view.until ?? .init(nanoseconds: .max)) : []
+        return (before.suffix(Self.marksInRow), after.suffix(Self.marksInRow))
     }
 
     /// Returns the starting column of each row of a line.
@@ -80,8 +112,9 @@ struct LogWindow {
     }
 
     private func height(_ index: Int) -> Int {
-        guard view.wraps || view.json == .pretty else { return 1 }
-        return rows(at: index).count
+        if view.wraps || view.json == .pretty { return rows(at: index).count }
+        let (before, after) = marks(at: index)
+        return before.count + 1 + after.count
     }
 
     /// The scroll position that puts the last line at the bottom.
@@ -123,7 +156,27 @@ struct LogWindow {
         let last = matches.partitioningIndex { $0 >= indices.upperBound } - 1
         guard last >= 0 else { return nil }
         let desired = isForward ? (index > last ? 0 : index) : (index == 0 ? last : index - 1)
-        let found = matches[min(desired, last)]
+        return showing(matches[min(desired, last)])
+    }
+
+    /// Returns the view scrolled to the next or previous error, or `nil` if there is no error.
+    ///
+    /// The first jump from the end of the log goes to the newest error.
+    func atError(forward: Bool) -> LogView? {
+        let all = indices
+        let isFirst = view.found == nil && view.follows
+        let isForward = forward && !isFirst
+        let from = view.found ?? (isFirst ? all.upperBound : start.index - (isForward ? 1 : 0))
+        let split = min(max(from + (isForward ? 1 : 0), all.lowerBound), all.upperBound)
+        let (earlier, later) = (all[..<split], all[split...])
+        let found =
+            isForward
+            ? later.first(where: buffer.isError) ?? earlier.first(where: buffer.isError)
+            : earlier.last(where: buffer.isError) ?? later.last(where: buffer.isError)
+        return found.map(showing)
+    }
+
+    private func showing(_ found: Int) -> LogView {
         var position = Position(index: found, row: 0)
         backward(&position, rows / 3)
         var next = at(isBefore(bottomStart, position) ? bottomStart : position)

@@ -13,6 +13,12 @@ struct LogsPage: Sendable {
     var filter = LogFilter.none
     /// The log stream that feeds this page, or `nil` until it is opened.
     var stream: LogStreamID?
+
+    /// Whether the engine may have lines that are older than those in a buffer.
+    func lacksOlderLines(in buffer: LogBuffer) -> Bool {
+        buffer.dropped > 0
+            || (span == .tail ? buffer.records.mostLines >= LogSpan.tailLines : span != .all)
+    }
 }
 
 /// The amount of log history to load.
@@ -83,6 +89,8 @@ enum LogTimes: Hashable, Sendable, CaseIterable {
 
 /// The display format for lines that are JSON objects.
 enum LogJSON: Hashable, Sendable {
+    /// The level and the message first, also for logfmt.
+    case formatted
     case raw
     /// One member per line.
     case pretty
@@ -96,7 +104,7 @@ struct LogView: Sendable {
     var follows = true
     var wraps = false
     var times = LogTimes.none
-    var json = LogJSON.raw
+    var json = LogJSON.formatted
     /// The first line number to hide while the view is frozen.
     var pausedAt: Int?
     /// The selected moment in the history.
@@ -110,6 +118,7 @@ struct LogView: Sendable {
     var left = 0
     var search = TextSearch(text: "")
     var searchText = ""
-    /// The index of the search match that the `n` key last selected.
+    /// The index of the search match or the error that a key last selected.
     var found: Int?
+    var marks = LogMarks()
 }

@@ -63,6 +63,10 @@ extension Painter {
         let buffer = page.stream.flatMap { model.logs.buffers[$0] } ?? LogBuffer(merges: false)
         let pane = drawFrame(rect, title: title(of: page, buffer), isFocused: true)
         drawLines(buffer, page.view, prefix: model.logPrefix(of: page.target), in: pane.inner)
+        let isSearched = !buffer.scan.filter.isEmpty || !page.view.search.isEmpty
+        if pane.isFramed, isSearched, let notice = model.olderLinesNotice {
+            drawTitle(Line(notice, .warn), on: rect.splitBottom(1).bottom)
+        }
     }
 
     /// Draws a buffer's lines with the given view settings.
@@ -79,6 +83,11 @@ extension Painter {
                     ? "no lines recorded yet: a recording has only the lines that were displayed"
                     : buffer.isEnded ? "no lines; press 1 to load the full log" : "no lines yet"
             grid.write(message.safe, row: area.row, column: area.column + 1, role: .dim, in: area)
+            // A task that fails before its first line still has an exit.
+            let marks = view.marks.between(.zero, view.until ?? model.clusterNow)
+            for (index, mark) in marks.suffix(buffer.count == 0 ? area.rows - 1 : 0).enumerated() {
+                draw(mark, indent: prefix.width(view.times), in: area.rows(index + 1..<index + 2))
+            }
             return
         }
         let window = LogWindow(buffer: buffer, view: view, area: area, prefix: prefix)
@@ -87,18 +96,29 @@ extension Painter {
         while row < area.endRow, position.index < window.indices.upperBound {
             let entry = buffer.entry(at: position.index)
             let isFound = view.found == position.index
-            for (index, part) in window.rows(at: position.index).enumerated()
-                .dropFirst(position.row) where row < area.endRow
+            let parts = window.rows(at: position.index)
+            let first = parts.firstIndex { if case .mark = $0.row { false } else { true } }
+            for (index, part) in parts.enumerated().dropFirst(position.row) where row < area.endRow
             {
+                defer { row += 1 }
                 let strip = area.rows(row - area.row..<row - area.row + 1)
-                let column = drawPrefix(entry, view, prefix, isFirst: index == 0, in: strip)
+                if case .mark(let mark) = part.row {
+                    draw(mark, indent: prefix.width(view.times), in: strip)
+                    continue
+                }
+                let column = drawPrefix(entry, view, prefix, isFirst: index == first, in: strip)
+                if isFound, index == first {
+                    grid.write(">", row: row, column: column - 1, role: .cursor, in: strip)
+                }
                 let body = strip.splitLeft(column - strip.column).rest
                 let width = min(body.columns, part.columns.count)
                 let clip = body.columns(0..<width)
                 let shift = column - part.columns.lowerBound - view.left
                 switch part.row {
-                case .styled(let text): grid.write(text, row: row, column: shift, in: clip)
+                case .styled(let text, let role):
+                    grid.write(text, row: row, column: shift, role: role, in: clip)
                 case .line(let line): grid.write(line, row: row, column: shift, in: clip)
+                case .mark: break
                 }
                 highlight(
                     view.search.ranges(in: part.row.text.string),
@@ -111,10 +131,16 @@ extension Painter {
                 if !view.wraps, shift + part.row.text.width > body.endColumn {
                     grid.write("…", row: row, column: body.endColumn - 1, role: .accent, in: body)
                 }
-                row += 1
             }
             position = LogWindow.Position(index: position.index + 1, row: 0)
         }
+    }
+
+    private mutating func draw(_ mark: LogMark, indent: Int, in strip: Rect) {
+        grid.rule(row: strip.row, in: strip)
+        let text = (" " + mark.text + " ").truncated(toWidth: max(0, strip.columns - indent))
+        let column = strip.column + max(2, indent - 1)
+        grid.write(text, row: strip.row, column: column, role: mark.role, in: strip)
     }
 
     /// Draws a line's timestamp and task name, and returns the column where its text starts.
@@ -134,7 +160,7 @@ extension Painter {
             column += view.times.width
         }
         if prefix.nameWidth > 0 {
-            let (name, role) = taskLabel(entry.line, prefix)
+            let (name, role) = taskLabel(entry.line, view, prefix)
             let text = name.padded(toWidth: prefix.nameWidth)
             grid.write(text, row: strip.row, column: column, role: role, in: strip)
             column += prefix.nameWidth + 1
@@ -142,13 +168,17 @@ extension Painter {
         if entry.isLate {
             grid.write("~", row: strip.row, column: column, role: .warn, in: strip)
         } else if entry.line.stream == .stderr {
-            grid.write("!", row: strip.row, column: column, role: .bad, in: strip)
+            grid.write("!", row: strip.row, column: column, role: .dim, in: strip)
         }
         return strip.column + width
     }
 
-    private func taskLabel(_ line: LogLine, _ prefix: LogPrefix) -> (SafeText, StyleRole) {
-        guard let cluster = model.cluster, let task = cluster.store.task(line.task) else {
+    private func taskLabel(_ line: LogLine, _ view: LogView, _ prefix: LogPrefix) -> (
+        SafeText, StyleRole
+    ) {
+        guard let cluster = model.cluster,
+            let task = cluster.store.task(line.task) ?? view.marks.tasks[line.task]
+        else {
             let isEngine = model.cluster?.store.service(ServiceID(digits: line.task.digits)) != nil
             return isEngine ? ("engine", .warn) : (line.task.short.safe, .dim)
         }
@@ -177,6 +207,12 @@ extension Painter {
             buffer.scan.filter.isEmpty ? " \(count)" : " \(buffer.indices.count) of \(count)",
             .text
         )
+        // A filter or a search needs the room.
+        if buffer.scan.filter.isEmpty, page.view.search.isEmpty {
+            let (errors, warnings) = (buffer.records.errors, buffer.records.warnings)
+            if errors > 0 { line += Span(", " + Amount.count(errors, "error"), .bad) }
+            if warnings > 0 { line += Span(", " + Amount.count(warnings, "warning"), .warn) }
+        }
         if let (followed, all) = model.followedSources(of: page), followed < all {
             line += Span(" · \(followed) of \(all) sources", .warn)
         }
@@ -207,7 +243,8 @@ extension Painter {
         if page.span != .tail { line += Span(" · " + page.span.text.localized, .dim) }
         if page.view.times != .none { line += Span(" · " + page.view.times.text.localized, .dim) }
         switch page.view.json {
-        case .raw: break
+        case .formatted: break
+        case .raw: line += Span(" · raw", .dim)
         case .pretty: line += Span(" · JSON", .dim)
         case .fields(let names): line += Span(" · fields \(names.joined(separator: ","))", .dim)
         }

@@ -46,6 +46,14 @@ extension ConsoleModel {
         }
     }
 
+    /// The services whose releases the current screen compares, in the present.
+    var comparedServices: [ServiceID] {
+        guard case .rollout(let page) = pages.top.body, history.past == nil,
+            let store = cluster?.store
+        else { return [] }
+        return store.canaries(of: page.subject).prefix(RolloutView.comparedServices).map(\.id)
+    }
+
     /// Opens a service's rollout screen.
     ///
     /// Jobs have no rolling updates, so their task list opens instead.

@@ -14,7 +14,9 @@ struct RolloutStatus {
     /// - Parameters:
     ///   - diagnosis: The service's diagnosis.
     ///   - hasFailedRelease: Whether a rollback that an operator requested undoes a failure.
-    init(_ diagnosis: ServiceDiagnosis, hasFailedRelease: Bool = false) {
+    ///   - hasNewErrors: Whether the new release logs errors that the old one did not.
+    init(_ diagnosis: ServiceDiagnosis, hasFailedRelease: Bool = false, hasNewErrors: Bool = false)
+    {
         let (word, role) = Self.ofUpdate(
             diagnosis,
             hasFailed: hasFailedRelease || diagnosis.service.isRolledBackBySwarm
@@ -27,6 +29,9 @@ struct RolloutStatus {
         } else if diagnosis.hasProblem, [.ok, .off].contains(role) {
             self.word = "\(word), \(diagnosis.status.word.uppercased())"
             self.role = diagnosis.status.role
+        } else if hasNewErrors, role != .bad {
+            self.word = "\(word), NEW ERRORS"
+            self.role = .warn
         } else {
             self.word = word
             self.role = role

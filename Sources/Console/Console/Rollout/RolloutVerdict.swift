@@ -31,7 +31,8 @@ struct RolloutVerdict {
                 progress, diagnosis,
                 RolloutStatus(
                     diagnosis,
-                    hasFailedRelease: model.failedRelease(of: service.id) != nil
+                    hasFailedRelease: model.failedRelease(of: service.id) != nil,
+                    hasNewErrors: model.errorSample.errors[service.id]?.isWarning == true
                 )
             )
         }
@@ -49,12 +50,14 @@ struct RolloutVerdict {
         Line(text.safe.padded(toWidth: labelWidth), .dim)
     }
 
+    private var errors: ReleaseErrors? { model.errorSample.errors[diagnosis.service.id] }
+
     private var showsFailedTask: Bool {
         failure != nil && diagnosis.updateHealth >= diagnosis.taskHealth
     }
 
     /// Whether the lines include the log of a failed task, so that the table need not.
-    var showsLog: Bool { showsFailedTask && failure?.logLines.isEmpty == false }
+    var showsLog: Bool { showsFailedTask && failure?.hasLog == true }
 
     func lines(in area: Rect) -> [Line] {
         func field(_ name: LocalizedText, _ value: Line?) -> [Line] {
@@ -66,15 +69,26 @@ struct RolloutVerdict {
             return Array(rows.prefix(max(1, area.rows / 4)))
         }
         let (cause, fix) = explanation
-        let log = showsFailedTask ? failure?.logLines ?? [] : []
+        let log = showsFailedTask ? failure?.logLines(limit: min(3, area.rows / 8)) ?? [] : []
         var lines = headline.wrapped(toWidth: area.columns, indent: 2)
         lines += field("Cause", cause.map { Line($0, status.role == .bad ? .bad : .warn) })
         lines += field("Fix", fix.map { Line($0, .accent) })
+        if log.isEmpty { lines += errorLines(limit: area.rows / 5) }
         lines += field("Next", keys)
-        for (index, line) in log.suffix(min(3, area.rows / 8)).enumerated() {
-            lines.append(Self.label(index == 0 ? "Log" : "") + Line(line))
+        for (index, line) in log.enumerated() {
+            lines.append(Self.label(index == 0 ? "Log" : "") + line)
         }
         return lines
+    }
+
+    /// Returns the error rates before and after the release, and its most common new messages.
+    private func errorLines(limit: Int) -> [Line] {
+        // The comparison of a canary has the rates too.
+        guard let errors, let rates = errors.rates, errors.isWarning || diagnosis.update != .canary,
+            subject.service != nil || errors.isWarning
+        else { return [] }
+        let head = Self.label("Errors") + Line(rates, errors.isWarning ? .warn : .dim)
+        return [head] + errors.messages.prefix(limit).map { Self.label("") + Line($0.line, .bad) }
     }
 
     private var headline: Line {
@@ -154,6 +168,8 @@ struct RolloutVerdict {
             case .paused, .stalled:
                 ["service.rollback", "stack.rollback", "service.logs", "stack.logs", "why"]
             case nil where diagnosis.hasProblem: ["why", "service.logs", "stack.logs", "releases"]
+            case nil where errors?.isWarning == true:
+                ["service.logs", "stack.logs", "service.rollback", "stack.rollback", "releases"]
             case .rollingBack, .rolledBack, nil: ["why", "releases"]
             }
         let situation = model.situation

@@ -15,25 +15,51 @@ package struct LogFeed: Sendable {
         package let node: String
         package let isStandardError: Bool
         package let text: SafeText
+        /// The level of the line's record, if the options ask for levels.
+        package let level: LogLevel?
+        /// The task with its node, such as `web.3@node1`.
+        fileprivate let source: SafeText
+    }
+
+    /// The lines to select.
+    package struct Options: Sendable {
+        package var pattern: String?
+        package var until: Moment?
+        /// The lowest level to keep, or `nil` to leave the lines unparsed.
+        package var level: LogLevel?
+
+        package init(pattern: String?, until: Moment?, level: LogLevel?) {
+            (self.pattern, self.until, self.level) = (pattern, until, level)
+        }
+    }
+
+    private struct Names {
+        let service: String
+        let task: String
+        let node: String
+        let source: SafeText
     }
 
     private let target: LogTarget
     private let search: TextSearch?
+    private let options: Options
+    private var classifier = LogClassifier()
     private var cluster: ClusterState
     private var known: Set<LogRequest.Target> = []
     /// The names of the tasks that were seen, because Swarm prunes tasks while their lines arrive.
-    private var names: [TaskID: (service: String, task: String)] = [:]
+    private var names: [TaskID: Names] = [:]
 
     /// - Throws: An error if a name matches nothing or the pattern is invalid.
     package init(
         _ names: [String],
-        pattern: String?,
+        options: Options,
         in snapshot: ClusterSnapshot,
         at now: WallTime
     ) throws(PromptError) {
         cluster = ClusterState(snapshot, receivedAt: now)
         target = .merged(try names.map(NameResolver(cluster: cluster).logSource))
-        search = pattern.map { TextSearch(pattern: $0) }
+        self.options = options
+        search = options.pattern.map { TextSearch(pattern: $0) }
         if let problem = search?.problem {
             throw PromptError("invalid --grep pattern: \(problem)")
         }
@@ -47,25 +73,73 @@ package struct LogFeed: Sendable {
         return target.sources(in: snapshot.store).filter { known.insert($0).inserted }
     }
 
-    /// Whether a line is the engine's report that it cannot deliver a log.
-    package func isEngineError(_ line: LogLine) -> Bool {
-        cluster.store.service(ServiceID(digits: line.task.digits)) != nil
+    /// Returns the engine's reports that it cannot deliver a log, and the lines of the tasks.
+    package func separateErrors(_ lines: [LogLine]) -> (errors: [String], lines: [LogLine]) {
+        func isError(_ line: LogLine) -> Bool {
+            line.node == nil && cluster.store.service(ServiceID(digits: line.task.digits)) != nil
+        }
+        let errors = lines.filter(isError).map(\.text)
+        return (errors, errors.isEmpty ? lines : lines.filter { !isError($0) })
     }
 
-    /// Returns the entry for a line, or `nil` if the line does not match the pattern.
-    package mutating func entry(for line: LogLine) -> Entry? {
-        let text = line.plainText
-        guard search?.isFound(in: text) ?? true else { return nil }
-        if names[line.task] == nil, let task = cluster.store.task(line.task) {
-            names[task.id] = (task.serviceName, cluster.slotName(of: task).string)
+    /// Returns the entries for the lines that the options select, which must be in time order.
+    package mutating func entries(for lines: [LogLine]) -> [Entry] {
+        lines.compactMap { line in
+            if let until = options.until, line.moment > until { return nil }
+            var level: LogLevel?
+            if let lowest = options.level {
+                level = classifier.read(line).level
+                guard level.isAtLeast(lowest) else { return nil }
+            }
+            let text = line.plainText
+            guard search?.isFound(in: text) ?? true else { return nil }
+            let names = names(of: line)
+            return Entry(
+                time: cluster.snapshot.wallTime(of: line.moment),
+                service: names.service,
+                task: names.task,
+                node: names.node,
+                isStandardError: line.stream == .stderr,
+                text: text.safe,
+                level: level,
+                source: names.source
+            )
         }
-        return Entry(
-            time: cluster.snapshot.wallTime(of: line.moment),
-            service: names[line.task]?.service ?? "",
-            task: names[line.task]?.task ?? line.task.short,
-            node: line.node.map { cluster.nodeName($0).string } ?? "",
-            isStandardError: line.stream == .stderr,
-            text: text.safe
+    }
+
+    private mutating func names(of line: LogLine) -> Names {
+        if let known = names[line.task] { return known }
+        let task = cluster.store.task(line.task)
+        let name = task.map { cluster.slotName(of: $0).string } ?? line.task.short
+        let node = line.node.map { cluster.nodeName($0).string } ?? ""
+        let source = node.isEmpty || name.contains("@") ? name : "\(name)@\(node)"
+        let found = Names(
+            service: task?.serviceName ?? "",
+            task: name,
+            node: node,
+            source: source.safe
         )
+        // A later snapshot can still have the task.
+        if task != nil, line.node != nil { names[line.task] = found }
+        return found
+    }
+}
+
+extension LogFeed.Entry {
+    private static let separator: SafeText = " | "
+
+    /// The text before the message in the output of `skep logs`.
+    package func prefix(withTime: Bool, withSource: Bool) -> SafeText {
+        let name = withSource ? source + Self.separator : SafeText()
+        return withTime ? (time.rfc3339 + " ").safe + name : name
+    }
+}
+
+extension [LogFeed.Entry] {
+    /// Formats the entries without colors.
+    ///
+    /// The loop is here because the commands are compiled without optimization.
+    package func lines(withTime: Bool, withSource: Bool) -> [SafeText] {
+        map { $0.prefix(withTime: withTime, withSource: withSource) + $0.text }
     }
 }

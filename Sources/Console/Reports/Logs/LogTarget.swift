@@ -60,6 +60,7 @@ package enum LogTarget: Hashable, Sendable {
 extension LogLine {
     /// The text without color codes.
     package var plainText: String {
-        text.utf8.contains(0x1B) ? StyledText(sanitizing: text).text.string : text
+        let hasEscape = text.utf8.withContiguousStorageIfAvailable { $0.contains(0x1B) }
+        return hasEscape == false ? text : StyledText(sanitizing: text).text.string
     }
 }

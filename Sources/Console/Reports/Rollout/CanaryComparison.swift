@@ -1,4 +1,4 @@
-package import Basics
+import Basics
 import Cells
 import Localization
 import NodeCalls
@@ -21,13 +21,7 @@ package struct CanaryComparison: Sendable {
         package let memory: Int64?
         package let errorsPerMinute: Double?
 
-        init(
-            _ tasks: [SwarmTask],
-            usage: UsageHistory,
-            errors: ErrorLines?,
-            in store: Store,
-            now: Moment
-        ) {
+        init(_ tasks: [SwarmTask], usage: UsageHistory, errors: Double?, in store: Store) {
             let failed = tasks.filter(\.hasDied)
             image = (tasks.last(where: \.isDesired) ?? tasks.last)?.image ?? ""
             ready = tasks.count(where: \.isServing)
@@ -40,7 +34,7 @@ package struct CanaryComparison: Sendable {
             }
             processors = sum.containers > 0 ? sum.processors / Double(sum.containers) : nil
             memory = sum.containers > 0 ? sum.memory / Int64(sum.containers) : nil
-            errorsPerMinute = errors?.rate(of: tasks, now: now)
+            errorsPerMinute = errors
         }
 
         package var health: String {
@@ -57,18 +51,16 @@ package struct CanaryComparison: Sendable {
     /// - Parameters:
     ///   - canary: The service's tasks.
     ///   - usage: Their resource usage.
-    ///   - errors: Their error lines, or `nil` if the logs have not been read.
+    ///   - errors: Their logged errors, or `nil` if the logs have not been read.
     ///   - store: The cluster.
-    ///   - now: The cluster time.
     package init(
         _ canary: ServiceCanary,
         usage: UsageHistory,
-        errors: ErrorLines?,
-        in store: Store,
-        now: Moment
+        errors: ReleaseErrors?,
+        in store: Store
     ) {
-        old = Side(canary.old, usage: usage, errors: errors, in: store, now: now)
-        new = Side(canary.new, usage: usage, errors: errors, in: store, now: now)
+        old = Side(canary.old, usage: usage, errors: errors?.before, in: store)
+        new = Side(canary.new, usage: usage, errors: errors?.after, in: store)
         isSimulated = usage.isSimulated(.service(canary.service.id))
     }
 

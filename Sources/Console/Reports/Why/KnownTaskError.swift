@@ -39,10 +39,12 @@ package struct KnownTaskError: Sendable {
 
     /// Returns the entry for a container's last log lines.
     ///
-    /// Earlier lines are ignored, because the process survived whatever they report.
+    /// Earlier lines are ignored, because the process survived whatever they report. A stack trace
+    /// counts as one line.
     static func matching(log: [String]) -> KnownTaskError? {
-        let lastLines = log.suffix(4).reversed()
-        return lastLines.compactMap(matching).first(where: \.isInLog)
+        let readings = LogClassifier.readings(of: log)
+        let start = readings.suffix(4).map(\.first).min() ?? 0
+        return log[start...].reversed().compactMap(matching).first(where: \.isInLog)
     }
 
     func matches(_ error: String) -> Bool {

@@ -15,6 +15,7 @@ package struct PostMortemText {
 
     private static let shownProbes = 3
     private static let shownOutput = 5
+    fileprivate static let shownLines = 15
 
     private var task: SwarmTask { report.task }
     private var cluster: ClusterState { report.cluster }
@@ -50,8 +51,10 @@ package struct PostMortemText {
         report.cause == .notStarted || knownCause != nil ? report.help : nil
     }
 
-    package var logLines: [SafeText] {
-        ((try? report.postMortem?.log.get()) ?? []).map { StyledText(sanitizing: $0).text }
+    package var hasLog: Bool { !report.log.isEmpty }
+
+    package func logLines(limit: Int) -> [Line] {
+        LogExcerpt(report.log, limit: limit).lines(fitting: limit)
     }
 
     /// The catalog's cause, unless the headline already has a more exact one.
@@ -141,8 +144,9 @@ package struct PostMortemText {
         case .failure(let error): text.line(Line("  \(error.message)", .warn))
         case .success(let lines) where lines.isEmpty:
             text.line(Line("  no output", .dim))
-        case .success(let lines):
-            for line in lines { text.line(Line("  ".safe + StyledText(sanitizing: line).text)) }
+        case .success:
+            let excerpt = LogExcerpt(report.log, limit: Self.shownLines)
+            for line in excerpt.lines { text.line(Line("  ".safe) + line) }
         }
     }
 }
@@ -150,6 +154,8 @@ package struct PostMortemText {
 // MARK: - JSON
 
 extension TaskExitReport {
+    fileprivate var log: [String] { (try? postMortem?.log.get()) ?? [] }
+
     package var json: JSONValue {
         let container = postMortem?.container
         var missing: [String] = []
@@ -176,7 +182,7 @@ extension TaskExitReport {
                 earlier.map { ["Error": .string($0.reason), "Count": JSONValue($0.count)] }
             ),
             "Health": health(exitState),
-            "Log": JSONValue((try? postMortem?.log.get()) ?? []),
+            "Log": JSONValue(Array(log.suffix(PostMortemText.shownLines))),
             "Missing": JSONValue(missing),
         ]
     }

@@ -33,8 +33,15 @@ struct LogLinePrefix {
     /// - Source: moby: daemon/logger/copier.go (`defaultBufSize`), and the drivers' readers.
     private static let piece = 16 << 10
 
-    let epoch: WallTime
-    let stream: LogLine.Stream
+    private static let cacheLimit = 4_096
+
+    private let epoch: WallTime
+    /// The results for the parts of a prefix that repeat, because parsing them costs more than
+    /// the rest of a line.
+    private var origins: [String: (task: TaskID?, node: NodeID?)] = [:]
+    private var minutes: [String: WallTime] = [:]
+
+    init(epoch: WallTime) { self.epoch = epoch }
 
     /// Parses a line.
     ///
@@ -43,9 +50,12 @@ struct LogLinePrefix {
     ///
     /// - Parameters:
     ///   - payload: the line with its prefix.
+    ///   - stream: the stream of the line.
     ///   - task: the task to use if the prefix names none.
     /// - Returns: the line or its fragments, or an empty array if the task is unknown.
-    func parts(_ payload: [UInt8], of task: TaskID?) -> [Part] {
+    mutating func parts(_ payload: [UInt8], on stream: LogLine.Stream = .stdout, of task: TaskID?)
+        -> [Part]
+    {
         // Work on bytes, because a leading combining mark would merge with the preceding space.
         var text = payload[...]
         var parts: [Part] = []
@@ -86,33 +96,59 @@ struct LogLinePrefix {
         }
     }
 
-    private func prefix(of text: inout ArraySlice<UInt8>, _ task: TaskID?) -> Prefix? {
-        guard let time = Self.word(of: &text).flatMap({ WallTime(rfc3339: $0) }) else {
-            return nil
+    private mutating func prefix(of text: inout ArraySlice<UInt8>, _ task: TaskID?) -> Prefix? {
+        guard let word = Self.word(of: &text), let time = time(of: word) else { return nil }
+        let origin = origin(of: Self.string(Self.word(of: &text) ?? []))
+        guard let owner = origin.task ?? task else { return nil }
+        return Prefix(moment: .zero + (time - epoch), task: owner, node: origin.node)
+    }
+
+    /// Parses a timestamp, which engines write as `2027-01-03T10:00:59.000000001Z`.
+    private mutating func time(of word: ArraySlice<UInt8>) -> WallTime? {
+        let nanoseconds = word.dropFirst(17).withUnsafeBufferPointer { rest -> Int64? in
+            guard rest.count == 13, rest[2] == UInt8(ascii: "."), rest[12] == UInt8(ascii: "Z")
+            else { return nil }
+            var value: Int64 = 0
+            for index in 0..<12 where index != 2 {
+                let digit = rest[index] &- UInt8(ascii: "0")
+                guard digit < 10 else { return nil }
+                value = value * 10 + Int64(digit)
+            }
+            return value
         }
-        let details = Self.details(Self.word(of: &text) ?? "")
-        let owner = details["com.docker.swarm.task.id"].flatMap { TaskID($0) } ?? task
-        guard let owner else { return nil }
-        return Prefix(
-            moment: .zero + (time - epoch),
-            task: owner,
-            node: details["com.docker.swarm.node.id"].flatMap { NodeID($0) }
+        guard let nanoseconds else { return WallTime(rfc3339: Self.string(word)) }
+        let minute = Self.string(word.prefix(17))
+        if let start = minutes[minute] { return start + .nanoseconds(nanoseconds) }
+        if minutes.count >= Self.cacheLimit { minutes = [:] }
+        minutes[minute] = WallTime(rfc3339: minute + "00Z")
+        return WallTime(rfc3339: Self.string(word))
+    }
+
+    private mutating func origin(of details: String) -> (task: TaskID?, node: NodeID?) {
+        if let known = origins[details] { return known }
+        let pairs = details.split(separator: ",").map { $0.split(separator: "=", maxSplits: 1) }
+        func value(_ key: Substring) -> String {
+            pairs.last { $0.count == 2 && $0[0] == key }.map { String($0[1]) } ?? ""
+        }
+        let origin = (
+            TaskID(value("com.docker.swarm.task.id")), NodeID(value("com.docker.swarm.node.id"))
         )
+        if origins.count >= Self.cacheLimit { origins = [:] }
+        origins[details] = origin
+        return origin
     }
 
-    private static func word(of text: inout ArraySlice<UInt8>) -> String? {
+    private static func word(of text: inout ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         // A long run without a space cannot be a prefix field.
-        guard let end = text.prefix(4_000).firstIndex(of: UInt8(ascii: " ")) else { return nil }
-        defer { text = text[(end + 1)...] }
-        return String(decoding: text[..<end], as: UTF8.self)
+        let length = text.prefix(4_000).withUnsafeBufferPointer {
+            $0.firstIndex(of: UInt8(ascii: " "))
+        }
+        guard let length else { return nil }
+        defer { text = text.dropFirst(length + 1) }
+        return text.prefix(length)
     }
 
-    private static func details(_ word: String) -> [String: String] {
-        var pairs: [String: String] = [:]
-        for pair in word.split(separator: ",") {
-            guard let separator = pair.firstIndex(of: "=") else { continue }
-            pairs[String(pair[..<separator])] = String(pair[pair.index(after: separator)...])
-        }
-        return pairs
+    private static func string(_ bytes: ArraySlice<UInt8>) -> String {
+        bytes.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
     }
 }

@@ -21,6 +21,7 @@ final class LogPane: Sendable {
 
     private struct State {
         var count = 0
+        var prefix = LogLinePrefix(epoch: EngineMirror.epoch)
         /// Partial lines that are waiting for their remaining fragments.
         var beginnings: [Source: LogLinePrefix.Part] = [:]
         var marks: [Source: Mark] = [:]
@@ -61,8 +62,8 @@ final class LogPane: Sendable {
         let lines = state.withLock { state in
             frames.flatMap { frame -> [LogLine] in
                 if frame.isFromEngine { return summary(frame.payload, &state) }
-                let text = LogLinePrefix(epoch: EngineMirror.epoch, stream: frame.logStream)
-                return text.parts(frame.payload, of: task).compactMap { whole($0, &state) }
+                let parts = state.prefix.parts(frame.payload, on: frame.logStream, of: task)
+                return parts.compactMap { whole($0, &state) }
             }
         }
         if !lines.isEmpty { deliver(lines) }

@@ -12,14 +12,14 @@ extension KoreanTexts {
             시각: 현지, UTC, 경과, 없음
         times
             시각
-        Filter: word, a|b, !word, -r PATTERN, node:NAME, task:N, stderr
-            필터: 단어, a|b, !단어, -r 패턴, node:이름, task:번호, stderr
+        Filter: word, a|b, !word, key=value, -r PATTERN, node:NAME, task:N
+            필터: 단어, a|b, !단어, 키=값, -r 패턴, node:이름, task:번호
         filter:
             필터
         Filter by the next node
             한 노드의 로그만, 차례로
-        JSON format: pretty, selected fields, raw
-            JSON: 한 줄에 한 항목, 고른 필드, 원본
+        JSON format: pretty, selected fields, one line
+            JSON: 한 줄에 한 항목, 고른 필드, 한 줄
         JSON
             =
         Search; -r PATTERN for a regular expression
@@ -98,5 +98,59 @@ extension KoreanTexts {
             %@에 해당하는 서비스, 스택, 태스크, 노드가 없습니다
         invalid --grep pattern: %@
             잘못된 --grep 패턴: %@
+        Show only warnings and errors
+            경고와 오류만 보기
+        warn+error
+            경고+오류
+        all levels
+            모든 수준
+        Next error
+            다음 오류
+        next error
+            다음 오류
+        Previous error
+            이전 오류
+        Show raw or formatted lines
+            원본 또는 정리된 줄 보기
+        formatted
+            정리
+        · raw
+            · 원본
+        no errors
+            오류가 없습니다
+        wrapped around to the oldest error
+            가장 오래된 오류로 돌아갔습니다
+        wrapped around to the newest error
+            가장 최근 오류로 돌아갔습니다
+        older lines may be missing; press %@ to load the full log
+            이전 줄이 더 있을 수 있습니다. %@로 전부 가져옵니다
+        older lines were dropped; skep logs --grep searches all
+            이전 줄은 버렸습니다. skep logs --grep은 전부 검색합니다
+        %@ started on %@, release %@ (%@)
+            %@ 시작: %@, 릴리스 %@ (%@)
+        %@ started on %@ (%@)
+            %@ 시작: %@ (%@)
+        rollback of %@ to release %@ (%@)
+            %@ 롤백: 릴리스 %@ (%@)
+        release %@ of %@ (%@)
+            릴리스 %@: %@ (%@)
+        %@ of release %@ was stopped
+            %@ (릴리스 %@) 중지됨
+        %@ was stopped
+            %@ 중지됨
+        %@ failed its health check
+            %@ 헬스 체크 실패
+        %@ failed: %@
+            %@ 실패: %@
+        error
+            오류
+        warning
+            경고
+        %@, NEW ERRORS
+            %@, 새 오류
+        Errors
+            오류
+        %@ → %@ a minute in each task
+            태스크마다 분당 %@ → %@
         """#
 }

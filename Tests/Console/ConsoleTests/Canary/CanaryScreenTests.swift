@@ -114,21 +114,21 @@ struct CanaryScreenTests {
         let service = try #require(live.store.service(named: "web"))
         let canary = try #require(ServiceCanary(service, in: live.store))
         let now = live.world.now
-        var errors = ErrorLines()
         let texts = [
             "fail: boom", "\"GET / HTTP/1.1\" 503 0", "NullPointerException", "errors=0",
             "no terror",
         ]
-        errors.add(
-            texts.map { LogLine(moment: now, task: canary.new[0].id, node: nil, text: $0) },
-            now: now
-        )
+        let tasks = try #require(SampledTasks(of: service, in: live.store))
+        var sample = ErrorSample()
+        for task in tasks.old { sample.store([], of: task, at: now) }
+        let task = canary.new[0]
+        let lines = texts.map { LogLine(moment: now, task: task.id, node: task.nodeID, text: $0) }
+        sample.store(lines, of: task, at: now)
         let comparison = CanaryComparison(
             canary,
             usage: UsageHistory(),
-            errors: errors,
-            in: live.store,
-            now: now
+            errors: ReleaseErrors(of: tasks, in: sample),
+            in: live.store
         )
         let age = now - canary.new[0].startTime
         #expect(

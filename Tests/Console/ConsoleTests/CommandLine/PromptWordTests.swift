@@ -67,6 +67,10 @@ struct PromptWordTests {
     }
 
     @Test func `a filter keeps its backslashes`() {
-        #expect(CommandArguments.split(filter: #"-r \d+ "a\\b c""#) == ["-r", #"\d+"#, #"a\\b c"#])
+        #expect(
+            CommandArguments.split(filter: #"-r \d+ "a\\b c""#).map(\.word) == [
+                "-r", #"\d+"#, #"a\\b c"#,
+            ]
+        )
     }
 }

@@ -22,7 +22,8 @@ struct LogFilterTests {
             text: text
         )
         let cluster = ClusterState(demo.builder.snapshot, receivedAt: demo.builder.wall)
-        return LogFilter(filter).keeps(line, message: text, names: LogNames(cluster: cluster))
+        var record = SearchedRecord(line, level: ParsedLine(text).level)
+        return LogFilter(filter).keeps(&record, names: LogNames(cluster: cluster))
     }
 
     @Test(arguments: [
@@ -34,6 +35,21 @@ struct LogFilterTests {
     ])
     func `keeps a line only if every term matches`(filter: String, stays: Bool) {
         #expect(keeps(filter, "an ERROR 500 in 12ms") == stays)
+    }
+
+    @Test(arguments: [
+        ("level=error", true), ("level=info", false), ("level=50", true), ("level>=warning", true),
+        ("level>=fatal", false), ("level=warn|level=error", true), ("!level=error", false),
+        ("ERROR", true), ("status=500", true), ("req.path=/cart", true), ("status=200", false),
+        (#""status":500"#, true), (#""status": 500"#, true), (#""status": 12"#, false),
+        (#"!"status":500"#, false), (#""msg":"query failed" "ms":12"#, true),
+        (#"{"level":50,"msg":"query failed","#, true), (#"err="no column""#, true),
+        ("-r status=5..", true), ("-r '^[^{]'", false),
+    ])
+    func `matches the raw line and the line on the screen`(filter: String, stays: Bool) {
+        let line =
+            #"{"level":50,"msg":"query failed","status":500,"ms":12,"err":"no column","req":{"path":"/cart"}}"#
+        #expect(keeps(filter, line) == stays)
     }
 
     @Test func `reports an invalid pattern and keeps all lines`() {
@@ -210,7 +226,8 @@ struct LogViewTests {
         var (driver, stream) = open()
         let all = lines((1...200).map { $0 % 10 == 0 ? "error \($0)," : "line \($0)," })
         driver.send(.logLines(stream, all, ended: true))
-        driver.type("ferror<enter>gj")
+        // The starts of the six tasks precede the first line.
+        driver.type("ferror<enter>g" + String(repeating: "j", count: 7))
         #expect(body(driver).first?.contains("error 20,") == true)
         driver.type("f^u<enter>")
         #expect(body(driver).first?.contains("error 20,") == true)
@@ -288,6 +305,8 @@ struct LogViewTests {
         driver.command("fields level req.ms")
         #expect(driver.text.contains("level=warn  req.ms=12"))
         driver.type("x")
+        #expect(driver.text.contains("WARN  slow  req.ms=12"))
+        driver.type("r")
         #expect(driver.text.contains(texts[0]))
         driver.type("xgjjk")
         #expect(driver.text.contains("JSON"))
@@ -316,7 +335,7 @@ struct LogViewTests {
         var (driver, stream) = open()
         driver.send(.logLines(stream, lines((1...12).map { "line no \($0)" }), ended: true))
         driver.type("f'line no'<enter>o")
-        #expect(driver.model.logBuffer?.scan.filter.text == "\"line no\" node:node1")
+        #expect(driver.model.logBuffer?.scan.filter.text == "'line no' node:node1")
         #expect(driver.model.logBuffer?.indices.isEmpty == false)
         driver.type("4")
         let reopened = Self.stream(of: &driver)

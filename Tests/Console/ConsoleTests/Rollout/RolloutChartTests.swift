@@ -58,7 +58,7 @@ struct RolloutChartTests {
         live.driver.command("rollout shop")
         var streams: [LogStreamID: String] = [:]
         for case .openLogs(let request, let id) in live.driver.takeAllEffects() {
-            guard case .task(let task) = request.target else { continue }
+            guard request.follow, case .task(let task) = request.target else { continue }
             streams[id] = live.store.task(task)?.image
         }
         #expect(Array(streams.values) == Array(repeating: "myapp:v2", count: 6))

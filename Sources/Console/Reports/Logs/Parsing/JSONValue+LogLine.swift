@@ -1,12 +1,11 @@
 import Basics
 import Cells
-import Reports
-import SwarmModel
+package import SwarmModel
 
 // Displays log lines that are JSON objects.
 extension JSONValue {
     /// Parses a line that consists of exactly one object, or returns `nil`.
-    init?(logLine line: String) {
+    package init?(logLine line: String) {
         guard line.utf8.first(where: { $0 > UInt8(ascii: " ") }) == UInt8(ascii: "{"),
             let value = try? JSONParser.parse(Array(line.utf8))
         else { return nil }
@@ -16,7 +15,7 @@ extension JSONValue {
     /// Returns the value at a path such as `request.path`.
     ///
     /// Keys can also contain dots.
-    func value(at path: String) -> JSONValue? {
+    package func value(at path: String) -> JSONValue? {
         if let member = members.first(where: { $0.key == path }) { return member.value }
         guard let dot = path.firstIndex(of: ".") else { return nil }
         let head = path[..<dot]
@@ -25,7 +24,7 @@ extension JSONValue {
     }
 
     /// The value on one line, with strings unquoted.
-    var brief: String {
+    package var brief: String {
         switch self {
         case .null: "null"
         case .bool(let flag): "\(flag)"
@@ -42,7 +41,7 @@ extension JSONValue {
     /// Formats an object with one member per line.
     ///
     /// Arrays and single-member objects stay on one line.
-    func lines(indent: Int = 0) -> [Line] {
+    package func lines(indent: Int = 0) -> [Line] {
         let space = String(repeating: " ", count: indent)
         return members.flatMap { member -> [Line] in
             let name = Span(space + Self.escapingControls(member.key) + ": ", .key)
@@ -61,8 +60,9 @@ extension JSONValue {
     }
 
     /// Writes control characters as JSON does, so that a stack trace stays readable on one line.
-    private static func escapingControls(_ text: String) -> String {
-        text.unicodeScalars.reduce(into: "") { result, scalar in
+    static func escapingControls(_ text: String) -> String {
+        guard text.utf8.contains(where: { $0 < 0x20 }) else { return text }
+        return text.unicodeScalars.reduce(into: "") { result, scalar in
             switch scalar {
             case "\n": result += "\\n"
             case "\r": result += "\\r"

@@ -1,0 +1,46 @@
+import Basics
+import Cells
+import Localization
+
+/// The end of a failed task's log, with its last error if a stack trace or later lines displace it.
+package struct LogExcerpt {
+    /// The number of lines to read, so that the start of a long stack trace is among them.
+    package static let searchedLines = 200
+
+    private let texts: [String]
+    private let readings: [LogClassifier.Reading]
+    /// The indices of the lines to show, with `nil` for the gap after the error.
+    private let shown: [Int?]
+
+    /// Selects the last `limit` lines, and the error in addition.
+    package init(_ texts: [String], limit: Int) {
+        let readings = LogClassifier.readings(of: texts)
+        let tail = texts.indices.suffix(limit)
+        let record = readings.last { $0.level.isAtLeast(.error) }?.first
+        let error = readings.indices.prefix(tail.lowerBound).filter {
+            readings[$0].first == record && readings[$0].part != .detail
+        }.prefix(2)
+        let hasGap = error.last.map { $0 + 1 < tail.lowerBound } ?? false
+        (self.texts, self.readings) = (texts, readings)
+        shown = error.map(Optional.some) + (hasGap ? [nil] : []) + tail.map(Optional.some)
+    }
+
+    /// The lines as the container wrote them.
+    package var raw: [String] { shown.map { $0.map { texts[$0] } ?? "…" } }
+
+    /// The lines as the log view shows them.
+    package var lines: [Line] { shown.map(line) }
+
+    /// Returns the lines that fit, of which the error has priority over the end.
+    package func lines(fitting rows: Int) -> [Line] {
+        let indices = shown.compactMap(\.self)
+        let error = indices.dropLast(rows).prefix(rows)
+        return (error + indices.suffix(rows - error.count)).map(line)
+    }
+
+    private func line(_ index: Int?) -> Line {
+        guard let index else { return Line("…".safe, .dim) }
+        return readings[index].parsed.formatted
+            ?? Line(StyledText(sanitizing: texts[index]).text, readings[index].level.role)
+    }
+}

@@ -1,0 +1,48 @@
+/// The request in a line of an access log.
+struct HTTPRequestLine {
+    /// The size in bytes of the longest request line that nginx and Apache accept by default.
+    private static let longest = 8 << 10
+    private static let space = UInt8(ascii: " ")
+    private static let quote = UInt8(ascii: "\"")
+
+    /// The UTF-8 offset at which the request starts.
+    let start: Int
+    let level: LogLevel
+    private let method: String
+    private let path: String
+    private let status: Int
+
+    /// Finds `"GET /path HTTP/1.1" 200`, which the Common Log Format and its extensions share.
+    ///
+    /// - Source: httpd.apache.org/docs/2.4/logs.html#accesslog
+    init?(_ text: String) {
+        let parts = text.leadingBytes(Self.longest).split(
+            separator: Self.quote,
+            maxSplits: 8,
+            omittingEmptySubsequences: false
+        )
+        for (request, rest) in zip(parts, parts.dropFirst()) {
+            let words = request.split(separator: Self.space, maxSplits: 3)
+            guard words.count == 3, words[2].starts(with: "HTTP/".utf8) else { continue }
+            let digits = rest.drop { $0 == Self.space }.prefix { $0 != Self.space }
+            guard let status = Int(String(decoding: digits, as: UTF8.self)),
+                let level = LogLevel(status: status)
+            else { return nil }
+            (start, self.status, self.level) = (request.startIndex, status, level)
+            method = String(decoding: words[0], as: UTF8.self)
+            path = String(decoding: words[1], as: UTF8.self)
+            return
+        }
+        return nil
+    }
+
+    /// The request without its query, which differs for each client.
+    var message: String { method + " " + path.prefix { $0 != "?" } + " " + String(status) }
+
+    var fields: [ParsedLine.Field] {
+        [
+            .init(key: "method", value: method), .init(key: "path", value: path),
+            .init(key: "status", value: String(status)),
+        ]
+    }
+}

@@ -1,0 +1,112 @@
+import Basics
+import Cells
+import ClusterSession
+import Operations
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+import Testing
+
+@testable import Console
+@testable import Reports
+
+struct ReleaseErrorTests {
+    /// What a task logs in each second of its life.
+    typealias Script = @Sendable (_ second: Int) -> [String]
+
+    private var live: LiveCluster
+
+    init() throws {
+        live = try LiveCluster(managers: 1, workers: 1, size: Size(columns: 80, rows: 24))
+        try live.create("web", replicas: 1, image: "myapp:v1")
+        live.run(.seconds(120))
+        try live.update("web") { $0.task.container.image = "myapp:v2" }
+        live.run(.seconds(30))
+    }
+
+    private func lines(of task: SwarmTask, _ script: Script) -> [LogLine] {
+        let start = task.milestones.running ?? task.meta.createdAt
+        let seconds = ((task.isDead ? task.statusTime : live.world.now) - start).components.seconds
+        return (0..<Int(seconds)).flatMap { second in
+            script(second).map {
+                LogLine(
+                    moment: start + .seconds(second),
+                    task: task.id,
+                    node: task.nodeID,
+                    text: $0
+                )
+            }
+        }.suffix(ErrorSample.lines)
+    }
+
+    private func errors(old: Script?, new: Script) throws -> ReleaseErrors {
+        let tasks = try #require(SampledTasks(of: try live.service("web"), in: live.store))
+        var sample = ErrorSample()
+        let now = live.world.now
+        for task in tasks.old { sample.store(old.map { lines(of: task, $0) }, of: task, at: now) }
+        for task in tasks.new { sample.store(lines(of: task, new), of: task, at: now) }
+        return ReleaseErrors(of: tasks, in: sample)
+    }
+
+    @Test func `new messages are grouped without their numbers, the most common first`() throws {
+        let found = try errors(
+            old: { _ in ["INFO saved"] },
+            new: { ["ERROR order \($0) is lost"] + ($0 % 2 == 0 ? ["ERROR no table"] : []) }
+        )
+        #expect(found.before == 0 && (85...95).contains(found.after ?? 0))
+        #expect(found.messages.map(\.text) == ["order * is lost", "no table"])
+    }
+
+    @Test func `known errors warn only if they become far more frequent`() throws {
+        let steady: Script = { ["ERROR order \($0) is lost"] }
+        #expect(try !errors(old: steady, new: steady).isWarning)
+        #expect(try errors(old: { $0 % 50 == 0 ? steady($0) : [] }, new: steady).isWarning)
+    }
+
+    @Test func `errors that end after the start, or that quote a name, give no warning`() throws {
+        let retries = Array(repeating: "ERROR cannot connect", count: 20)
+        let starting: Script = { $0 < 5 ? retries : ($0 == 5 ? ["INFO ready"] : []) }
+        #expect(try !errors(old: { _ in [] }, new: starting).isWarning)
+        #expect(try errors(old: { _ in [] }, new: { $0 < 5 ? retries : [] }).isWarning)
+        let recovering: Script = { _ in ["FATAL:  the database system is starting up"] }
+        #expect(try !errors(old: { _ in [] }, new: recovering).isWarning)
+        func quoting(_ letter: String) -> Script {
+            { ["ERROR unknown user " + String(repeating: letter, count: $0 + 1)] }
+        }
+        #expect(try !errors(old: quoting("a"), new: quoting("b")).isWarning)
+    }
+
+    @Test func `a known message with a new exception is new`() throws {
+        func failing(with name: String) -> Script {
+            { _ in ["ERROR request failed", "java.lang.\(name)Exception: a", "\tat Cart.load"] }
+        }
+        let found = try errors(old: failing(with: "Timeout"), new: failing(with: "NullPointer"))
+        #expect(found.messages.map(\.text) == ["request failed: java.lang.NullPointerException: a"])
+    }
+
+    @Test func `an unreadable old log is unknown, and not free of errors`() throws {
+        let found = try errors(old: nil, new: { _ in ["ERROR boom"] })
+        #expect(found.before == nil && !found.isWarning)
+    }
+
+    @Test func `a message has its credentials masked`() throws {
+        let found = try errors(old: { _ in [] }, new: { _ in ["ERROR at mysql://a:hunter@db/x"] })
+        #expect(found.messages.map(\.text) == ["at mysql://a:****@db/x"])
+    }
+
+    @Test mutating func `the rollout screen shows the rates and the new messages`() throws {
+        live.driver.command("rollout web")
+        for _ in 0..<2 {
+            for case .openLogs(let request, let stream) in live.driver.takeAllEffects()
+            where !request.follow {
+                guard case .task(let id) = request.target, let task = live.store.task(id) else {
+                    continue
+                }
+                let text = task.isDead ? "INFO saved" : "ERROR cannot save"
+                live.driver.send(.logLines(stream, lines(of: task) { _ in [text] }, ended: true))
+            }
+        }
+        #expect(live.text.contains("UPDATED, NEW ERRORS"), "\(live.text)")
+        #expect(live.text.contains(#/Errors 0 → \d\d a minute in each task \d\d× cannot save/#))
+    }
+}

@@ -1,0 +1,108 @@
+import Basics
+import CPseudoTerminal
+import ClusterSession
+import Foundation
+import Hosting
+import SwarmModel
+import TerminalKit
+import UncheckedWrites
+
+/// Measures the cost of printing and following logs from an engine.
+extension Measurement {
+    static let logs = [
+        Measurement(
+            "logs-print",
+            runs: 1,
+            needsProgram: true,
+            lack: { docker == nil ? "the docker command is not installed" : nil },
+            body: printFigures
+        ),
+        Measurement("logs-follow", runs: 1, needsProgram: true, body: followFigures),
+    ]
+
+    private static func printFigures(_ subject: BenchSubject) throws -> [Figure] {
+        // Each task has written two and a half bursts by then.
+        let age = Duration.seconds(Extent.isQuick ? 2 : 1_206)
+        return try withBursts(tasks: 4) { stage in
+            try blocking { await stage.host.skip(age) }
+            let options = ["--tail", Extent.isQuick ? "1000" : "250000", "-t", "burst"]
+            let own = try printing(subject.program, ["logs"] + options, from: stage)
+            let peer = try printing(docker ?? "", ["service", "logs"] + options, from: stage)
+            return [
+                Figure("logs-print-lines", own.lines, "lines"),
+                Figure("logs-print-cpu", own.cpu, "s"),
+                Figure("logs-print-ratio", (own.cpu / own.lines) / (peer.cpu / peer.lines), "x"),
+                Figure("logs-print-resident-peak", own.megabytes, "MB"),
+            ]
+        }
+    }
+
+    /// Follows one task through its burst of 10,000 lines a second, and keeps toggling the wrap.
+    private static func followFigures(_ subject: BenchSubject) throws -> [Figure] {
+        try withBursts(tasks: 1) { stage in
+            let fixture = try ProgramFixture(subject)
+            let arguments = ["attach", "unix://" + stage.path, "--at", "services/burst/logs"]
+            let (session, _) = try fixture.start(arguments)
+            try session.see("of task 1", within: .seconds(30))
+            let process = session.terminal.processID
+            let (cpu, began) = (ProcessUsage.cpu(of: process), cpt_now())
+            let waits = try (0..<Extent.few(100)).map { press in
+                let pressed = cpt_now()
+                try session.type("w")
+                try session.wait(for: "the title", within: .seconds(20), settling: false) {
+                    $0.lines.contains { $0.contains("· wrap") } == press.isMultiple(of: 2)
+                }
+                defer { session.watch(for: .milliseconds(50)) }
+                return Double(cpt_now() - pressed) / 1e6
+            }
+            let seconds = Double(cpt_now() - began) / 1e9
+            return [
+                Figure(
+                    "logs-follow-cpu",
+                    (ProcessUsage.cpu(of: process) - cpu) / seconds * 100,
+                    "%"
+                ),
+                Figure("logs-follow-key-p99", waits.percentile(0.99), "ms"),
+            ]
+        }
+    }
+
+    private static func withBursts(tasks: UInt64, _ measure: (EngineStage) throws -> [Figure])
+        throws
+        -> [Figure]
+    {
+        let stage = try blocking {
+            let stage = try await EngineStage.open(services: 0, tasks: 0, nodes: 4)
+            var spec = ServiceSpec(name: "burst")
+            spec.task.container.image = "skep/logburst"
+            spec.mode = .replicated(replicas: tasks)
+            _ = try await stage.session.perform(.createService(spec))
+            return stage
+        }
+        defer { try? blocking { await stage.close() } }
+        return try measure(stage)
+    }
+
+    private static func printing(_ program: String, _ arguments: [String], from stage: EngineStage)
+        throws -> (lines: Double, cpu: Double, megabytes: Double)
+    {
+        let (process, output) = (Process(), Pipe())
+        process.executableURL = URL(filePath: program)
+        process.arguments = arguments
+        process.environment = ["HOME": "/nonexistent", "DOCKER_HOST": "unix://" + stage.path]
+        process.standardOutput = output
+        let start = ProcessUsage.childrenCPU
+        try process.run()
+        var (lines, peak) = (0, 0.0)
+        while case let bytes = output.fileHandleForReading.availableData, !bytes.isEmpty {
+            lines += bytes.withUnsafeBytes { $0.count { $0 == UInt8(ascii: "\n") } }
+            // The figure is gone once the process has exited.
+            peak = Double.maximum(peak, ProcessUsage.peakMegabytes(of: process.processIdentifier))
+        }
+        process.waitUntilExit()
+        guard process.terminationStatus == 0, lines > 0 else {
+            throw Unmeasurable("\(program) printed \(lines) lines and failed")
+        }
+        return (Double(lines), ProcessUsage.childrenCPU - start, peak)
+    }
+}
