@@ -89,7 +89,8 @@ package struct LogFeed: Sendable {
             var level: LogLevel?
             if let lowest = options.level {
                 level = classifier.read(line).level
-                guard level.isAtLeast(lowest) else { return nil }
+                // A line without a node is the engine's report that it cannot read a task's log.
+                guard level.isAtLeast(lowest) || line.node == nil else { return nil }
             }
             let text = line.plainText
             guard search?.isFound(in: text) ?? true else { return nil }
