@@ -127,9 +127,11 @@ struct LogsCommand: ScriptCommand {
             case .debug: .dim
             case .info, nil: nil
             }
-        let prefix = entry.prefix(withTime: timestamps, withSource: !output.quiet)
+        var prefix = ""
+        entry.appendPrefix(to: &prefix, withTime: timestamps, withSource: !output.quiet)
         let colors = ANSIColors(isColored: true)
-        return colors.paint(prefix, .accent) + colors.paint(entry.text, color) + "\n"
+        return colors.paint(SafeText(sanitizing: prefix), .accent) + colors.paint(entry.text, color)
+            + "\n"
     }
 
     /// Prints lines, and returns false if the reader has closed the pipe.
@@ -140,8 +142,8 @@ struct LogsCommand: ScriptCommand {
         if output.format == "table" {
             progress.end()
             if isColored { return try progress.write(TerminalText(joining: entries.map(colored))) }
-            let lines = entries.lines(withTime: timestamps, withSource: !output.quiet)
-            return try progress.write(TerminalText(lines: lines))
+            let log = PrintedLog(entries, withTime: timestamps, withSource: !output.quiet)
+            return try progress.write(TerminalText(log))
         }
         // A stream never closes a JSON array, so use JSON Lines.
         if output.format == "json" { output.format = "jsonl" }

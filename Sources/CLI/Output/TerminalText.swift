@@ -1,4 +1,5 @@
 import Basics
+import Reports
 
 /// Text for stdout or stderr, in which the only control sequences are skep's own.
 struct TerminalText: ExpressibleByStringLiteral {
@@ -32,10 +33,7 @@ struct TerminalText: ExpressibleByStringLiteral {
         string = color.map { "\u{1B}[\($0.rawValue)m\(text.string)\u{1B}[0m" } ?? text.string
     }
 
-    /// Ends each line with a newline.
-    init(lines: [SafeText]) {
-        string = lines.isEmpty ? "" : lines.map { $0.string }.joined(separator: "\n") + "\n"
-    }
+    init(_ log: PrintedLog) { string = log.string }
 
     init(joining parts: [TerminalText]) { string = parts.map(\.string).joined() }
 

@@ -103,7 +103,8 @@ extension ConsoleModel {
 
     /// Cycles the JSON display through pretty-printed, selected fields (if any) and formatted.
     mutating func turnLogJSON() -> [ConsoleEffect] {
-        let (fields, rows) = (logs.fields, layout.logArea.rows)
+        let fields = logs.fields
+        let rows = layout.logArea.rows
         return changeLogs { _, view in
             view.json =
                 switch view.json {

@@ -55,7 +55,8 @@ struct LogFilter: Hashable, Sendable {
             }
             // Pasted JSON can have a space between a key and its value.
             if typed.hasSuffix("\":"), let value = arguments.popFirst() {
-                (word, typed) = (word + " " + value.word, typed + " " + value.typed)
+                word = word + " " + value.word
+                typed = typed + " " + value.typed
             }
             if word == "-r" {
                 guard let pattern = arguments.popFirst()?.word else { break }
@@ -146,7 +147,8 @@ struct SearchedRecord {
     private var formatted: [String]?
 
     init(_ line: LogLine, rest: [LogLine] = [], level: LogLevel?) {
-        (self.line, self.level) = (line, level)
+        self.line = line
+        self.level = level
         raw = [line.plainText] + rest.map(\.plainText)
     }
 

@@ -31,7 +31,8 @@ struct LogRecords: Sendable {
     private(set) var mostLines = 0
 
     mutating func append(_ line: LogLine) {
-        let (number, reading) = (base + links.count, classifier.read(line))
+        let number = base + links.count
+        let reading = classifier.read(line)
         let link = Link(level: reading.level, toFirst: UInt16(number - reading.first))
         links.append(link)
         tally(link, by: 1)

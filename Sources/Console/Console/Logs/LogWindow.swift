@@ -168,7 +168,8 @@ struct LogWindow {
         let isForward = forward && !isFirst
         let from = view.found ?? (isFirst ? all.upperBound : start.index - (isForward ? 1 : 0))
         let split = min(max(from + (isForward ? 1 : 0), all.lowerBound), all.upperBound)
-        let (earlier, later) = (all[..<split], all[split...])
+        let earlier = all[..<split]
+        let later = all[split...]
         let found =
             isForward
             ? later.first(where: buffer.isError) ?? earlier.first(where: buffer.isError)

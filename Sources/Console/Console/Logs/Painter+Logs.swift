@@ -209,7 +209,8 @@ extension Painter {
         )
         // A filter or a search needs the room.
         if buffer.scan.filter.isEmpty, page.view.search.isEmpty {
-            let (errors, warnings) = (buffer.records.errors, buffer.records.warnings)
+            let errors = buffer.records.errors
+            let warnings = buffer.records.warnings
             if errors > 0 { line += Span(", " + Amount.count(errors, "error"), .bad) }
             if warnings > 0 { line += Span(", " + Amount.count(warnings, "warning"), .warn) }
         }

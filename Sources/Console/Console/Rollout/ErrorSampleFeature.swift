@@ -78,12 +78,15 @@ struct ErrorSampleFeature: ConsoleFeature {
     private mutating func endRead(isComplete: Bool, at now: Moment) -> [ConsoleEffect] {
         guard let read else { return [] }
         sample.store(isComplete ? read.lines : nil, of: read.task, at: now)
-        (self.read, nextLook) = (nil, nil)
+        self.read = nil
+        nextLook = nil
         return [.closeLogs(read.stream)]
     }
 
     private mutating func reset(for subject: ObjectReference?) -> [ConsoleEffect] {
-        defer { (self, self.subject) = (Self(), subject) }
-        return read.map { [.closeLogs($0.stream)] } ?? []
+        let effects: [ConsoleEffect] = read.map { [.closeLogs($0.stream)] } ?? []
+        self = Self()
+        self.subject = subject
+        return effects
     }
 }

@@ -21,7 +21,8 @@ package struct LogExcerpt {
             readings[$0].first == record && readings[$0].part != .detail
         }.prefix(2)
         let hasGap = error.last.map { $0 + 1 < tail.lowerBound } ?? false
-        (self.texts, self.readings) = (texts, readings)
+        self.texts = texts
+        self.readings = readings
         shown = error.map(Optional.some) + (hasGap ? [nil] : []) + tail.map(Optional.some)
     }
 

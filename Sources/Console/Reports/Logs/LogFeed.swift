@@ -29,7 +29,9 @@ package struct LogFeed: Sendable {
         package var level: LogLevel?
 
         package init(pattern: String?, until: Moment?, level: LogLevel?) {
-            (self.pattern, self.until, self.level) = (pattern, until, level)
+            self.pattern = pattern
+            self.until = until
+            self.level = level
         }
     }
 
@@ -84,7 +86,9 @@ package struct LogFeed: Sendable {
 
     /// Returns the entries for the lines that the options select, which must be in time order.
     package mutating func entries(for lines: [LogLine]) -> [Entry] {
-        lines.compactMap { line in
+        // Reading the snapshot copies it, which costs more than a line.
+        let epoch = cluster.snapshot.epoch
+        return lines.compactMap { line in
             if let until = options.until, line.moment > until { return nil }
             var level: LogLevel?
             if let lowest = options.level {
@@ -96,7 +100,7 @@ package struct LogFeed: Sendable {
             guard search?.isFound(in: text) ?? true else { return nil }
             let names = names(of: line)
             return Entry(
-                time: cluster.snapshot.wallTime(of: line.moment),
+                time: epoch + (line.moment - .zero),
                 service: names.service,
                 task: names.task,
                 node: names.node,
@@ -126,21 +130,31 @@ package struct LogFeed: Sendable {
     }
 }
 
-extension LogFeed.Entry {
-    private static let separator: SafeText = " | "
+/// Log lines as `skep logs` prints them without colors, with no control characters but newlines.
+///
+/// The loop is in this module because the commands are compiled without optimization.
+package struct PrintedLog {
+    package private(set) var string = ""
 
-    /// The text before the message in the output of `skep logs`.
-    package func prefix(withTime: Bool, withSource: Bool) -> SafeText {
-        let name = withSource ? source + Self.separator : SafeText()
-        return withTime ? (time.rfc3339 + " ").safe + name : name
+    package init(_ entries: [LogFeed.Entry], withTime: Bool, withSource: Bool) {
+        for entry in entries {
+            entry.appendPrefix(to: &string, withTime: withTime, withSource: withSource)
+            string += entry.text.string
+            string += "\n"
+        }
     }
 }
 
-extension [LogFeed.Entry] {
-    /// Formats the entries without colors.
-    ///
-    /// The loop is here because the commands are compiled without optimization.
-    package func lines(withTime: Bool, withSource: Bool) -> [SafeText] {
-        map { $0.prefix(withTime: withTime, withSource: withSource) + $0.text }
+extension LogFeed.Entry {
+    /// Appends the text that precedes the message in the output of `skep logs`.
+    package func appendPrefix(to output: inout String, withTime: Bool, withSource: Bool) {
+        if withTime {
+            output += time.rfc3339
+            output += " "
+        }
+        if withSource {
+            output += source.string
+            output += " | "
+        }
     }
 }

@@ -34,7 +34,9 @@ package struct ReleaseErrors: Sendable {
             logs.isEmpty ? nil : logs.reduce(0) { $0 + $1.rate } / Double(logs.count)
         }
         let before = rate(old)
-        (service, self.before, after) = (tasks.service, before, rate(new))
+        service = tasks.service
+        self.before = before
+        after = rate(new)
         isPastStartup = tasks.new.contains { task in
             sample.logs[task.id].map { $0.period.upperBound - task.startTime >= Self.startup }
                 == true

@@ -112,8 +112,10 @@ struct LogScreenTests {
         }
     }
 
+    /// Returns the rows of the log, without the starts of its tasks.
     func body(_ driver: ConsoleDriver) -> [String] {
-        driver.text.split(separator: "\n").map(String.init).filter { $0.hasPrefix("│") }
+        driver.text.split(separator: "\n").map(String.init)
+            .filter { $0.hasPrefix("│") && !$0.hasPrefix("│─") }
             .map { line in
                 var text = String(line.dropFirst().dropLast())
                 while text.last == " " { text.removeLast() }
@@ -244,7 +246,7 @@ struct LogScreenTests {
             )
         )
         #expect(body(driver)[0].contains("red [brackets] ·[2Jclear"))
-        let cell = driver.grid().row(4).first { $0.character == "r" }
+        let cell = driver.grid().row(5).first { $0.character == "r" }
         #expect(cell?.foreground == 1)
     }
 

@@ -28,7 +28,9 @@ struct HTTPRequestLine {
             guard let status = Int(String(decoding: digits, as: UTF8.self)),
                 let level = LogLevel(status: status)
             else { return nil }
-            (start, self.status, self.level) = (request.startIndex, status, level)
+            start = request.startIndex
+            self.status = status
+            self.level = level
             method = String(decoding: words[0], as: UTF8.self)
             path = String(decoding: words[1], as: UTF8.self)
             return

@@ -71,7 +71,8 @@ package struct LogClassifier: Sendable {
     package mutating func read(_ line: LogLine) -> Reading {
         defer { count += 1 }
         let text = line.plainText
-        let (parsed, shape) = (ParsedLine(text), TraceShape(text))
+        let parsed = ParsedLine(text)
+        let shape = TraceShape(text)
         let source = Source(task: line.task, stream: line.stream)
         if var record = records[source], count - record.first < Self.longestRecord,
             line.moment - record.moment <= Self.longestPause, !parsed.isStructured,
@@ -81,7 +82,9 @@ package struct LogClassifier: Sendable {
             let isException = stage.hasException && !record.stage.hasException
             let describes = record.stage == .message || isException
             let part: Part = describes ? (record.hasMessage ? .cause : .message) : .detail
-            (record.last, record.moment, record.stage) = (count, line.moment, stage)
+            record.last = count
+            record.moment = line.moment
+            record.stage = stage
             record.hasMessage = record.hasMessage || describes
             records[source] = record
             return Reading(

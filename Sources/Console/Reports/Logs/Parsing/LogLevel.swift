@@ -76,5 +76,5 @@ extension LogLevel? {
     /// Whether a line is at least this severe.
     ///
     /// A line without a level counts as information.
-    package func isAtLeast(_ level: LogLevel) -> Bool { self ?? .info >= level }
+    package func isAtLeast(_ level: LogLevel) -> Bool { (self ?? .info) >= level }
 }

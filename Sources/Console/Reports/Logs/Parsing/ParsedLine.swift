@@ -17,7 +17,8 @@ package struct ParsedLine: Sendable {
         package let role: Role
 
         init(key: String, value: String) {
-            (self.key, self.value) = (key, value)
+            self.key = key
+            self.value = value
             role = Self.roles[key] ?? .other
         }
 

@@ -31,7 +31,9 @@ struct PlainLine {
         self.text = text
         bytes = text.leadingBytes(Self.searchedBytes)
         words.reserveCapacity(32)
-        var (start, hasDigit, isUppercase) = (0, false, true)
+        var start = 0
+        var hasDigit = false
+        var isUppercase = true
         for index in 0...bytes.count {
             switch self[index] {
             case "0"..."9": hasDigit = true
@@ -42,7 +44,9 @@ struct PlainLine {
                     let range = start..<index
                     words.append(Word(range: range, hasDigit: hasDigit, isUppercase: isUppercase))
                 }
-                (start, hasDigit, isUppercase) = (index + 1, false, true)
+                start = index + 1
+                hasDigit = false
+                isUppercase = true
             }
         }
     }
@@ -54,10 +58,12 @@ struct PlainLine {
         // The path and the user agent of a request can contain any word.
         if let (level, end) = redisLevel ?? declaredLevel(before: request?.start ?? bytes.count) {
             let start = bytes[end...].firstIndex { !":]>|- \t".utf8.contains($0) } ?? bytes.count
-            (line.level, line.isDeclared) = (level, true)
+            line.level = level
+            line.isDeclared = true
             line.message = String(decoding: text.utf8.dropFirst(start), as: UTF8.self)
         } else if let request {
-            (line.level, line.message) = (request.level, request.message)
+            line.level = request.level
+            line.message = request.message
         } else if hasErrorWord {
             line.level = .error
         } else if words.contains(where: { names($0, kind: "Warning") }) {
@@ -126,7 +132,8 @@ struct PlainLine {
     private func level(at index: Int, isFirst: Bool) -> LogLevel? {
         let word = words[index]
         guard !word.hasDigit, (3...11).contains(word.range.count) else { return nil }
-        let (before, after) = (self[word.range.lowerBound - 1], self[word.range.upperBound])
+        let before = self[word.range.lowerBound - 1]
+        let after = self[word.range.upperBound]
         let isBracketed =
             (before == "[" || before == "<") && (after == " " || after == ">") || after == "]"
         let followsKey =
@@ -176,7 +183,8 @@ struct PlainLine {
     ///
     /// Monolog's `app.ERROR:` is a level.
     private func isInPath(_ word: Word) -> Bool {
-        let (before, after) = (self[word.range.lowerBound - 1], self[word.range.upperBound])
+        let before = self[word.range.lowerBound - 1]
+        let after = self[word.range.upperBound]
         let isJoined =
             "./-".unicodeScalars.contains(after)
             && ("a"..."z").contains(self[word.range.upperBound + 1])
