@@ -158,6 +158,20 @@ struct RepeatedUndoTests {
         #expect(cluster.undoRejection.split(separator: " ").sorted() == ["+s_report", "+s_web"])
     }
 
+    @Test(arguments: [1, 2])
+    mutating func `an undo passes one deployment that Swarm has rolled back, but not two`(
+        attempts: Int
+    ) throws {
+        let releases = [("1", "1"), ("crash", "2"), ("crash", "3")].prefix(attempts + 1)
+        for (web, report) in releases + [("4", "4")] {
+            try cluster.deploy(
+                Self.web(web, action: "rollback"),
+                "report: {image: \"plain:\(report)\"}"
+            )
+        }
+        #expect(cluster.undoRejection.isEmpty == (attempts == 1), "\(cluster.undoRejection)")
+    }
+
     @Test mutating func `an interrupted rollback is listed until its update config is restored`()
         throws
     {

@@ -250,7 +250,23 @@ extension StackLog {
 
     /// Throws if one service's failure would take another service past a release that worked.
     private func requireOneStep(to rollback: StackRollback, _ undo: Undo) throws(Rejection) {
+        // A single deployment that Swarm has rolled back is an attempt, and none of its releases is
+        // a step. Several in a row can hide how long the other services have worked.
+        let failed = inEffect.dropFirst(undo.remaining.count).filter { hasFailed($0) }
+        let changes = failed.count == 1 ? failed[0].changes : []
+        let isAttempt = changes.contains { change in
+            guard let sent = change.sent, sent.update?.failureAction == .rollback else {
+                return false
+            }
+            return histories[change.name]?.releases.contains {
+                $0.outcome == .failed && $0.spec.isSameRelease(as: sent)
+            } == true
+        }
         let skipping = undo.state.passed.filter { change in
+            let isInAttempt = changes.contains {
+                $0.name == change.name && $0.release == change.release
+            }
+            if isAttempt, isInAttempt { return false }
             guard let baseline = rollback.scope.baselines.first(where: { $0.name == change.name }),
                 let history = histories[change.name],
                 let service = store.service(named: change.name),
