@@ -52,7 +52,8 @@ struct ForgottenReleaseTests {
         try cluster.deploy(web("crash"), "api: {image: 'plain:2'}")
         cluster.run(.seconds(300))
         try cluster.deployWithDocker(web("1"), "api: {image: 'plain:3'}")
-        #expect(cluster.undoWouldSkip)
+        try cluster.undoStack()
+        #expect(cluster.tags("api") == "1")
     }
 
     @Test mutating func `another client's release does not confirm skep's`() throws {

@@ -223,8 +223,7 @@ struct StackUndoTests {
             cluster.log.entries.last?.outcome == .failed
         )
         try deploy(web: "3", api: "3")
-        #expect(cluster.undoWouldSkip)
-        try cluster.undoStack(to: .deployment(1))
+        try cluster.undoStack()
         #expect(tags == ["1", "1"])
     }
 
@@ -401,8 +400,7 @@ struct StackUndoTests {
         try updateWithDocker("3")
         try undoService()
         try deploy(web: "4")
-        #expect(cluster.undoWouldSkip)
-        try cluster.undoStack(to: .deployment(1))
+        try cluster.undoStack()
         #expect(tags == ["1", "1"])
     }
 
