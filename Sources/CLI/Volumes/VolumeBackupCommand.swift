@@ -105,7 +105,10 @@ struct VolumeBackupCommand: ScriptCommand {
         try await progress.confirm("Back up volume \(volume)?")
 
         let isDone = try await runner.transfer(plans) { transfer in
-            if !live { try await source.requireNoWriter() }
+            if !live {
+                try await source.waitForStoppedTasks()
+                try await source.requireNoWriter()
+            }
             let origin =
                 "volume \(volume) on \(source.node.displayName), saved \(live ? "live " : "")at \(WallTime.now.toTheSecond.rfc3339)"
             try await source.read(comment: origin) {

@@ -109,6 +109,7 @@ package struct NodeVolume: Sendable {
     package func removableContainers(besides services: [ServiceID] = []) async throws(EngineError)
         -> [String]
     {
+        if services.isEmpty { try await waitForStoppedTasks() }
         let containers = try await engine.containers(using: [name], includesStopped: true)
         for container in containers
         where container.attempt == nil && !container.isTask(of: services) {
@@ -118,6 +119,16 @@ package struct NodeVolume: Sendable {
             }
         }
         return containers.compactMap { $0["Id"]?.text }
+    }
+
+    /// Waits briefly, because a busy engine lists a container as running after Swarm has seen it exit.
+    package func waitForStoppedTasks() async throws(EngineError) {
+        for _ in 0..<20 {
+            let running = try await engine.containers(using: [name], includesStopped: false)
+            guard running.contains(where: { $0.serviceID != nil }),
+                (try? await Task.sleep(for: .milliseconds(250))) != nil
+            else { return }
+        }
     }
 
     private func inUse(by container: JSONValue, remedy: String) -> EngineError {
