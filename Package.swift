@@ -382,7 +382,7 @@ let suitesByLayer: KeyValuePairs<String, [Target]> = [
         tests("ConfigFile", ["ConfigFile"]),
         tests(
             "Console",
-            ["Console", "Forecasting", "MirrorKit", "ProgramKit", "ScreenKit"],
+            ["CLI", "Console", "Forecasting", "MirrorKit", "ProgramKit", "ScreenKit"],
             exclude: ["Screens"]
         ),
         tests("ConsoleLoop", ["ConsoleLoop", "ScreenKit"]),

@@ -91,7 +91,7 @@ struct CommandReport {
         return TerminalText(lines.map { $0 + "\n" }.joined())
     }
 
-    private var document: JSONValue {
+    var document: JSONValue {
         let head = [JSONValue.Member(key: "Schema", value: .string(schema))] + facts
         guard let list else { return .object(head + (rows.first?.json ?? [])) }
         return .object(head + [.init(key: list, value: .array(rows.map { .object($0.json) }))])

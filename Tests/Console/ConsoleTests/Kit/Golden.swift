@@ -65,8 +65,16 @@ enum Golden {
             #expect(!isQuestion || text.contains("[ Cancel ]"), sourceLocation: sourceLocation)
             return
         }
-        let file = directory.appendingPathComponent("\(name)-\(grid.columns)x\(grid.rows).screen")
-        let picture = render(grid) + "\n"
+        let path = "\(name)-\(grid.columns)x\(grid.rows).screen"
+        try check(text: render(grid) + "\n", path, sourceLocation: sourceLocation)
+    }
+
+    static func check(
+        text picture: String,
+        _ path: String,
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) throws {
+        let file = directory.appending(path: path)
         if rewrites {
             try picture.write(to: file, atomically: true, encoding: .utf8)
             return

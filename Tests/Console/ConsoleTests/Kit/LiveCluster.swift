@@ -19,6 +19,8 @@ struct LiveCluster {
     var driver: ConsoleDriver
     /// Whether the console sees only the data that the Engine API exposes.
     private var isAttached = false
+    /// Changes each snapshot, for a state that the simulation never reaches.
+    var distortion: (@Sendable (inout ClusterSnapshot) -> Void)?
     private var requests: RequestID = 0
     private(set) var forecastCount = 0
     /// The notifications sent while the user is not watching the console.
@@ -71,6 +73,7 @@ struct LiveCluster {
         snapshot.topology.troubled = world.networkTopology.troubled
         snapshot.topology.taskFaults = world.networkTopology.taskFaults
         snapshot.forecasts = isAttached ? .estimate : .exact
+        distortion?(&snapshot)
         return snapshot
     }
 
@@ -83,6 +86,12 @@ struct LiveCluster {
             _ = world.apply(.timePassed, at: min(end, world.now + .seconds(1)))
             look()
         }
+    }
+
+    /// Advances time with a single snapshot at the end.
+    mutating func skip(_ time: Duration) {
+        _ = world.apply(.timePassed, at: world.now + time)
+        look()
     }
 
     private mutating func look() {
