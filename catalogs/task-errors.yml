@@ -7,8 +7,8 @@
 #   unless   The error contains none of these phrases.
 #   inLog    The text can also be one of the container's last log lines.
 #   cause    What went wrong.
-#   fix      What to do. skep replaces NODE and SERVICE, and drops the backticks. The console offers
-#            a `skep restart` or `docker service update` in backticks.
+#   fix      What to do. skep replaces NODE and SERVICE, and drops the backticks.
+#   action   The command that follows the fix: restart, registry-auth, manager, why or logs.
 #   fixWithMemoryLimit   The fix if the service has a memory limit, which replaces LIMIT.
 #   samples  A text from a public report or a real engine, or a message from the linked source code with
 #            example values. Each sample must match its own entry and no other.
@@ -21,7 +21,8 @@ Images and registries:
     name: no-such-image
     match: ['No such image: ']
     cause: the node could not pull the image
-    fix: check that the image was pushed under this name, and find the pull error on NODE with `journalctl -u docker`; for a private image, run `docker service update --with-registry-auth SERVICE`
+    fix: check that the image was pushed under this name, and find the pull error on NODE with `journalctl -u docker`; for a private image, send your registry login
+    action: registry-auth
     samples:
       - text: 'No such image: web:1.0'
         source: https://github.com/moby/moby/blob/b985e2313a86/daemon/images/image.go
@@ -36,14 +37,22 @@ Images and registries:
       - 'denied: access forbidden'
       - 'unexpected status*401 Unauthorized'
       - 'unexpected status*403 Forbidden'
+      - 'error from registry: denied'
+      - 'error from registry: unauthorized'
+      - 'error from registry: access forbidden'
+      - 'error from registry: authentication required'
+      - 'error from registry: requested access to the resource is denied'
     unless: ['rate limit']
     cause: the node has no valid credentials for the registry, or the repository does not exist
-    fix: check the image name, log in to the registry, and run `docker service update --with-registry-auth SERVICE`
+    fix: check the image name, log in to the registry, and send that login
+    action: registry-auth
     samples:
       - text: 'failed to resolve reference "registry.example/web:1": pull access denied, repository does not exist or may require authorization: authorization failed: no basic auth credentials'
         source: https://github.com/moby/moby/blob/b985e2313a86/vendor/github.com/containerd/containerd/v2/core/remotes/docker/resolver.go
       - text: pull access denied for web, repository does not exist or may require 'docker login'
         source: https://github.com/moby/moby/blob/b985e2313a86/daemon/containerd/image_pull.go
+      - text: 'error from registry: denied'
+        source: https://github.com/moby/moby/blob/b985e2313a86/daemon/containerd/registry_errors.go
 
   - error: manifest unknown
     name: manifest-unknown
@@ -73,7 +82,8 @@ Images and registries:
     name: rate-limit
     match: ['toomanyrequests', '429 Too Many Requests', 'pull rate limit']
     cause: the registry's pull rate limit was reached
-    fix: wait, or log in to the registry and run `docker service update --with-registry-auth SERVICE`
+    fix: wait, or log in to the registry and send that login
+    action: registry-auth
     samples:
       - text: 'toomanyrequests: You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit'
         source: https://github.com/docker/hub-feedback/issues/2464
@@ -132,7 +142,8 @@ Images and registries:
     match: ['dial tcp: lookup ']
     with: ['/v2/', 'failed to resolve reference', 'failed to do request', 'error pulling image configuration']
     cause: the node cannot resolve the registry's host name
-    fix: check the image name and the DNS settings of NODE, and then run `skep restart SERVICE`
+    fix: check the image name and the DNS settings of NODE, and then replace the tasks
+    action: restart
     samples:
       - text: 'Get "https://gcr.io/v2/": dial tcp: lookup gcr.io on 192.168.15.1:53: no such host'
         source: https://github.com/docker/for-win/issues/4884
@@ -154,7 +165,8 @@ Images and registries:
     with: ['/v2/', 'failed to resolve reference', 'failed to do request', 'error pulling image configuration']
     unless: ['dial tcp: lookup ']
     cause: the node cannot reach the registry
-    fix: check that the registry is running, check the proxy and firewall of NODE, and then run `skep restart SERVICE`
+    fix: check that the registry is running, check the proxy and firewall of NODE, and then replace the tasks
+    action: restart
     samples:
       - text: 'Get "https://registry.invalid/v2/": context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
         source: Docker Engine 29.7.2
@@ -407,7 +419,8 @@ Networks:
       - 'failed to allocate gateway*Address already in use'
       - 'failed to set up container networking: Address already in use'
     cause: an IP address on one of the task's networks is still allocated on the node
-    fix: run `skep restart SERVICE`; if the error returns, drain NODE and restart Docker on it
+    fix: drain NODE and restart Docker on it if the error keeps returning; otherwise replace the tasks
+    action: restart
     samples:
       - text: 'starting container failed: Address already in use'
         source: https://github.com/moby/moby/issues/34581
@@ -581,7 +594,8 @@ Starting the container:
     match: ['unable to get secret from secret store*not found', 'unable to get config from config store*not found']
     unless: ['failed to expand templated']
     cause: a secret or config of the task is not available on the node
-    fix: check that the service's secrets and configs exist, and then run `skep restart SERVICE`
+    fix: check that the service's secrets and configs exist, and then replace the tasks
+    action: restart
     samples:
       - text: 'starting container failed: unable to get secret from secret store: secret er7pay1q0xyuycub7pm6ymzby not found'
         source: https://github.com/moby/moby/blob/b985e2313a86/daemon/container_operations_unix.go
@@ -636,7 +650,8 @@ Exits:
     name: unhealthy
     match: ['dockerexec: unhealthy container']
     cause: the health check failed
-    fix: 'see the result of the health check: `skep why SERVICE`'
+    fix: see the result of the health check
+    action: why
     samples:
       - text: 'task: non-zero exit (137): dockerexec: unhealthy container'
         source: https://github.com/opennms-forge/docker-horizon-core-web/issues/13
@@ -646,7 +661,8 @@ Exits:
     match: ['task: non-zero exit (126)']
     unless: ['unhealthy container']
     cause: a command in the container is not executable
-    fix: find the command with `docker service logs SERVICE`, and make it executable with `chmod +x`
+    fix: make the command executable with `chmod +x`; its name is in the logs
+    action: logs
     samples:
       - text: 'task: non-zero exit (126)'
         source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/controller.go
@@ -656,7 +672,8 @@ Exits:
     match: ['task: non-zero exit (127)']
     unless: ['unhealthy container']
     cause: a command or shared library was not found in the container
-    fix: find its name with `docker service logs SERVICE`, and correct the command or the image
+    fix: correct the command or the image; the command's name is in the logs
+    action: logs
     samples:
       - text: 'task: non-zero exit (127)'
         source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/controller.go
@@ -687,7 +704,8 @@ Exits:
     match: ['task: non-zero exit (139)']
     unless: ['unhealthy container']
     cause: the process crashed with a segmentation fault
-    fix: find the crash with `docker service logs SERVICE` and with `dmesg` on NODE, or use another version of the image
+    fix: use another version of the image, or find the crash with `dmesg` on NODE and in the logs
+    action: logs
     samples:
       - text: 'task: non-zero exit (139)'
         source: https://github.com/moby/moby/blob/b985e2313a86/daemon/cluster/executor/container/controller.go
@@ -735,7 +753,8 @@ Exits:
     match: ['This node is not a swarm manager. Worker nodes']
     inLog: true
     cause: the program needs a manager's Docker API, but is connected to a worker
-    fix: if the service mounts the Docker socket, run `docker service update --constraint-add node.role==manager SERVICE`
+    fix: if the service mounts the Docker socket, run it on a manager
+    action: manager
     samples:
       - text: 'time="2026-08-07T15:34:36Z" level=fatal msg="Could not setup server" error="could not start docker swarm integration: Error response from daemon: This node is not a swarm manager. Worker nodes can''t be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager."'
         source: https://github.com/itzg/mc-router/pull/586
@@ -752,7 +771,6 @@ Exits:
       - text: 'nginx: [emerg] host not found in upstream "ragflow" in /etc/nginx/conf.d/ragflow.conf:14'
         source: https://github.com/infiniflow/ragflow/issues/4781
 
-  # Node.js prints five more lines after ENOTFOUND. The `syscall` line is the third from the end.
   - error: getaddrinfo ENOTFOUND
     name: name-lookup
     match: ['getaddrinfo ENOTFOUND ', 'syscall: ''getaddrinfo''', 'lookup * on 127.0.0.11:53: no such host']

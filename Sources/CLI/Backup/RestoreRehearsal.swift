@@ -63,7 +63,7 @@ struct RestoreRehearsal {
         }
         let forecast = MirroredWorld.play(dryRun, of: snapshot) { Task.isCancelled }
         problems = backup.damage.filter(\.isLoss).map { ("backup", $0.description) }
-        problems += forecast.obstacles.map { ("restore", $0) }
+        problems += forecast.obstacles.map { ("restore", $0.message) }
         problems += forecast.services.compactMap { outlook in
             Self.problem(of: outlook, in: forecast).map { (outlook.name, $0) }
         }

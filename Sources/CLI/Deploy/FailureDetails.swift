@@ -90,12 +90,14 @@ struct FailureDetails: Sendable {
         }
     }
 
+    func fix(service: String) -> Fix? { TaskErrorAdvice(failure, log: log, service: service).fix }
+
     /// The details as human-readable lines.
     func text(service: String) -> [String] {
         var text = ["  \(failure.message)"]
         let advice = TaskErrorAdvice(failure, log: log, service: service)
         if let cause = advice.cause { text.append("    cause: \(cause.english)") }
-        if let fix = advice.fix { text.append("    fix: \(fix.english)") }
+        if let fix = advice.fix { text.append("    fix: \(fix.text.english)") }
         if !health.isEmpty { text += ["    health check output:"] + health.map { "      \($0)" } }
         let excerpt = LogExcerpt(log, limit: Self.lines).raw
         if !log.isEmpty { text += ["    last log lines:"] + excerpt.map { "      \($0)" } }

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Operations
+import POSIX
 import Reports
 import SwarmModel
 import SwarmStore
@@ -66,12 +67,20 @@ struct RolloutResult: Sendable {
     var reasons: [String] {
         if outcome == .updating {
             return services.filter {
-                !$0.state.reason.isEmpty && !$0.state.reason.hasPrefix("canary")
+                !$0.state.reason.isEmpty && !$0.onlyWaitsForCanary
             }.map {
                 "\($0.name): \($0.state.message)"
             }
         }
-        guard outcome.end != .done else { return [] }
+        guard outcome == .done || outcome.end != .done else { return [] }
+        let problems = Findings(snapshot, at: .now).problems
+        // Running tasks do not show that a service has left its data.
+        let unseen = problems.filter { $0.kind == .volume || $0.kind == .socket }
+        if outcome == .done {
+            return services.flatMap { unseen.about($0.id) }.flatMap { problem in
+                ["\(problem.name): \(problem.message)"] + problem.fixes.lines(after: "  fix")
+            }
+        }
         var lines: [String] = []
         for service in services where service.state != .done {
             // One failure ends the whole wait, so the state of the other services is irrelevant.
@@ -81,8 +90,21 @@ struct RolloutResult: Sendable {
             if outcome == .superseded, !service.state.isOver { continue }
             lines.append("\(service.name): \(service.state.message)")
             lines += (details[service.id] ?? []).flatMap { $0.text(service: service.name) }
+            lines += fixes(of: problems.about(service.id), for: service).lines(after: "  fix")
         }
         return lines
+    }
+
+    /// Returns the fixes that the failure details do not already show or make unnecessary.
+    private func fixes(of problems: [Finding], for service: ServiceWatch) -> [Fix] {
+        let failures = details[service.id] ?? []
+        let shown = failures.compactMap { $0.fix(service: service.name)?.title }
+        let lookups: [[Fix.Step]] = [
+            [.readLogs(service: service.name)], [.askWhy(service: service.name)],
+        ]
+        return problems.flatMap(\.fixes).filter { fix in
+            !shown.contains(fix.title) && (failures.isEmpty || !lookups.contains(fix.steps))
+        }
     }
 
     /// The result as command output with the schema `skep.rollout/1`.

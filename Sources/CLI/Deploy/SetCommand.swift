@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterSession
 import Grammar
 import Operations
+import Stacks
 import SwarmModel
 import SwarmStore
 
@@ -53,8 +54,8 @@ struct SetImageCommand: RequestCommand {
             var runner = runner
             runner.wait.sendsRegistryAuth = registryAuth.isSet
             runner.wait.gates = gates.gates
-            return try await runner.run("Update", requests(runner, in: snapshot.store)) {
-                watch in
+            let requests = try await requests(&runner, in: snapshot.store)
+            return try await runner.run("Update", requests) { watch in
                 let result = try await runner.wait.follow(
                     watch.services,
                     toEnd: runner.waits || probe.url != nil
@@ -64,7 +65,8 @@ struct SetImageCommand: RequestCommand {
         }
     }
 
-    private func requests(_ runner: ChangeRunner, in store: Store) async throws -> [ServiceRequest]
+    private func requests(_ runner: inout ChangeRunner, in store: Store) async throws
+        -> [ServiceRequest]
     {
         var rollout = arguments.canary.rollout
         rollout.gates = gates.gates
@@ -76,8 +78,13 @@ struct SetImageCommand: RequestCommand {
             guard !releases.contains(where: { $0.service.id == service.id }) else {
                 throw CLIError("\(service.name) is listed more than once")
             }
-            let image = await resolved(request.value, for: service, runner)
+            let response =
+                noResolveImage
+                ? .unregistered
+                : await ImageResponse(request.value, from: runner.session, runner.options)
+            let image = resolved(request.value, as: response, for: service, runner)
             let isNew = image.reference != service.spec.task.container.image
+            if isNew, response == .missing { runner.missingImages.insert(request.value) }
             releases.append(
                 (service, image, isNew ? try rollout.canaryPlan(labels: service.spec.labels) : nil)
             )
@@ -96,23 +103,30 @@ struct SetImageCommand: RequestCommand {
     }
 
     /// Adds the digest first, so that a tag that has not moved is no new release.
-    private func resolved(_ image: String, for service: Service, _ runner: ChangeRunner) async
-        -> ResolvedImage
-    {
-        let unresolved = ResolvedImage(reference: image)
-        if noResolveImage { return unresolved }
-        do {
-            return try await runner.session.resolveImage(image, options: runner.options)
-                ?? unresolved
-        } catch {
-            runner.progress.warn("\(service.name): \(error.message)")
-            let failure = FailedLookup(message: error.message)
-            guard failure.keepsDigest(sendsLogin: runner.options.sendsRegistryAuth) else {
-                return unresolved
-            }
-            let running = service.spec.task.container.image
-            return running.hasPrefix((ImageReference(image)?.familiar ?? image) + "@")
-                ? ResolvedImage(reference: running) : unresolved
+    private func resolved(
+        _ image: String,
+        as response: ImageResponse,
+        for service: Service,
+        _ runner: ChangeRunner
+    ) -> ResolvedImage {
+        let running = service.spec.task.container.image
+        var keepsDigest = running.hasPrefix((ImageReference(image)?.familiar ?? image) + "@")
+        switch response {
+        case .resolved(let found): return found
+        case .unregistered: keepsDigest = false
+        case .missing where keepsDigest:
+            runner.progress.warn(
+                "\(service.name): the registry does not have \(image), so the service keeps its build"
+            )
+        case .missing: break
+        case .unknown(let error):
+            runner.progress.warn("\(service.name): \(error)")
+            keepsDigest =
+                keepsDigest
+                && FailedLookup(message: error).keepsDigest(
+                    sendsLogin: runner.options.sendsRegistryAuth
+                )
         }
+        return ResolvedImage(reference: keepsDigest ? running : image)
     }
 }

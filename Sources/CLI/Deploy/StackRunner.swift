@@ -92,7 +92,7 @@ struct StackRunner: Sendable {
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
             try await session.rehearse(request.dryRun)
         }
-        for warning in expected?.warnings ?? [] where [.data, .unknown].contains(warning.kind) {
+        for warning in expected?.warnings ?? [] where [.data, .unknown].contains(warning.cause) {
             progress.warnOnce(warning.message)
         }
     }

@@ -33,7 +33,7 @@ struct HostingConsole: Sendable {
     func report(_ plan: MaintenancePlan) { channel.report(.maintenance(plan)) }
 
     /// Reports the risks that have stopped a maintenance, so that the user can accept them.
-    func report(_ risks: [DrainRisk], on node: String) { channel.report(.risks(risks, node: node)) }
+    func report(_ risks: [Risk], on node: String) { channel.report(.risks(risks, node: node)) }
 
     func report(_ services: [ServiceWatch]) { channel.report(.services(services)) }
 

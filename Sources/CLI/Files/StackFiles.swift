@@ -16,22 +16,29 @@ enum StackFiles {
     ///   - rules: the rules for parsing and merging.
     ///   - text: the contents for `-`, or `nil` to read stdin.
     /// - Returns: the merged stack.
-    /// - Throws: `ComposeError` for invalid contents, or `UnreadableFile` if a file cannot be read.
+    /// - Throws: an error for an unreadable or invalid file, with the unset variables that can explain it.
     static func load(
         _ paths: [String],
         rules: StackRules = .stack,
         input text: String? = nil
     ) throws -> ComposeStack {
-        do {
-            return try ComposeLoader.load(input(paths, rules, text)) {
-                path throws(UnreadableFile) in
-                try read(path)
-            }
-        } catch ComposeError.interpolation(let template, let path, let location) {
-            // A password often has a `$` that was not meant as a variable.
-            let shown = CredentialMask.shown(template, named: path.split(separator: ".").last ?? "")
-            throw ComposeError.interpolation(shown, path: path, at: location)
+        let input = try input(paths, rules, text)
+        do throws(ComposeError) {
+            return try ComposeLoader.load(input) { path throws(UnreadableFile) in try read(path) }
+        } catch {
+            let warnings = ComposeLoader.variableWarnings(input).map(\.message)
+            if warnings.isEmpty { throw masked(error) }
+            throw CLIError(([masked(error).message] + warnings).joined(separator: "\n"))
         }
+    }
+
+    /// A password often has a `$` that was not meant as a variable.
+    private static func masked(_ error: ComposeError) -> ComposeError {
+        guard case .interpolation(let template, let path, let location) = error else {
+            return error
+        }
+        let shown = CredentialMask.shown(template, named: path.split(separator: ".").last ?? "")
+        return .interpolation(shown, path: path, at: location)
     }
 
     /// Collects the files, environment and project directory for the loader.

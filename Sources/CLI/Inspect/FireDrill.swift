@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Forecasting
 import Localization
+import Operations
 import POSIX
 import Reports
 import SwarmModel
@@ -89,11 +90,20 @@ struct FireDrill {
         )
     }
 
-    private static func json(_ weakness: NodeLoss.Weakness) -> JSONValue {
-        [
-            "Kind": .string(weakness.kind.rawValue),
+    private static func json(_ weakness: Risk) -> JSONValue {
+        let kind =
+            switch weakness.cause {
+            case .quorum: "quorum"
+            case .outage: "down"
+            case .unreplaced: "unreplaced"
+            case .data: "data"
+            case .unknown: "unknown"
+            default: "degraded"
+            }
+        return [
+            "Kind": .string(kind),
             "Service": weakness.service.map { .string($0) } ?? .null,
-            "Message": .string(weakness.text.english), "Fix": .string(weakness.fix.english),
+            "Message": .string(weakness.text.english), "Fix": .string(weakness.fixes.text.english),
         ]
     }
 }

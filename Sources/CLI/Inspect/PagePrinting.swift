@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Operations
 import Reports
 import SwarmModel
 
@@ -50,7 +51,7 @@ extension StyleRole {
     }
 }
 
-extension ClusterFinding.Severity {
+extension Finding.Severity {
     var color: ANSIColors.Color {
         switch self {
         case .note: .dim
@@ -60,31 +61,22 @@ extension ClusterFinding.Severity {
     }
 }
 
-extension ClusterFinding {
+extension Finding {
     /// The affected resource, such as `service web`, `node node3` or `swarm`.
-    var subject: String {
-        switch kind {
-        case .contact, .quorum, .managers: "swarm"
-        case .node, .heartbeat, .clock, .availability, .drain, .maintenance, .network:
-            "node \(name)"
-        case .subnet: "network \(name)"
-        case .replicas, .rollout, .rebalance, .marker, .volume, .socket, .port: "service \(name)"
-        case .deployment: "stack \(name)"
-        case .caution: name.isEmpty ? "engine" : name
+    var resource: String {
+        switch kind.scope {
+        case .swarm: kind.scope.rawValue
+        case .engine: name.isEmpty ? kind.scope.rawValue : name
+        case .node, .service, .stack, .network: "\(kind.scope.rawValue) \(name)"
         }
-    }
-
-    /// The fix of an error or a warning, unless the reason already is the fix.
-    var separateFix: String? {
-        severity == .note || fix.isEmpty || fix.english == reason ? nil : fix.english
     }
 
     /// The finding as it appears in JSON output.
     var json: JSONValue {
         [
-            "Severity": .string(severity.rawValue), "Kind": .string(kind.rawValue),
+            "Severity": .string(severity.rawValue), "Kind": .string(kind.name),
             "ID": .string(id), "Name": .string(name), "Message": .string(message),
-            "Reason": .string(reason), "Fix": .string(fix.english),
+            "Reason": .string(reason), "Fix": .string(fixes.text.english),
         ]
     }
 }
@@ -95,5 +87,15 @@ extension JSONValue {
     static func seconds(_ duration: Duration) -> JSONValue {
         let tenths = duration.nanoseconds / 100_000_000
         return .number(tenths % 10 == 0 ? "\(tenths / 10)" : "\(tenths / 10).\(abs(tenths % 10))")
+    }
+}
+
+extension [Fix] {
+    /// One line for each alternative, which ends with its command.
+    func lines(after lead: String) -> [String] {
+        enumerated().map { index, fix in
+            (index == 0 ? lead : "\(lead.prefix { $0 == " " })  or") + ": "
+                + fix.completeText.english
+        }
     }
 }

@@ -1,6 +1,8 @@
+import Basics
 import ClusterSession
 import EngineClient
 import Localization
+import Operations
 import Reports
 import SwarmModel
 
@@ -11,18 +13,22 @@ extension QuorumReport {
             $0.finding(.failure, "manager is unreachable")
         }
         let unknown = managers(.unknown).map { $0.finding(.warning, "manager may be unreachable") }
-        var swarm = ClusterFinding(
+        let cause =
+            isQuorumLost
+            ? "\(name) reaches \(summary.reachable) of \(summary.total) managers, \(summary.quorum) required"
+            : "\(name) has had no leader for over 10s"
+        let swarm = Finding(
             .quorum,
             .failure,
-            message: isQuorumLost ? "no quorum" : "no leader",
-            reason: isQuorumLost
-                ? "\(name) reaches \(summary.reachable) of \(summary.total) managers, "
-                    + "\(summary.quorum) required"
-                : "\(name) has had no leader for over 10s"
+            .cluster,
+            isQuorumLost ? "no quorum" : "no leader",
+            cause: LocalizedText(named: cause),
+            fixes: [Fix(LocalizedText(named: fixes.joined(separator: " ")))]
         )
-        swarm.fix = LocalizedText(named: fixes.joined(separator: " "))
+        let all = [swarm] + unreachable + unknown
         var response = StatusCommand.response(
-            [swarm] + unreachable + unknown,
+            all,
+            listed: all,
             summary: ["nodes, services and tasks cannot be read without a leader"]
         )
         let list = managers.map { manager -> JSONValue in
@@ -49,8 +55,8 @@ extension QuorumReport {
 }
 
 extension QuorumReport.Member {
-    fileprivate func finding(_ severity: ClusterFinding.Severity, _ text: String) -> ClusterFinding
-    {
-        ClusterFinding(.node, severity, id: id, name: name, message: text, reason: reason)
+    fileprivate func finding(_ severity: Finding.Severity, _ text: LocalizedText) -> Finding {
+        let subject = Finding.Subject(NodeID(id).map { .node($0) }, name)
+        return Finding(.node, severity, subject, text, cause: LocalizedText(named: reason))
     }
 }

@@ -51,7 +51,7 @@ struct StatusCommand: ScriptCommand {
         try await run.run { session in
             var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
-            func end(_ severity: ClusterFinding.Severity?) -> SkepExitCode {
+            func end(_ severity: Finding.Severity?) -> SkepExitCode {
                 let isWrong = setsExitCode && (severity ?? .note) > .note
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
@@ -61,12 +61,15 @@ struct StatusCommand: ScriptCommand {
                 }
                 cluster.inventories = inventories
                 let others = network.map { NetworkText($0, store: snapshot.store).findings }
-                let checks = SwarmChecks(cluster, adding: others ?? [])
+                let checks = Findings(cluster, withRisks: true, adding: others ?? [])
                 let printing = PagePrinting(output: output, progress: progress)
-                try printing.print(checks.page(width: printing.width), or: Self.response(checks))
+                try printing.print(
+                    checks.page(width: printing.width),
+                    or: Self.checksResponse(checks)
+                )
                 return end(checks.severity)
             }
-            let findings = ClusterFindings(cluster)
+            let findings = Findings(cluster)
             var report = Self.response(findings)
             let copies = await Self.volumeCopies(for: findings.all, in: cluster, session)
             report.remarks.insert(contentsOf: copies.map { .init($0) }, at: 0)
@@ -77,7 +80,7 @@ struct StatusCommand: ScriptCommand {
 
     /// Lists the copies of the volumes that a finding concerns, so that the user can choose one.
     private static func volumeCopies(
-        for findings: [ClusterFinding],
+        for findings: [Finding],
         in cluster: ClusterState,
         _ session: any ClusterSession
     ) async -> [String] {
@@ -96,7 +99,7 @@ struct StatusCommand: ScriptCommand {
         }
     }
 
-    static func response(_ checks: SwarmChecks) -> CommandReport {
+    static func checksResponse(_ checks: Findings) -> CommandReport {
         var response = CommandReport(schema: "skep.checks/1", list: "Findings", titles: [])
         response.facts = [
             .init(key: "Status", value: .string(checks.severity?.rawValue ?? "well")),
@@ -106,64 +109,73 @@ struct StatusCommand: ScriptCommand {
         return response
     }
 
-    static func rows(of findings: [CheckFinding]) -> [CommandReport.Row] {
-        findings.map { finding in
-            CommandReport.Row(
-                name: finding.check,
+    static func rows(of findings: [Finding]) -> [CommandReport.Row] {
+        FindingGroup.all(of: findings).map { group in
+            let first = group.first
+            return CommandReport.Row(
+                name: first.checkName,
                 json: [
-                    "Severity": .string(finding.severity.rawValue),
-                    "Check": .string(finding.check),
-                    "Message": .string(finding.message.english),
-                    "Reason": .string(finding.reason.english),
-                    "WayOut": .string(finding.fix.english),
-                    "Objects": .array(
-                        finding.subjects.map {
-                            [
-                                "Kind": .string($0.kind), "ID": .string($0.id),
-                                "Name": .string($0.name), "Detail": .string($0.detail.english),
-                                "Command": .string($0.command.text),
-                            ]
-                        }
-                    ),
+                    "Severity": .string(first.severity.rawValue),
+                    "Check": .string(first.checkName),
+                    "Message": .string(group.message.english),
+                    "Reason": .string(first.reason),
+                    "WayOut": .string(group.fixes.text.english),
+                    "Objects": .array(group.findings.flatMap(objects)),
                 ],
                 cells: []
             )
         }
     }
 
-    static func response(_ findings: ClusterFindings) -> CommandReport {
-        response(findings.all, summary: findings.summary)
+    private static func objects(of finding: Finding) -> [JSONValue] {
+        // Scripts run this command, so it is docker's, and only one that needs no decision.
+        let isRoutine = finding.kind.title != nil && finding.kind.scope != .swarm
+        let command = isRoutine ? finding.dialogFix?.dockerCommand : nil
+        return finding.objects.compactMap { object in
+            object.reference.map { reference in
+                [
+                    "Kind": .string(ClusterState.kindWord(of: reference)),
+                    "ID": .string(reference.fullID), "Name": .string(object.name),
+                    "Detail": .string(object.detail.english),
+                    "Command": .string(command?.text ?? ""),
+                ]
+            }
+        }
+    }
+
+    static func response(_ findings: Findings) -> CommandReport {
+        response(findings.all, listed: findings.listed, summary: findings.summary)
     }
 
     /// Returns the output for findings that are sorted by severity, the highest first.
-    static func response(_ all: [ClusterFinding], summary: [String]) -> CommandReport {
-        let severity = all.first?.severity
+    static func response(_ all: [Finding], listed: [Finding], summary: [String]) -> CommandReport {
         let head = all.isEmpty ? [] : ["", "RESOURCE", "STATUS", "REASON"]
         var response = CommandReport(schema: "skep.status/1", list: "Findings", titles: head)
         response.facts = [
-            .init(key: "Status", value: .string(severity?.rawValue ?? "well")),
+            .init(key: "Status", value: .string(all.first?.severity.rawValue ?? "well")),
             .init(key: "Summary", value: .strings(summary)),
         ]
-        response.rows = all.map { finding in
-            var row = CommandReport.Row(
-                name: finding.name.isEmpty ? finding.kind.rawValue : finding.name,
-                json: [:],
-                cells: [
-                    .init(finding.severity.symbol, finding.severity.color), .init(finding.subject),
-                    .init(finding.explanation.english), .init(finding.reason, .dim),
-                ]
-            )
-            if case .object(let members) = finding.json { row.json = members }
-            return row
-        }
-        let fixes = all.compactMap { finding in
-            finding.separateFix.map { "Fix for \(finding.subject): \($0)" }
-        }
-        response.remarks = fixes.uniqued().map { .init($0) }
+        response.rows = all.map(row)
+        response.tableRows = listed.map(row)
+        let fixes = listed.map { $0.fixes.lines(after: "Fix for \($0.resource)") }
+        response.remarks = fixes.uniqued().joined().map { .init($0) }
         response.remarks += [.init(summary.joined(separator: " · "), .dim)]
-        if severity.map({ $0 == .note }) ?? true {
+        if !all.contains(where: \.isProblem) {
             response.remarks.append(.init("✓ no problems found", .good))
         }
         return response
+    }
+
+    private static func row(_ finding: Finding) -> CommandReport.Row {
+        var row = CommandReport.Row(
+            name: finding.name.isEmpty ? finding.kind.name : finding.name,
+            json: [:],
+            cells: [
+                .init(finding.severity.symbol, finding.severity.color), .init(finding.resource),
+                .init(finding.explanation.english), .init(finding.cause.english, .dim),
+            ]
+        )
+        if case .object(let members) = finding.json { row.json = members }
+        return row
     }
 }

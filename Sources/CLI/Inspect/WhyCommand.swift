@@ -42,7 +42,7 @@ struct WhyCommand: ScriptCommand {
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let question = try WhyQuestion(name, in: snapshot, at: .now)
-            let findings = ClusterFindings(snapshot, at: .now).about(question.service)
+            let findings = Findings(snapshot, at: .now)
             let report = try await session.placement(of: question.question)
             var postMortem: PostMortem?
             if let task = question.deceased {
@@ -50,8 +50,18 @@ struct WhyCommand: ScriptCommand {
             }
             let printing = PagePrinting(output: output, progress: progress)
             try printing.print(
-                question.page(report, postMortem, findings: findings, width: printing.width),
-                or: Self.response(report, question, findings, end: question.end(postMortem))
+                question.page(
+                    report,
+                    postMortem,
+                    findings: findings.listed.about(question.service),
+                    width: printing.width
+                ),
+                or: Self.response(
+                    report,
+                    question,
+                    findings.all.about(question.service),
+                    end: question.end(postMortem)
+                )
             )
             return .done
         }
@@ -60,7 +70,7 @@ struct WhyCommand: ScriptCommand {
     private static func response(
         _ report: PlacementReport,
         _ question: WhyQuestion,
-        _ findings: [ClusterFinding],
+        _ findings: [Finding],
         end: JSONValue
     ) -> CommandReport {
         var response = CommandReport(schema: "skep.why/1", list: "Nodes", titles: [])

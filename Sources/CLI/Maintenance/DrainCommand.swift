@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClusterSession
 import Grammar
+import Localization
 import Operations
 import Reports
 import SwarmModel
@@ -77,20 +78,20 @@ struct DrainCommand: ScriptCommand {
         let refused = runner.refused(risks, on: node)
         guard refused.isEmpty else {
             progress.warn("skep: cannot drain \(node.displayName) safely:")
-            for risk in refused { progress.warn("  \(risk.text)") }
-            for fix in refused.compactMap(\.fix) { progress.warn(fix) }
-            let flags = DrainRisk.acceptFlags(for: refused, node: node.displayName)
+            for risk in refused { progress.warn("  \(risk.message)") }
+            for fix in refused.flatMap(\.fixes) { progress.warn(fix.text.english) }
+            let flags = Risk.acceptFlags(for: refused, node: node.displayName)
             progress.warn("To drain it anyway, add \(flags)")
             return .failed
         }
-        for risk in risks where risk.kind == .downtime { progress.warn(risk.text) }
+        for risk in risks where risk.kind == .downtime { progress.warn(risk.message) }
         if isDryRun { return .done }
         let drain = try await runner.drainSafely(node)
         for warning in drain.warnings { progress.warn(warning) }
         switch drain.phase {
         case .done:
             for obstacle in drain.obstacles {
-                progress.warn("stopped without a replacement: \(obstacle)")
+                progress.warn("stopped without a replacement: \(obstacle.message)")
             }
             if drain.isLost { progress.warn("\(drain.name): \(drain.summary)") }
             progress.note(
@@ -101,7 +102,7 @@ struct DrainCommand: ScriptCommand {
             progress.warn("skep: another client canceled the drain of \(drain.name)")
         case .canceled:
             progress.warn("skep: could not drain \(drain.name), so all specs were restored:")
-            for obstacle in drain.obstacles { progress.warn("  \(obstacle)") }
+            for obstacle in drain.obstacles { progress.warn("  \(obstacle.message)") }
         default: progress.warn("skep: \(drain.name): \(drain.summary)")
         }
         return .failed
@@ -138,12 +139,12 @@ struct DrainCommand: ScriptCommand {
             return CommandReport.Row(
                 name: risk.kind.rawValue,
                 json: [
-                    "Kind": .string(risk.kind.rawValue), "Message": .string(risk.text),
+                    "Kind": .string(risk.kind.rawValue), "Message": .string(risk.message),
                     "IsAccepted": .bool(!isRefused),
                 ],
                 cells: [
                     .init(isRefused ? "✗" : "▲", isRefused ? .bad : .warning),
-                    .init(risk.kind.rawValue), .init(risk.text),
+                    .init(risk.kind.rawValue), .init(risk.message),
                 ]
             )
         }
@@ -155,7 +156,7 @@ struct DrainCommand: ScriptCommand {
                     + "\(outlook.lowest) during the drain, \(outlook.after) afterward"
             }
         } else {
-            let flags = DrainRisk.acceptFlags(for: refused, node: node.displayName)
+            let flags = Risk.acceptFlags(for: refused, node: node.displayName)
             remarks[0] += "The drain does not start unless you add \(flags)"
         }
         response.remarks = remarks.map { .init($0, .dim) }

@@ -15,17 +15,17 @@ struct DrainRunner: Sendable {
 
     /// Forecasts a safe drain, assuming that the user accepts all of its risks.
     func risks(of node: Node, for requester: Claim.Kind = .drain) async throws -> (
-        risks: [DrainRisk], expected: ExpectedResult
+        risks: [Risk], expected: ExpectedResult
     ) {
         let snapshot = await nodes.session.snapshot()
         nodes.progress.show("computing the forecast for \(node.displayName)")
         var forecast = try await nodes.session.rehearse(
-            DrainRisk.dryRun(of: node, parallelism: options.parallelism)
+            Risk.dryRun(draining: node, parallelism: options.parallelism)
         )
         let inventories = await inventories(of: node, in: snapshot.store)
         let risks =
-            DrainRisk.operations(on: node, in: snapshot, for: requester)
-            + DrainRisk.all(of: node, in: snapshot, forecast: forecast, inventories: inventories)
+            Risk.operations(on: node, in: snapshot, for: requester)
+            + Risk.all(draining: node, in: snapshot, forecast: forecast, inventories: inventories)
         forecast.obstacles = []
         return (
             risks,
@@ -39,7 +39,7 @@ struct DrainRunner: Sendable {
     }
 
     /// Forecasts Docker's drain.
-    func plainRisks(of node: Node) async throws -> (risks: [DrainRisk], expected: ExpectedResult) {
+    func plainRisks(of node: Node) async throws -> (risks: [Risk], expected: ExpectedResult) {
         let snapshot = await nodes.session.snapshot()
         let forecast = try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
         let expected = await ExpectedResult(
@@ -49,13 +49,13 @@ struct DrainRunner: Sendable {
             nodes.progress
         )
         let risks =
-            DrainRisk.operations(on: node, in: snapshot) + expected.warnings.map(DrainRisk.init)
+            Risk.operations(on: node, in: snapshot) + expected.warnings
         return (risks, expected)
     }
 
     private func inventories(of node: Node, in store: Store) async -> NodeInventories {
         await NodeEngines.inventories(
-            for: DrainRisk.replicatedServices(on: node, in: store),
+            for: Risk.replicatedServices(on: node, in: store),
             in: nodes.session
         )
     }
@@ -66,9 +66,9 @@ struct DrainRunner: Sendable {
         ForecastRequest(NodeRequest(.availability(.drain), of: node.id).plan(in: snapshot).commands)
     }
 
-    func refused(_ risks: [DrainRisk], on node: Node) -> [DrainRisk] {
+    func refused(_ risks: [Risk], on node: Node) -> [Risk] {
         risks.filter {
-            !options.accepted.accepts($0.kind, service: $0.service, node: node.displayName)
+            !options.accepted.accepts($0, on: node.displayName)
         }
     }
 
@@ -112,11 +112,11 @@ struct DrainRunner: Sendable {
             try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
         }
         // The cluster's own response reports a rejection.
-        let warnings = expected?.warnings.filter { $0.kind != .rejected } ?? []
-        let named = warnings.filter { $0.kind == .data }.map(\.service)
-        let others = DrainRisk.abandonedData(on: node, in: snapshot.store)
+        let warnings = expected?.warnings.filter { $0.cause != .rejected } ?? []
+        let named = warnings.filter { $0.cause == .data }.map(\.service)
+        let others = Risk.abandonedData(on: node, in: snapshot.store)
             .filter { !named.contains($0.service) }
-        for line in warnings.map(\.message) + others.map(\.text) { nodes.progress.warn(line) }
+        for risk in warnings + others { nodes.progress.warn(risk.message) }
     }
 
     /// Waits until a draining node has no running tasks.

@@ -10,10 +10,12 @@ import SwarmStore
 /// A forecast with its warnings and its summary, as all subcommands report it.
 struct ExpectedResult {
     let forecast: Forecast
-    let warnings: [ForecastWarning]
-    let verdict: (message: String, severity: ClusterFinding.Severity?)
+    private let risks: [Risk]
+    let verdict: (message: String, severity: Finding.Severity?)
     private let store: Store
     private let failing: ExistingFailures
+
+    var warnings: [Risk] { risks.filter(\.needsWarning) }
 
     /// Names the services that are already failing, if it gets a progress line.
     init(
@@ -24,8 +26,8 @@ struct ExpectedResult {
     ) {
         self.forecast = forecast
         self.store = store
-        warnings = ForecastWarning.all(in: forecast, before: store, inventories: inventories)
-        let response = ForecastResponse(forecast, warnings: warnings)
+        risks = Risk.all(in: forecast, before: store, inventories: inventories)
+        let response = ForecastResponse(forecast, warnings: risks, before: store)
         verdict = (response.text.english, response.severity)
         let cluster = ClusterState(ClusterSnapshot(of: store, now: store.now), receivedAt: .now)
         failing = ExistingFailures(besides: forecast, in: cluster)
@@ -60,8 +62,8 @@ struct ExpectedResult {
             "Seconds": .seconds(forecast.duration),
             "IsSettled": .bool(forecast.isSettled),
             "Refusals": .strings(forecast.rejections),
-            "Obstacles": .strings(forecast.obstacles),
-            "Warnings": .array(warnings.map(Self.warning)),
+            "Obstacles": .strings(forecast.obstacles.map(\.message)),
+            "Warnings": .array(risks.map(Self.warning)),
             "AlreadyFailing": .strings(failing.names),
             "Services": .array(forecast.services.map(Self.service)),
             "Tasks": .array(forecast.replicas.map { Self.task($0, in: store) }),
@@ -72,12 +74,35 @@ struct ExpectedResult {
         ]
     }
 
-    private static func warning(_ warning: ForecastWarning) -> JSONValue {
+    private static func warning(_ warning: Risk) -> JSONValue {
         [
-            "Kind": .string(warning.kind.rawValue),
+            "Kind": .string(kind(of: warning.cause)),
             "Service": warning.service.map { .string($0) } ?? .null,
             "Message": .string(warning.message),
         ]
+    }
+
+    /// The released names of the causes that a forecast can have.
+    private static func kind(of cause: Risk.Cause) -> String {
+        switch cause {
+        case .blocked: "blocked"
+        case .nodeDown: "node"
+        case .secondWriter: "writers"
+        case .downtime, .outage, .scaledToZero: "downtime"
+        case .rejected: "rejected"
+        case .unknown, .image: "unknown"
+        case .quorum: "quorum"
+        case .leader: "leader"
+        case .data: "data"
+        case .pending: "pending"
+        case .failing: "failing"
+        case .unreplaced: "unreplaced"
+        case .ineligible: "ineligible"
+        case .update, .release, .operation: "update"
+        case .job, .rerun: "job"
+        case .socket: "socket"
+        case .port: "port"
+        }
     }
 
     private static func service(_ outlook: Forecast.ServiceOutcome) -> JSONValue {

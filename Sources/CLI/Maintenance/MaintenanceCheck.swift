@@ -12,7 +12,7 @@ struct MaintenanceCheck {
     private(set) var command: String?
     /// Problems that `--accept` cannot override.
     private(set) var errors: [String] = []
-    private(set) var rejected: [DrainRisk] = []
+    private(set) var rejected: [Risk] = []
     private var warnings: [String] = []
 
     var passes: Bool { errors.isEmpty && rejected.isEmpty }
@@ -49,13 +49,13 @@ struct MaintenanceCheck {
         var options = SafeDrain.Options(parallelism: plan.drainOptions.parallelism)
         options.accepted = plan.acceptances
         let runner = DrainRunner(nodes: nodes, options: options)
-        var risks = DrainRisk.quorum(without: node, snapshot.managers)
+        var risks = Risk.quorum(without: node, snapshot.managers)
         if plan.drainOptions.parallelism > 0, node.spec.availability != .drain {
             risks = try await runner.risks(of: node, for: .maintenance).risks
         } else {
-            risks += DrainRisk.operations(on: node, in: snapshot, for: .maintenance)
-            risks += DrainRisk.abandonedData(on: node, in: store)
-            risks += DrainRisk.runs(on: node, in: snapshot)
+            risks += Risk.operations(on: node, in: snapshot, for: .maintenance)
+            risks += Risk.abandonedData(on: node, in: store)
+            risks += Risk.runs(on: node, in: snapshot)
         }
         risks.removeAll { risk in stopped.contains { $0.name == risk.service } }
         // The maintenance waits for a run, unless the service may be a server that never exits.
@@ -70,7 +70,7 @@ struct MaintenanceCheck {
             warnings.append("the maintenance waits for \(blocker) to end")
         }
         rejected = runner.refused(risks, on: node)
-        warnings += risks.filter { $0.kind == .downtime }.map(\.text)
+        warnings += risks.filter { $0.kind == .downtime }.map(\.message)
     }
 
     private static func warning(for canary: ServiceCanary, on node: NodeID, isLeader: Bool)
@@ -92,17 +92,17 @@ struct MaintenanceCheck {
         }
         progress.warn("\(name): cannot start maintenance:")
         for error in errors { progress.warn("  \(error)") }
-        for risk in rejected { progress.warn("  \(risk.text) (\(risk.kind.rawValue))") }
+        for risk in rejected { progress.warn("  \(risk.message) (\(risk.kind.rawValue))") }
         for service in rejected.filter({ $0.kind == .data }).compactMap(\.service) {
             progress.warn(
                 "  Use --stop-in-place \(service) to stop the service and restart it on the same node."
             )
         }
-        for fix in rejected.compactMap(\.fix) { progress.warn("  \(fix)") }
+        for fix in rejected.flatMap(\.fixes) { progress.warn("  \(fix.text)") }
         guard !rejected.isEmpty else { return }
         progress.console?.report(rejected, on: name)
         progress.warn(
-            "  To continue anyway, add \(DrainRisk.acceptFlags(for: rejected, node: name))"
+            "  To continue anyway, add \(Risk.acceptFlags(for: rejected, node: name))"
         )
     }
 }

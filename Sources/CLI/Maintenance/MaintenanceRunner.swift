@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Localization
 import Operations
 import POSIX
 import Reports
@@ -163,7 +164,7 @@ struct MaintenanceRunner: Sendable {
         let name = maintenance.plan.current?.name ?? ""
         switch failure {
         case .quorum:
-            let risk = DrainRisk(.quorum, "the managers would lose their quorum without \(name)")
+            let risk = Risk(.quorum, "the managers would lose their quorum without \(name)")
             progress.console?.report([risk], on: name)
             progress.warn("skep: \(risk.text)")
             progress.warn("Bring the other managers back, or use --accept quorum:\(name).")
@@ -174,7 +175,9 @@ struct MaintenanceRunner: Sendable {
             for (service, obstacle) in blocked.sorted(by: { $0.key < $1.key }) {
                 progress.warn("  \(service): \(obstacle.message)")
             }
-        case .displaced(let left): progress.warn("skep: \(left.service): \(left.maintenanceFix)")
+        case .displaced(let left):
+            progress.warn("skep: \(left.service): another client removed its pin")
+            left.maintenanceFixes.lines(after: "Fix").forEach(progress.warn)
         case .verificationFailed(let problem): progress.warn("skep: \(problem)")
         case .takenOver:
             return progress.warn(

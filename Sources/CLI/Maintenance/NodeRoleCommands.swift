@@ -150,7 +150,7 @@ struct RoleOptions: ParsableArguments {
             for node in found {
                 let request = NodeRequest(.role(role), of: node.id)
                 let plan = try request.plan(in: snapshot, accepting: risks.accept).checked()
-                for warning in plan.warnings { progress.warn(warning.english) }
+                for warning in plan.warnings { progress.warn(warning.message) }
             }
             if change.isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
             for node in found {

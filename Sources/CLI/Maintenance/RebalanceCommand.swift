@@ -96,7 +96,7 @@ struct RebalanceRunner {
         if let warning = plan.downtimeWarning { progress.warn(warning.english) }
         let rebalance = try await OperationLoop(session: nodes.session, progress: progress)
             .run(Rebalance(plan, owner: .current()))
-        for obstacle in rebalance.obstacles {
+        for obstacle in rebalance.obstacles.map(\.message) {
             progress.warn("skep: reverted the move of \(obstacle)")
         }
         if !plan.moves.isEmpty {
@@ -111,7 +111,7 @@ struct RebalanceRunner {
         let short = forecast.services.filter {
             $0.lowest + (plan.downtimeWarning == nil ? 0 : 1) < min($0.before, $0.after)
         }
-        return (forecast.rejections + forecast.obstacles).uniqued()
+        return (forecast.rejections + forecast.obstacles.map(\.message)).uniqued()
             + short.map {
                 """
                 \($0.name): running replicas would temporarily drop from \($0.before) to \

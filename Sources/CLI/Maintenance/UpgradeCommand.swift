@@ -156,7 +156,7 @@ struct UpgradePlanCommand: ScriptCommand {
             plan.drainOptions.accepted = quorum.map { _ in "quorum:\(check.name)" }
             if !check.passes { check = try await MaintenanceCheck(of: "\(node.id)", plan, nodes) }
             guard check.passes else {
-                lines += (check.errors + check.rejected.map(\.text)).map {
+                lines += (check.errors + check.rejected.map(\.message)).map {
                     .init("✗ \(check.name) cannot be upgraded yet: \($0)", .bad)
                 }
                 continue

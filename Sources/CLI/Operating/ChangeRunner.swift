@@ -15,6 +15,8 @@ struct ChangeRunner: Sendable {
     var accepted: [RiskAcceptance] = []
     var isDryRun = false
     var waits = false
+    /// The new images that the registry does not have, which a forecast would assume to run.
+    var missingImages: Set<String> = []
 
     var options: RequestOptions { RequestOptions(sendsRegistryAuth: wait.sendsRegistryAuth) }
     var session: any ClusterSession { wait.session }
@@ -139,10 +141,10 @@ struct ChangeRunner: Sendable {
         guard commands.contains(where: { isComplete || $0.spec?.marker?.kind != .pause }),
             let expected = await forecast(commands, in: store, isComplete: isComplete)
         else { return .done }
-        let known = plans.flatMap(\.warnings).map(\.english)
+        let known = plans.flatMap(\.warnings).map(\.text)
         // In a real run, the cluster's own response reports a rejection.
         for warning in expected.warnings
-        where !known.contains(warning.message) && (isComplete || warning.kind != .rejected) {
+        where !known.contains(warning.text) && (isComplete || warning.cause != .rejected) {
             progress.warn(warning.message)
         }
         if isComplete { progress.note("expected result: \(expected.verdict.message)") }
@@ -151,12 +153,11 @@ struct ChangeRunner: Sendable {
 
     private func describe(_ plan: ChangePlan, withFields: Bool, in store: Store) {
         let draft = plan.draft
-        func named(_ text: LocalizedText) -> String {
-            text.english.hasPrefix(draft.subject)
-                ? text.english : "\(draft.subject): \(text.english)"
+        func named(_ text: LocalizedText) -> String { "\(draft.subject): \(text.english)" }
+        for warning in plan.pins.map(\.english) + plan.warnings.map(\.message) {
+            progress.warn(warning)
         }
-        for warning in plan.pins + plan.warnings { progress.warn(named(warning)) }
-        for line in draft.lines { progress.note(named(line)) }
+        for line in draft.lines { progress.note(draft.namesServices ? line.english : named(line)) }
         for command in plan.commands where withFields {
             for line in command.changedFields(in: store) { progress.note(line) }
         }
@@ -169,6 +170,10 @@ struct ChangeRunner: Sendable {
     private func forecast(_ commands: [ClusterCommand], in store: Store, isComplete: Bool) async
         -> ExpectedResult?
     {
+        if let warning = ImageResponse.warning(aboutMissing: missingImages) {
+            progress.warn(isComplete ? "The expected result is unknown: \(warning)" : warning)
+            return nil
+        }
         let request = ForecastRequest(commands)
         if isComplete {
             return await ExpectedResult(before: store, progress) { () throws(EngineError) in

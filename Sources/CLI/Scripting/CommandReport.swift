@@ -51,6 +51,8 @@ struct CommandReport {
     var facts: [JSONValue.Member] = []
     let titles: [String]
     var rows: [Row] = []
+    /// The rows of the table, if a person gets other rows than a script.
+    var tableRows: [Row]?
     /// Lines below the table.
     var remarks: [Cell] = []
     /// The lines that `--quiet` prints instead of the row names.
@@ -101,6 +103,7 @@ struct CommandReport {
     /// apart.
     private func table(_ ansi: ANSIColors) -> TerminalText {
         let head = titles.isEmpty ? [] : [Row(name: "", json: [:], cells: titles.map { Cell($0) })]
+        let rows = tableRows ?? rows
         let lines = (head + rows).map(\.cells)
         let count = lines.map(\.count).max() ?? 0
         let widths = (0..<count).map { column in

@@ -294,9 +294,9 @@ struct VolumeRestore: Sendable {
             guard let left = DataLocation(of: service, in: store, now: store.now).left else {
                 continue
             }
-            let command = LeftData.keeping(service, on: left.usedNodes, in: store)
+            let step = LeftData.keeping(service, on: left.usedNodes, in: store)
             progress.note(
-                "To choose the restored copy over the one on \(store.names(of: left.homes.map(\.id))), run \(command.text)"
+                "To choose the restored copy over the one on \(store.names(of: left.homes.map(\.id))), run \(step.command?.text ?? "")"
             )
         }
     }

@@ -1,10 +1,11 @@
 import Localization
 import Basics
+import Operations
 import Reports
 
 /// Tracks a watched cluster's problems, when they began and whether they have been reported.
 ///
-/// The tracker turns the cluster's current problems (`ClusterFinding`) into notifications. It is
+/// The tracker turns the cluster's current problems (`Finding`) into notifications. It is
 /// saved between runs, so that no problem is reported twice and every resolution is reported.
 struct AlertTracker: Hashable, Codable, Sendable {
     /// The delays before problems and resolutions are reported.
@@ -42,12 +43,14 @@ struct AlertTracker: Hashable, Codable, Sendable {
         /// The start time of the update that Swarm rolled back, if the problem is a rollback.
         var rolledBackUpdate: WallTime?
         var fix: String?
+        /// Set if another problem already counts for this one.
+        var isPart: Bool?
 
         private enum CodingKeys: String, CodingKey {
             case kind, id, name, words, reason, since
             case isReported = "isTold"
             case resolvedAt = "goneSince"
-            case end, rolledBackUpdate, fix
+            case end, rolledBackUpdate, fix, isPart
         }
     }
 
@@ -71,7 +74,7 @@ struct AlertTracker: Hashable, Codable, Sendable {
     ///   - exists: Returns whether the object with the given ID still exists.
     /// - Returns: The notice to send now, or `nil` if there is none.
     mutating func read(
-        _ findings: [ClusterFinding],
+        _ findings: [Finding],
         at now: WallTime,
         _ timeout: Timeout,
         exists: (String) -> Bool = { _ in true }
@@ -113,31 +116,33 @@ struct AlertTracker: Hashable, Codable, Sendable {
         }.min()
     }
 
-    private mutating func note(_ finding: ClusterFinding, at now: WallTime) {
+    /// A part counts only while nothing else is open, so that 0 still means that all is resolved.
+    private var open: Int {
+        let reported = problems.filter(\.isReported)
+        return max(min(1, reported.count), reported.count { $0.isPart != true })
+    }
+
+    private mutating func note(_ finding: Finding, at now: WallTime) {
         if let index = problems.firstIndex(where: { $0.isAbout(finding) }) {
             guard !finding.isAftermath || !problems[index].isReported else { return }
-            problems[index].words = finding.explanation.english
-            problems[index].reason = finding.reason
-            problems[index].fix = finding.separateFix
-            return
+            return problems[index].describe(finding)
         }
         // A rollback can begin and end between two readings.
         let isNewRollback =
             finding.rolledBackUpdate != nil && rollbacks != nil
             && rollbacks?[finding.id] != finding.rolledBackUpdate
-        guard finding.isReportable || isNewRollback else { return }
-        problems.append(
-            Problem(
-                kind: finding.kind.rawValue,
-                id: finding.id,
-                name: finding.name,
-                words: finding.explanation.english,
-                reason: finding.reason,
-                since: now,
-                rolledBackUpdate: finding.rolledBackUpdate,
-                fix: finding.separateFix
-            )
+        guard finding.startsAlert || isNewRollback else { return }
+        var problem = Problem(
+            kind: finding.kind.name,
+            id: finding.id,
+            name: finding.name,
+            words: "",
+            reason: "",
+            since: now,
+            rolledBackUpdate: finding.rolledBackUpdate
         )
+        problem.describe(finding)
+        problems.append(problem)
     }
 
     private mutating func notice(
@@ -162,47 +167,40 @@ struct AlertTracker: Hashable, Codable, Sendable {
             time: now,
             begun: due.map { HealthNotice.Item($0) },
             ended: over.map { HealthNotice.Item($0) },
-            open: problems.count { $0.isReported }
+            open: open
         )
     }
 }
 
 extension AlertTracker.Problem {
-    fileprivate var isAboutContact: Bool { kind == ClusterFinding.Kind.contact.rawValue }
+    fileprivate var isAboutContact: Bool { kind == Finding.Kind.contact.name }
 
-    fileprivate func isAbout(_ finding: ClusterFinding) -> Bool {
+    fileprivate func isAbout(_ finding: Finding) -> Bool {
         // Several cautions have no ID.
-        kind == finding.kind.rawValue && (finding.kind != .caution || name == finding.name)
+        kind == finding.kind.name && (finding.kind != .caution || name == finding.name)
             && id == finding.id && rolledBackUpdate == finding.rolledBackUpdate
+    }
+
+    fileprivate mutating func describe(_ finding: Finding) {
+        words = finding.explanation.english
+        reason = finding.cause.english
+        fix = finding.fixes.isEmpty ? nil : finding.fixes.text.english
+        isPart = finding.isPart ? true : nil
     }
 
     /// The default resolution message.
     fileprivate var usualEnd: String {
-        switch ClusterFinding.Kind(rawValue: kind) {
-        case .contact: "the cluster is reachable again"
-        case .quorum: "the swarm has a quorum again"
-        case .node: "ready again"
-        case .replicas: "all replicas are running again"
-        case .rollout where rolledBackUpdate != nil: "rollback has ended"
-        case .rollout: "update has resumed or completed"
-        case .maintenance: "maintenance was resumed or canceled"
-        case .deployment: "the deployment was resumed or undone"
-        case .network: "service discovery works again"
-        case .managers, .availability, .drain, .rebalance, .marker, .volume, .socket, .subnet,
-            .heartbeat, .clock, .port,
-            .caution, nil:
-            "resolved"
-        }
+        if rolledBackUpdate != nil { return "rollback has ended" }
+        return Finding.Kind.named(kind)?.resolution ?? "resolved"
     }
 
     /// Returns the time at which the problem is reported if it persists.
     fileprivate func due(_ timeout: AlertTracker.Timeout) -> WallTime {
-        let isShortage = kind == ClusterFinding.Kind.replicas.rawValue
-        return isShortage ? since + timeout.shortage : since
+        Finding.Kind.named(kind)?.mustLast == true ? since + timeout.shortage : since
     }
 }
 
-extension ClusterFinding {
+extension Finding {
     /// Whether the finding only describes how a problem ended, such as a completed rollback.
     fileprivate var isAftermath: Bool {
         [.rollout, .maintenance, .deployment].contains(kind) && severity == .note
@@ -211,15 +209,5 @@ extension ClusterFinding {
     /// Whether the finding starts an alert.
     ///
     /// An existing alert is tracked until it is resolved, even if its severity changes.
-    fileprivate var isReportable: Bool {
-        switch kind {
-        case .contact, .network, .subnet: true
-        // Replicas that are missing during an update also count if the shortage lasts.
-        case .replicas: !isPlanned
-        case .quorum, .node, .caution: severity == .failure
-        case .rollout, .maintenance, .deployment, .volume, .socket, .heartbeat, .clock, .port:
-            severity >= .warning
-        case .managers, .availability, .drain, .rebalance, .marker: false
-        }
-    }
+    fileprivate var startsAlert: Bool { !isPlanned && severity >= kind.alertsFrom }
 }

@@ -84,9 +84,10 @@ struct HealthNotice: Hashable, Codable, Sendable {
 
 extension HealthNotice.Item {
     fileprivate var subject: String {
-        guard !name.isEmpty, kind != ClusterFinding.Kind.caution.rawValue else { return "" }
-        return (ClusterFinding.Kind(rawValue: kind)?.isAboutNode == true ? "node" : "service")
-            + " \(name): "
+        guard !name.isEmpty, let scope = Finding.Kind.named(kind)?.scope, scope != .engine else {
+            return ""
+        }
+        return "\(scope.rawValue) \(name): "
     }
 
     fileprivate var shortened: Self {
@@ -100,7 +101,8 @@ extension HealthNotice.Item {
     fileprivate var json: JSONValue {
         [
             "Kind": .string(kind), "ID": .string(id), "Name": .string(escaped(name)),
-            "Message": .string(escaped(words)), "Reason": .string(escaped(reason)),
+            "Message": .string(escaped(words)),
+            "Reason": .string(escaped(reason.isEmpty ? fix ?? "" : reason)),
             "Since": .string(since.rfc3339),
             "End": .string(escaped(end)), "Fix": .string(escaped(fix ?? "")),
         ]

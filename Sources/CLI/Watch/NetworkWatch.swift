@@ -12,9 +12,9 @@ import Synchronization
 final class NetworkWatch: Sendable {
     private static let interval = Duration.seconds(60)
 
-    private let latest = Mutex<[ClusterFinding]>([])
+    private let latest = Mutex<[Finding]>([])
 
-    var findings: [ClusterFinding] { latest.withLock { $0 } }
+    var findings: [Finding] { latest.withLock { $0 } }
 
     /// Checks until the task is canceled.
     func run(_ session: any ClusterSession, progress: ProgressLine) async {
@@ -25,7 +25,7 @@ final class NetworkWatch: Sendable {
                     continue
                 }
                 let snapshot = await session.snapshot()
-                let alerts = NetworkText(report, store: snapshot.store).alerts
+                let alerts = NetworkText(report, store: snapshot.store).findings
                 // If no engine was read, the problems are unknown rather than resolved.
                 let isUnreachable = report.nodes.allSatisfy { report.unchecked[$0] != nil }
                 if !isUnreachable { latest.withLock { $0 = alerts } }

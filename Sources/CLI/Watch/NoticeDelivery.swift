@@ -40,7 +40,7 @@ struct NoticeDelivery {
 
     /// Processes the cluster's current problems and queues any resulting notification.
     mutating func read(
-        _ findings: [ClusterFinding],
+        _ findings: [Finding],
         at now: WallTime,
         exists: (String) -> Bool = { _ in true }
     ) throws {

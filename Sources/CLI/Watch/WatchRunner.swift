@@ -34,8 +34,8 @@ struct WatchRunner {
             if notices.isDue(at: now) || isKnown != true {
                 seen = (snapshot, now)
                 _ = cluster.advance(to: snapshot, receivedAt: now)
-                let findings = ClusterFindings(cluster)
-                try notices.read(findings.all + network.findings, at: now, exists: findings.knows)
+                let findings = Findings(cluster, adding: network.findings)
+                try notices.read(findings.all, at: now, exists: findings.knows)
             }
             let cost = ContinuousClock.now - start
             try await notices.deliver(at: now)
@@ -64,12 +64,7 @@ struct WatchRunner {
             }
             if reason != known { notices.progress.warn("skep: retrying: \(reason)") }
             known = reason
-            let silence = ClusterFinding(
-                .contact,
-                .failure,
-                message: "the cluster is unreachable",
-                reason: reason
-            )
+            let silence = Finding.unreachable("the cluster is unreachable", reason)
             let end = ContinuousClock.now + Self.pause * 5
             while ContinuousClock.now < end {
                 try notices.read([silence], at: .now)

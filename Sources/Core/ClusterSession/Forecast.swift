@@ -191,7 +191,7 @@ package struct Forecast: Hashable, Sendable {
     /// The engine's errors for the commands that it rejected.
     package var rejections: [String]
     /// The steps that a multi-step operation could not complete and would prompt the user about.
-    package var obstacles: [String]
+    package var obstacles: [Obstacle]
     /// Whether every affected object converged.
     ///
     /// Also `false` if the forecast took too long to compute.

@@ -26,10 +26,10 @@ package protocol ForecastScript: Sendable {
     var pause: Duration? { get }
 
     /// The steps that the script could not complete and would prompt the user about.
-    var obstacles: [String] { get }
+    var obstacles: [Obstacle] { get }
 }
 
 extension ForecastScript {
     package var pause: Duration? { nil }
-    package var obstacles: [String] { [] }
+    package var obstacles: [Obstacle] { [] }
 }

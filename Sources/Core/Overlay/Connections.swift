@@ -220,11 +220,33 @@ extension Connections {
         )
     }
 
+    /// A connection to the container itself needs no network and no passed health check.
+    private func toItself(
+        _ address: String,
+        port: UInt32?,
+        from client: EmbeddedDNS<Context>.Client
+    ) -> Route? {
+        let network = client.task.networks.map(\.network).first {
+            client.task.address(on: $0) == address
+        }
+        guard store.rules >= .sixth, network != nil || address.hasPrefix("127.") else { return nil }
+        return Route(
+            route: .direct,
+            network: network,
+            service: client.task.serviceID,
+            entryAddress: address,
+            port: port,
+            key: nil,
+            backends: [Backend(task: client.task, node: client.node, address: address)]
+        )
+    }
+
     private func toAddress(
         _ address: String,
         port: UInt32?,
         from client: EmbeddedDNS<Context>.Client
     ) -> Result<Route, RequestFailure> {
+        if let route = toItself(address, port: port, from: client) { return .success(route) }
         for network in dns.networks(of: client.task) {
             for service in store.services where service.isOn(network.id) {
                 let backends = context.backends(

@@ -71,6 +71,22 @@ package enum ComposeLoader {
         try input.namingWhitespace { () throws(ComposeError) in try stack(input, readFile) }
     }
 
+    /// Returns the warnings about variables that became empty, which can explain an error of ``load(_:readFile:)``.
+    package static func variableWarnings(_ input: ComposeInput) -> [ComposeWarning] {
+        let roots = input.files.compactMap { try? input.document(of: $0) }
+        guard input.rules == .compose else {
+            var interpolation = StackInterpolation(environment: input.environment)
+            for root in roots { _ = try? interpolation.interpolate(root) }
+            return StackLoader(input: input).warnings(about: interpolation.variables).filter {
+                if case .environmentUnread(_, variables: []) = $0 { false } else { true }
+            }
+        }
+        let environment = ((try? withDotEnv(input)) ?? input).environment
+        var interpolation = TreeInterpolation(environment: environment)
+        for root in roots { _ = try? interpolation.interpolate(root) }
+        return interpolation.unset.map(ComposeWarning.unsetVariable)
+    }
+
     /// The maximum total size of a stack's secret and config files, in bytes.
     private static let maximumDataSize = 64 * 1_048_576
 

@@ -1,4 +1,5 @@
 package import ArgumentParser
+import ClusterSession
 package import Operations
 
 /// The `--accept` option of the commands that ``Admission`` can refuse.

@@ -1,4 +1,5 @@
 package import ArgumentParser
+import ClusterSession
 package import Operations
 
 package struct DrainArguments: SharedArguments {

@@ -139,7 +139,7 @@ extension StackNote {
     fileprivate var isWarning: Bool {
         switch self {
         case .moved, .wave, .canary: false
-        case .unknown, .lastStep, .endsCanary, .hazard, .keptSettings, .keptVolume: true
+        case .unknown, .lastStep, .endsCanary, .risk, .keptSettings, .keptVolume: true
         }
     }
 }

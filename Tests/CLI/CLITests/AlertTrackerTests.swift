@@ -8,21 +8,21 @@ import Testing
 ///
 /// Each problem is reported once, batched with others, and again when it is resolved.
 struct AlertTrackerTests {
-    private static let short = ClusterFinding(
+    private static let short = Finding(
         .replicas,
         .warning,
         id: "w",
         name: "web",
         message: "2/3 running, 1 missing"
     )
-    private static let lost = ClusterFinding(
+    private static let lost = Finding(
         .node,
         .failure,
         id: "n",
         name: "node3",
         message: "down"
     )
-    private static let silent = ClusterFinding(
+    private static let silent = Finding(
         .contact,
         .failure,
         message: "the cluster is unreachable"
@@ -35,7 +35,7 @@ struct AlertTrackerTests {
         var reported: [String] = []
         var objects: Set<String> = ["w", "n"]
 
-        mutating func pass(_ seconds: Int, _ findings: ClusterFinding...) {
+        mutating func pass(_ seconds: Int, _ findings: Finding...) {
             for _ in 0..<seconds {
                 let notice = memory.read(
                     findings,
@@ -63,7 +63,7 @@ struct AlertTrackerTests {
     @Test func `batches simultaneous problems into one notice`() {
         var scenario = Scenario()
         scenario.pass(3, Self.lost)
-        let update = ClusterFinding(
+        let update = Finding(
             .rollout,
             .failure,
             id: "w",
@@ -79,7 +79,7 @@ struct AlertTrackerTests {
 
     @Test func `an interrupted maintenance names its node as a node`() {
         var scenario = Scenario()
-        let maintenance = ClusterFinding(
+        let maintenance = Finding(
             .maintenance,
             .warning,
             id: "n",
@@ -150,8 +150,8 @@ struct AlertTrackerTests {
 
     @Test func `an update problem is resolved once the rollback completes`() {
         var scenario = Scenario()
-        func finding(_ severity: ClusterFinding.Severity, _ message: String) -> ClusterFinding {
-            ClusterFinding(.rollout, severity, id: "w", name: "web", message: message)
+        func finding(_ severity: Finding.Severity, _ message: String) -> Finding {
+            Finding(.rollout, severity, id: "w", name: "web", message: message)
         }
         scenario.pass(10, finding(.warning, "update is being rolled back"))
         scenario.pass(40, finding(.note, "last update was rolled back"))

@@ -95,12 +95,16 @@ struct DiagnosisAgreementTests {
         let snapshot = swarm.snapshot
         let why = try WhyQuestion(name, in: snapshot, at: swarm.now)
         let report = try PlacementReader(mirror: snapshot.store).report(on: why.question)
-        let page = why.page(report, findings: swarm.findings.about(why.service), width: 1_000)
+        let page = why.page(
+            report,
+            findings: swarm.findings.listed.about(why.service),
+            width: 1_000
+        )
         let service = try #require(snapshot.store.service(named: name))
         let diagnosis = ServiceDiagnosis(of: service, in: snapshot)
         guard diagnosis.taskHealth >= .degraded else { return }
         #expect(
-            page.contains { $0.text.string.hasSuffix(diagnosis.reasonText.withoutKeys) },
+            page.contains { $0.text.string.hasSuffix(diagnosis.reasonText) },
             "\(page.map(\.text))"
         )
     }
@@ -120,7 +124,7 @@ struct DiagnosisAgreementTests {
         )
         return snapshot.store.services.map { service in
             let row = reader.cell(.status, of: service).text.string
-            let status = findings.about(service.id)
+            let status = findings.all.about(service.id)
             let problems = status.filter { $0.severity > .note }
             var wait = ServiceWatch(service, after: .lastUpdate, now: snapshot.now)
             _ = wait.look(at: snapshot)

@@ -7,13 +7,12 @@ import Testing
 @testable import Reports
 
 struct DockerSocketTests {
-    static let check = "socket"
     private static let create =
         "docker service create -d --name proxy --mount type=bind,src=/var/run/docker.sock,dst=/s"
 
     private func demotion(in swarm: TestSwarm) throws -> [String] {
         NodeRequest(.role(.worker), of: try swarm.node("node3").id).plan(in: swarm.snapshot)
-            .warnings.map(\.english)
+            .warnings.map(\.message)
     }
 
     @Test(
@@ -23,11 +22,11 @@ struct DockerSocketTests {
             ("-e SERVICES=1 tecnativa/docker-socket-proxy:1", .failure),
             ("-p mode=host,published=80,target=80 -l traefik.enable=true shop/edge:1", .failure),
             ("traefik:2 --providers.docker", .note), ("plain:1.0", .note),
-        ] as [(String, ClusterFinding.Severity)]
+        ] as [(String, Finding.Severity)]
     )
     func `a demotion warns before, and status reports afterward`(
         program: String,
-        severity: ClusterFinding.Severity
+        severity: Finding.Severity
     ) throws {
         var swarm = try TestSwarm(managers: 3, workers: 1)
         try swarm.docker("\(Self.create) --constraint node.hostname==node3 \(program)")
@@ -39,7 +38,7 @@ struct DockerSocketTests {
         swarm.run(.seconds(60))
         let finding = try #require(swarm.findings.all.first { $0.kind == .socket })
         #expect(finding.severity == severity)
-        try swarm.docker(String(finding.reason.split(separator: "run ").last ?? ""))
+        try swarm.docker(try #require(finding.fixes.first?.dockerCommand).text)
         swarm.run(.seconds(60))
         #expect(swarm.findings.all == [])
     }

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Forecasting
+import Localization
 import Operations
 import Reports
 import SwarmModel
@@ -30,7 +31,7 @@ struct DrainRiskTests {
             $0.task.container.mounts = [Mount(source: "data", target: "/data")]
         }
         let risks = try (1...4).flatMap { try swarm.risks(of: "node\($0)") }
-        #expect(risks.compactMap(\.fix).count == fixes)
+        #expect(risks.flatMap(\.fixes).count == fixes)
     }
 
     @Test func `reports constraints, local data and quorum as risks`() throws {
@@ -41,23 +42,17 @@ struct DrainRiskTests {
         }
         let risks = try swarm.risks(of: "node1")
         #expect(
-            risks.compactMap(\.fix) == [
-                "To keep the data, first run: skep volume move data --to NODE"
+            risks.flatMap(\.fixes).map(\.text.english) == [
+                "To keep the data, first run: skep volume move data --to node2"
             ]
         )
         #expect(
-            risks.map { DrainRisk($0.kind, $0.text) } == [
-                DrainRisk(.constraint, "db: no other node meets its constraints"),
-                DrainRisk(.data, "db: volume data stays behind on node1"),
-                DrainRisk(
-                    .downtime,
-                    "db will be down until its replacement starts, because it writes to data"
-                ),
-                DrainRisk(
-                    .quorum,
-                    "the swarm loses its quorum without manager node1: 1 of 2 managers "
-                        + "would remain, 2 required"
-                ),
+            risks.map(\.summary) == [
+                "constraint: db: no other node meets its constraints",
+                "data: db: volume data stays behind on node1",
+                "downtime: db will be down until its replacement starts, because it writes to data",
+                "quorum: the swarm loses its quorum without manager node1: 1 of 2 managers "
+                    + "would remain, 2 required",
             ]
         )
         #expect(try swarm.risks(of: "node3") == [])
@@ -69,7 +64,7 @@ struct DrainRiskTests {
         let snapshot = swarm.snapshot
         var forecast = Forecast(basis: .estimate, start: snapshot.now, managers: snapshot.managers)
         forecast.isCut = true
-        let risks = DrainRisk.all(of: try swarm.node("node1"), in: snapshot, forecast: forecast)
+        let risks = Risk.all(draining: try swarm.node("node1"), in: snapshot, forecast: forecast)
         #expect(risks.map(\.kind) == [.data, .quorum])
     }
 
@@ -94,7 +89,7 @@ struct DrainRiskTests {
         let found = try swarm.risks(of: "node2")
         #expect(found.map(\.kind) == [.capacity])
         #expect(
-            found.first?.text.hasSuffix(
+            found.first?.message.hasSuffix(
                 ": no suitable node (1 node not available for new tasks; insufficient resources on 1 node)"
             ) == true
         )
@@ -113,8 +108,8 @@ struct DrainRiskTests {
         try swarm.perform(try #require(hold.commands.first))
         swarm.run(.seconds(10))
         #expect(
-            try swarm.risks(of: "node2") == [
-                DrainRisk(.service, "web: its update is paused by an operator")
+            try swarm.risks(of: "node2").map(\.summary) == [
+                "service: web: its update is paused by an operator"
             ]
         )
         // The drain waits for an update that is in progress.
@@ -157,4 +152,8 @@ struct DrainRiskTests {
         }
         swarm.run(.seconds(1))
     }
+}
+
+extension Risk {
+    fileprivate var summary: String { "\(kind.rawValue): \(message)" }
 }

@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -12,8 +13,10 @@ import Testing
 struct FullNetworkTests {
     private static let create = "docker service create -d --name web"
 
-    private func finding(_ swarm: TestSwarm) -> CheckFinding? {
-        SwarmChecks(swarm.snapshot, at: swarm.now).all.first { $0.check == "full-networks" }
+    private func finding(_ swarm: TestSwarm) -> Finding? {
+        Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+            $0.checkName == "full-networks"
+        }
     }
 
     @Test(arguments: [
@@ -31,24 +34,20 @@ struct FullNetworkTests {
         #expect(finding(swarm) == nil)
         try swarm.docker("docker service scale -d web=\(total - 4)")
         #expect(swarm.world.store.taskTally.running == total - 5)
-        let detail = finding(swarm)?.subjects.first?.detail.english
+        let detail = finding(swarm)?.objects.first?.detail.english
         #expect(detail == "\(total) of \(total) addresses are in use")
     }
 
     @Test func `the fix for a full ingress network lets all tasks run`() throws {
         var swarm = try TestSwarm()
         try swarm.docker("\(Self.create) -p 8080:80 --replicas 255 plain:1.0")
-        let fix = try #require(finding(swarm)).fix.english
+        let fix = try #require(finding(swarm)).fixes
         let problem = try #require(swarm.findings.all.first)
         #expect(problem.reason.hasSuffix("network ingress has no free addresses"))
-        #expect(problem.fix.english == fix)
+        #expect(problem.fixes == fix)
         // Replace all tasks at once, so that the test need not wait for a rolling update.
         try swarm.docker("docker service update -d --update-parallelism 0 web")
-        for command in fix.matches(of: /docker .*?(?=, )/) {
-            try swarm.docker(
-                String(command.0.replacing("TARGET-PORT SERVICE", with: "80 web"))
-            )
-        }
+        try swarm.docker(try #require(fix.last?.command).text)
         try swarm.docker("docker service update -d --publish-add 8080:80 web")
         #expect(finding(swarm) == nil)
         #expect(swarm.world.store.taskTally.running == 255)

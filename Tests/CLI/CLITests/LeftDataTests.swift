@@ -1,4 +1,5 @@
 import Basics
+import Operations
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -17,7 +18,7 @@ struct LeftDataTests {
         return Set(ids.compactMap { store.node($0)?.displayName })
     }
 
-    private var finding: ClusterFinding? { swarm.findings.all.first { $0.kind == .volume } }
+    private var finding: Finding? { swarm.findings.all.first { $0.kind == .volume } }
 
     private mutating func create(_ flags: String) throws {
         try swarm.docker(
@@ -46,11 +47,11 @@ struct LeftDataTests {
         let moved = nodes
         let found = try #require(finding)
         #expect(found.message.hasSuffix("which is in volume data on \(failed)"))
-        let checks = SwarmChecks(swarm.snapshot, at: swarm.now).all.map(\.check)
+        let checks = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.map(\.checkName)
         #expect(!checks.contains("unpinned-volume"))
 
-        let fix = found.reason.split(separator: "; ")[returns ? 0 : 1]
-        try swarm.docker(String(fix.split(separator: "run ")[1]))
+        let fix = found.fixes[returns ? 0 : 1]
+        try swarm.docker(try #require(fix.dockerCommand).text)
         swarm.run(.seconds(60))
         #expect(nodes == (returns ? homes : moved))
         #expect(finding == nil)

@@ -7,7 +7,7 @@ import Testing
 struct NoticeQueueTests {
     private func notice(_ second: Int64) throws -> HealthNotice {
         var memory = AlertTracker()
-        let finding = ClusterFinding(.node, .failure, id: "n", message: "down")
+        let finding = Finding(.node, .failure, id: "n", message: "down")
         let timeout = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
         let notice = memory.read([finding], at: time(second), timeout)
         return try #require(notice)

@@ -13,7 +13,7 @@ struct RejectedNoticeTests {
 
     private func notice(_ messages: [String]) throws -> HealthNotice {
         var memory = AlertTracker()
-        let findings = messages.map { ClusterFinding(.node, .failure, id: $0, message: $0) }
+        let findings = messages.map { Finding(.node, .failure, id: $0, message: $0) }
         let timeout = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
         let notice = memory.read(findings, at: time(0), timeout)
         return try #require(notice)

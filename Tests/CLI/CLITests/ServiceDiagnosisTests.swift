@@ -34,7 +34,9 @@ struct ServiceDiagnosisTests {
         #expect(try wait(swarm) == .failed("no eligible node: \(finding.reason)"))
         #expect(try wait(swarm, allowsNoEligibleNode: true) == .done)
         #expect(
-            SwarmChecks(swarm.snapshot, at: swarm.now).all.contains { $0.message == finding.text }
+            Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.contains {
+                $0.text == finding.text
+            }
         )
     }
 

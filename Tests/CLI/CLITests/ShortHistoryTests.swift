@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -18,7 +19,7 @@ struct ShortHistoryTests {
         return swarm
     }
 
-    private func isRestarting(_ findings: ClusterFindings) -> Bool {
+    private func isRestarting(_ findings: Findings) -> Bool {
         findings.all.contains { $0.kind == .replicas && $0.message.contains("restarting") }
     }
 
@@ -29,11 +30,11 @@ struct ShortHistoryTests {
         for round in 0..<50 {
             swarm.run(.seconds(2))
             _ = cluster.advance(to: swarm.snapshot, receivedAt: swarm.now)
-            if round > 15 { #expect(isRestarting(ClusterFindings(cluster))) }
+            if round > 15 { #expect(isRestarting(Findings(cluster))) }
         }
         try swarm.docker("docker service update -d --args 'sleep 9999' web")
         _ = cluster.advance(to: swarm.snapshot, receivedAt: swarm.now)
-        #expect(ClusterFindings(cluster).all.isEmpty)
+        #expect(Findings(cluster).all.isEmpty)
     }
 
     @Test func `one snapshot shows the loop if one failed task is kept`() throws {
@@ -44,7 +45,7 @@ struct ShortHistoryTests {
         var swarm = try swarm(limit: 1, Self.crashing)
         let finding = try #require(swarm.findings.all.first { $0.kind == .caution })
         #expect(finding.reason.contains("task history limit is 1"))
-        try swarm.docker(String(try #require(finding.fix.english.firstMatch(of: /docker .*/)).0))
+        try swarm.docker(try #require(finding.dialogFix?.command).text)
         #expect(swarm.findings.all.map(\.kind) == [.replicas])
     }
 
@@ -58,7 +59,7 @@ struct ShortHistoryTests {
         ] {
             try swarm.docker("docker \(command)")
             _ = cluster.advance(to: swarm.snapshot, receivedAt: swarm.now)
-            #expect(ClusterFindings(cluster).all.allSatisfy { $0.severity == .note }, "\(command)")
+            #expect(Findings(cluster).all.allSatisfy { $0.severity == .note }, "\(command)")
         }
     }
 }

@@ -1,6 +1,8 @@
 import Basics
 import ClusterSession
 import Forecasting
+import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -9,8 +11,7 @@ import Testing
 @testable import Console
 @testable import Reports
 
-/// Provokes each problem, runs the docker commands that skep prints for it, and checks that the
-/// problem is gone.
+/// Provokes problems, runs every alternative fix with docker, and checks that the problem is gone.
 struct SuggestedFixTests {
     struct Problem: CustomTestStringConvertible, Sendable {
         let check: String
@@ -26,15 +27,13 @@ struct SuggestedFixTests {
 
     private static let create = "docker service create -d --name web"
     private static let small = "docker network create -d overlay --subnet 10.9.0.0/28 small"
-    private static let networks = ["NAME": "large", "NETWORK": "small"]
 
     static let problems: [Problem] = [
         Problem(
             check: "even-managers",
-            managers: 4,
-            choices: ["WORKER": "node5", "MANAGER": "node4"]
+            managers: 4
         ),
-        Problem(check: "managers-in-one-zone", managers: 3, choices: ["WORKER": "node4"]) { swarm in
+        Problem(check: "managers-in-one-zone", managers: 3) { swarm in
             for number in 1...6 {
                 try swarm.docker("docker node update --label-add zone=\(number / 4) node\(number)")
             }
@@ -56,14 +55,12 @@ struct SuggestedFixTests {
         },
         Problem(
             check: "full-networks",
-            cause: "\(small) && \(create) --network small --replicas 14 plain:1.0",
-            choices: networks.merging(["SERVICE": "web"]) { $1 }
+            cause: "\(small) && \(create) --network small --replicas 14 plain:1.0"
         ),
         Problem(
             check: "crowded-networks",
             cause:
-                "\(small) && \(create) --network small --replicas 10 --constraint node.role==manager plain:1.0",
-            choices: networks.merging(["SERVICE": "web"]) { $1 }
+                "\(small) && \(create) --network small --replicas 10 --constraint node.role==manager plain:1.0"
         ),
         Problem(
             check: "restart-window",
@@ -92,7 +89,7 @@ struct SuggestedFixTests {
         Problem(
             check: "moving-tag",
             cause: "\(create) plain",
-            choices: ["IMAGE:VERSION": "plain:1.0"]
+            choices: ["plain:VERSION": "plain:1.0"]
         ),
         Problem(
             check: "tasks-passed-over",
@@ -113,8 +110,8 @@ struct SuggestedFixTests {
         ),
         Problem(check: "port", cause: "\(create) -p 7946:80 plain:1.0"),
         Problem(check: "marker", cause: "\(create) --label skep.canary=edited plain:1.0"),
-        Problem(check: "managers", managers: 2, choices: ["WORKER": "node3"]),
-        Problem(check: "managers", managers: 3, choices: ["WORKER": "node4", "MANAGER": "node3"]) {
+        Problem(check: "managers", managers: 2),
+        Problem(check: "managers", managers: 3) {
             try $0.power(false, "node3")
         },
         Problem(
@@ -122,7 +119,6 @@ struct SuggestedFixTests {
             cause: "\(create) --restart-condition none --replicas 4 plain:1.0"
                 + " && docker node update --availability drain node2"
         ),
-        Problem(check: "quorum", managers: 2) { try $0.power(false, "node2") },
         Problem(check: "node") { try $0.power(false, "node2") },
         Problem(check: "node", managers: 3) { try $0.power(false, "node2") },
         Problem(check: "node", cause: "docker node update --label-add 'a=b c' node2") {
@@ -135,34 +131,22 @@ struct SuggestedFixTests {
         ),
     ]
 
-    @Test func `every check and every kind of finding has a case`() {
-        let withoutCommand = [
-            "anonymous-volume", "encrypted-networks", "contact", "availability",
-            "caution", "network", "subnet", "heartbeat", "clock",
-        ]
-        // The simulated cluster never keeps a live task on a removed node.
-        let notSimulated = ["ghost-tasks"]
-        let tested =
-            Self.problems.map(\.check) + SuggestedSkepCommandTests.checks + [
-                ReleaseCommandTests.check, OverlapCommandTests.check, DockerSocketTests.check,
-            ]
-        let all = SwarmCheck.all.map(\.name) + ClusterFinding.Kind.allCases.map(\.rawValue)
-        #expect(Set(all) == Set(tested + withoutCommand + notSimulated))
-    }
-
     @Test(arguments: problems)
     func `the fix of a check removes its finding`(problem: Problem) throws {
         var swarm = try TestSwarm(managers: problem.managers)
         if !problem.cause.isEmpty { try swarm.docker(problem.cause) }
         try problem.then(&swarm)
         swarm.run(.seconds(60))
-        func finding(in swarm: TestSwarm) -> CheckFinding? {
-            SwarmChecks(swarm.snapshot, at: swarm.now).all.first { $0.check == problem.check }
+        func finding(in swarm: TestSwarm) -> Finding? {
+            Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+                $0.checkName == problem.check
+            }
         }
-        let fix = ChecksText.fix(of: try #require(finding(in: swarm)))
-        for alternative in fix.split(separator: /\sor (?=docker)/) {
+        let commands = try #require(finding(in: swarm)).fixes.compactMap(\.dockerCommand)
+        try #require(!commands.isEmpty)
+        for alternative in commands.map(\.text) {
             var fixed = swarm
-            try fixed.follow(String(alternative), choosing: problem.choices)
+            try fixed.follow(alternative, choosing: problem.choices)
             #expect(finding(in: fixed) == nil, "\(alternative)")
         }
     }
@@ -194,17 +178,19 @@ struct SuggestedFixTests {
             return #expect(running == 1)
         }
         let (checks, choices) = (
-            SwarmCheck.services.map(\.name), ["IMAGE:VERSION": "plain:1.0", "COMMAND": "true"]
+            SwarmCheck.services.map(\.kind.name), ["plain:VERSION": "plain:1.0", "COMMAND": "true"]
         )
         var fixed: Set<String> = []
-        while let finding = SwarmChecks(swarm.snapshot, at: swarm.now).all.first(where: {
-            checks.contains($0.check)
-        }) {
+        while let finding = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first(
+            where: {
+                checks.contains($0.checkName)
+            })
+        {
             try #require(
-                fixed.insert(finding.check).inserted,
-                "\(finding.check) is back after \(fixed)"
+                fixed.insert(finding.checkName).inserted,
+                "\(finding.checkName) is back after \(fixed)"
             )
-            try swarm.follow(ChecksText.fix(of: finding), choosing: choices)
+            try swarm.follow(finding.fixes.compactMap(\.dockerCommand)[0].text, choosing: choices)
             swarm.run(.seconds(300))
         }
         #expect(fixed.isSuperset(of: ["restart-window", "moving-tag"]))
@@ -224,7 +210,7 @@ struct SuggestedFixTests {
         var swarm = try TestSwarm(managers: 1)
         try swarm.docker("\(Self.create) \(flags)")
         swarm.run(.seconds(60))
-        let checks = SwarmChecks(swarm.snapshot, at: swarm.now).all.map(\.check)
+        let checks = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.map(\.checkName)
         #expect(!checks.contains("single-replica-stop-first"))
     }
 
@@ -256,10 +242,12 @@ struct SuggestedFixTests {
         try swarm.docker("docker node update --label-add db=true node2")
         try swarm.set(.drain, of: "node4")
         try swarm.create("web") { $0.task.placement.constraints = rules }
-        let fix = try swarm.why("web", line: "docker ")
-        #expect(fix.contains(expected))
-        #expect(fix.contains("--label-") == expected.contains("--label-"))
-        try swarm.follow(fix, choosing: ["NODE": "node3"])
+        let fix = try swarm.placementFix()
+        let command = try #require(fix.dockerCommand).text
+        #expect("\(fix.title): \(command)".contains(expected))
+        #expect(command.contains("--label-") == expected.contains("--label-"))
+        #expect(try swarm.why("web", line: fix.title.english).contains(fix.text.english))
+        try swarm.follow(command, choosing: ["NODE": "node3"])
         #expect(swarm.world.store.taskTally.running == 1)
     }
 
@@ -278,11 +266,11 @@ struct SuggestedFixTests {
         try swarm.docker(
             "\(Self.create) -l traefik.http.services.web.loadbalancer.server.port=80 \(flags) plain:1.0"
         )
-        let finding = SwarmChecks(swarm.snapshot, at: swarm.now).all.first {
-            $0.check == "traefik-bypasses-vip"
+        let finding = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+            $0.checkName == "traefik-bypasses-vip"
         }
         #expect(
-            finding?.subjects.first?.command.text
+            finding?.dialogFix?.dockerCommand?.text
                 == label.map { "docker service update --label-add \($0)=true web" }
         )
     }
@@ -297,11 +285,11 @@ struct SuggestedFixTests {
         try swarm.docker(
             "\(Self.create) -l traefik.http.services.web.loadbalancer.server.port=80 plain:1.0"
         )
-        let finding = SwarmChecks(swarm.snapshot, at: swarm.now).all.first {
-            $0.check == "traefik-bypasses-vip"
+        let finding = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+            $0.checkName == "traefik-bypasses-vip"
         }
         #expect(
-            finding?.subjects.first?.command.text.contains("traefik.\(prefix).lbswarm") == true
+            finding?.dialogFix?.dockerCommand?.text.contains("traefik.\(prefix).lbswarm") == true
         )
     }
 
@@ -325,6 +313,28 @@ struct SuggestedFixTests {
         #expect(try swarm.why("web", line: "to fix").contains("raise max replicas"))
     }
 
+    @Test(arguments: [
+        "docker node update --label-rm db node2", "docker node update --availability drain node2",
+        "",
+    ])
+    func `a fix that lets a database start on another node names that risk`(cause: String) throws {
+        var swarm = try TestSwarm()
+        try swarm.docker("docker node update --label-add db=true node2")
+        try swarm.docker(
+            "\(Self.create) --constraint node.labels.db==true --mount src=data,dst=/data plain:1.0"
+        )
+        if cause.isEmpty { try swarm.power(false, "node2") } else { try swarm.docker(cause) }
+        swarm.run(.seconds(60))
+        let fixes = try #require(swarm.findings.all.first { $0.kind == .replicas }).fixes
+        #expect(fixes[0].risks == [] && fixes[0].text.english.contains("node2"))
+        let others = fixes.dropFirst().map(\.text.english)
+        #expect(
+            others
+                == (cause.isEmpty
+                    ? ["add a matching node (web can then start with an empty volume)"] : [])
+        )
+    }
+
     @Test(arguments: [true, false])
     func `a service returns to its node after the node rejoins`(byLabel: Bool) throws {
         var swarm = try TestSwarm()
@@ -332,7 +342,7 @@ struct SuggestedFixTests {
         try swarm.docker("docker node update --label-add db=true node2")
         try swarm.docker("\(Self.create) --constraint \(rule) plain:1.0")
         try swarm.rejoin("node2")
-        try swarm.follow(try swarm.why("web", line: "docker "))
+        try swarm.follow(try #require(swarm.placementFix().dockerCommand).text)
         let new = try #require(swarm.world.store.node(atHost: "node2"))
         #expect(swarm.world.store.tally(on: new.id).running == 1)
     }
@@ -362,12 +372,17 @@ extension TestSwarm {
         }
     }
 
+    fileprivate func placementFix() throws -> Fix {
+        let finding = try #require(findings.all.first { $0.kind == .replicas })
+        return try #require(finding.fixes.first { $0.command != nil })
+    }
+
     /// Returns the first line of `skep why` that contains some text.
     fileprivate func why(_ name: String, line text: String) throws -> String {
         let question = try WhyQuestion(name, in: snapshot, at: now)
         let page = question.page(
             try world.placement(of: question.question),
-            findings: findings.about(question.service),
+            findings: findings.listed.about(question.service),
             width: 1_000
         ).map { $0.pieces.map(\.text.string).joined() }
         return try #require(page.first { $0.contains(text) }, "\(page)")

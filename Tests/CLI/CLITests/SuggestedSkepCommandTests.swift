@@ -4,8 +4,6 @@ import Testing
 
 /// Runs the skep commands that `status --checks` suggests, with the real binary.
 struct SuggestedSkepCommandTests {
-    static let checks = ["rollout", "maintenance", "drain", "rebalance", "marker"]
-
     private let swarm: ServedSwarm
 
     init() async throws {
@@ -23,9 +21,9 @@ struct SuggestedSkepCommandTests {
         )
     }
 
-    /// Returns the reason and the fix of a check's errors and warnings.
+    /// Returns the fixes of a check's errors and warnings.
     private func advice(_ check: String) async throws -> String {
-        let format = "{{.Check}} {{.Severity}} {{.Reason}}, {{.WayOut}}"
+        let format = "{{.Check}} {{.Severity}} {{.WayOut}}"
         return try await swarm.skep("status", "--checks", "--format", format).output
             .split(separator: "\n").filter { $0.hasPrefix(check) && !$0.hasPrefix(check + " note") }
             .joined(separator: ", ")
@@ -41,7 +39,7 @@ struct SuggestedSkepCommandTests {
         }
         let advice = try await advice(check)
         let command = try #require(
-            advice.firstMatch(of: /run skep (.*?)(?=,| to | or |$)/),
+            advice.firstMatch(of: /: skep (.*?)(?=[,;]|$)/),
             "\(advice)"
         ).1
         // A maintenance run does not store the user's command.
@@ -103,7 +101,7 @@ struct SuggestedSkepCommandTests {
     /// Runs one of the commands that a check suggests, and expects the finding to be gone.
     private func follow(_ choice: Int, of check: String) async throws {
         let advice = try await advice(check)
-        let commands = advice.matches(of: #/(?:run|or) skep (.*?) to /#).map(\.1)
+        let commands = advice.matches(of: #/: skep (.*?)(?=[,;]|$)/#).map(\.1)
         try #require(commands.indices.contains(choice), "\(advice)")
         let result = try await swarm.skep(commands[choice].split(separator: " ").map(String.init))
         #expect(result.code == 0, "\(commands[choice]): \(result.errors)")

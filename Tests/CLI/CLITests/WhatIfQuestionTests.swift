@@ -3,6 +3,7 @@ import ClusterSession
 import Console
 import Forecasting
 import Localization
+import Operations
 import Reports
 
 import SwarmModel
@@ -68,8 +69,8 @@ struct WhatIfQuestionTests {
             at: swarm.world.now,
             basis: .exact
         )
-        let warnings = ForecastWarning.all(in: forecast, before: swarm.world.store)
-        let verdict = ForecastResponse(forecast, warnings: warnings)
+        let warnings = Risk.all(in: forecast, before: swarm.world.store)
+        let verdict = ForecastResponse(forecast, warnings: warnings, before: swarm.world.store)
         #expect(verdict.text.english == summary && verdict.severity == .warning)
     }
 
@@ -92,8 +93,8 @@ struct WhatIfQuestionTests {
             basis: .exact
         )
         #expect(forecast.services.map(\.update) == [.rollbackCompleted])
-        let warnings = ForecastWarning.all(in: forecast, before: swarm.world.store)
-        #expect(warnings.contains { $0.kind == .update } != isRequested)
+        let warnings = Risk.all(in: forecast, before: swarm.world.store)
+        #expect(warnings.contains { $0.cause == .update } != isRequested)
     }
 
     @Test(arguments: [(8, 420, false), (8, 3_600, false), (1, 1_200, false), (8, 3_600, true)])
@@ -116,10 +117,11 @@ struct WhatIfQuestionTests {
             at: swarm.world.now,
             basis: .exact
         )
-        let warnings = ForecastWarning.all(in: forecast, before: swarm.world.store)
+        let warnings = Risk.all(in: forecast, before: swarm.world.store)
         #expect(forecast.isStuck)
-        #expect(warnings.contains { $0.kind == .update } == isPending)
-        let summary = ForecastResponse(forecast, warnings: warnings).text.english
+        #expect(warnings.contains { $0.cause == .update } == isPending)
+        let summary = ForecastResponse(forecast, warnings: warnings, before: swarm.world.store).text
+            .english
         #expect((summary == "The update has a long delay and ends after the forecast") != isPending)
     }
 

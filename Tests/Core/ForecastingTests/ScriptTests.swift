@@ -40,7 +40,7 @@ struct ScriptTests {
         }
 
         var pause: Duration? { .seconds(1) }
-        var obstacles: [String] { ["a question"] }
+        var obstacles: [Obstacle] { [Obstacle("a question")] }
     }
 
     private func growth(after delay: Duration) -> Growth {
@@ -67,7 +67,7 @@ struct ScriptTests {
         let forecast = play(growth(after: .seconds(40)), stage)
         #expect(try BinaryCoder.encode(stage.world) == bytes)
         #expect(forecast.rejections == [])
-        #expect(forecast.obstacles == ["a question"])
+        #expect(forecast.obstacles.map(\.message) == ["a question"])
         #expect(forecast.isSettled)
         let web = try #require(forecast.services.first)
         #expect(forecast.services.count == 1)

@@ -95,7 +95,9 @@ struct AdmissionTests {
         var rebalance = Rebalance(RebalancePlan(cluster.store, only: web))
         try cluster.follow(&rebalance)
         let obstacle = "web: its node is in use by operation volume-move/db; see skep operations"
-        #expect(rebalance.obstacles == [obstacle, obstacle] && rebalance.phase == .done)
+        #expect(
+            rebalance.obstacles.map(\.message) == [obstacle, obstacle] && rebalance.phase == .done
+        )
     }
 
     @Test mutating func `a refusal names the operation, its owner, the remedies and the override`()
@@ -205,7 +207,8 @@ struct AdmissionTests {
         var drain = SafeDrain(node, .init(), in: cluster.store)
         try cluster.follow(&drain)
         #expect(
-            drain.phase == .canceled && drain.obstacles == ["db: its volume data would stay behind"]
+            drain.phase == .canceled
+                && drain.obstacles.map(\.message) == ["db: its volume data would stay behind"]
         )
         #expect(try cluster.home(of: "db").id == node.id)
     }

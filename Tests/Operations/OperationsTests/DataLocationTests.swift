@@ -148,7 +148,7 @@ struct DataLocationTests {
                 in: cluster.snapshot,
                 inventories: [home.id: inventory]
             )
-            .warnings.contains { $0.english.contains("loses its data in /var/lib/mysql") }
+            .warnings.contains { $0.message.contains("loses its data in /var/lib/mysql") }
         }
         #expect(warned == [true, true, true, false])
     }

@@ -43,7 +43,7 @@ struct HeldReleaseTests {
         )
         cluster.run(.seconds(30))
         #expect(try verdict == .waiting)
-        #expect(try plan(.scale(5)).warnings.contains { $0.english.contains("waiting for a node") })
+        #expect(try plan(.scale(5)).warnings.contains { $0.message.contains("waiting for a node") })
         try send(.scale(3))
         cluster.run(.seconds(120))
         #expect(cluster.images() == Array(repeating: "plain:2.0", count: 3))

@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Operations
 import Stacks
 import SwarmModel

@@ -36,7 +36,7 @@ struct UnclearHistoryTests {
             in: cluster.snapshot
         )
         #expect(
-            plan.warnings.contains { $0.english.contains("may have forgotten") } == (attempts > 1)
+            plan.warnings.contains { $0.message.contains("may have forgotten") } == (attempts > 1)
         )
     }
 

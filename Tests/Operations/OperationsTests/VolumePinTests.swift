@@ -62,7 +62,7 @@ struct VolumePinTests {
         image: String
     ) throws {
         try create(replicas: replicas) { $0.update = UpdateConfig(order: .startFirst) }
-        #expect(try plan(.image(image)).warnings.contains { $0.english.contains("both write") })
+        #expect(try plan(.image(image)).warnings.contains { $0.message.contains("both write") })
         for kind in [ServiceRequest.Kind.image(image), .rollback(to: nil)] {
             try run(kind)
             #expect(cluster.fewestRunning["web"] == Int(replicas))
@@ -134,7 +134,7 @@ struct VolumePinTests {
         try create()
         try cluster.docker(cluster.update { $0.mode = .replicated(replicas: 0) })
         cluster.run(.seconds(60))
-        #expect(try plan(.scale(1)).warnings.contains { $0.english.contains("no longer lists") })
+        #expect(try plan(.scale(1)).warnings.contains { $0.message.contains("no longer lists") })
         var lists = [homes[0]: NodeInventory(volumes: cluster.world.store.volumes, containers: [])]
         func located() throws -> [NodeID]? {
             try DataLocation(

@@ -89,7 +89,7 @@ import UncheckedWrites
         await session.host.skip(.seconds(5))
         let taken = try await session.rehearse(StackRequest(demo(), as: "demo").dryRun)
         #expect(taken.obstacles.count == 1)
-        #expect(taken.obstacles[0].contains("8300"))
+        #expect(taken.obstacles[0].message.contains("8300"))
         #expect(taken.services == [])
         let text = PlainDeploymentTests.demo.replacing(
             "networks: {back: , front: }",
@@ -97,7 +97,7 @@ import UncheckedWrites
         )
         let missing = try await session.rehearse(StackRequest(demo(text), as: "demo").dryRun)
         #expect(missing.obstacles.count == 1)
-        #expect(missing.obstacles[0].contains("elsewhere"))
+        #expect(missing.obstacles[0].message.contains("elsewhere"))
         #expect(missing.services == [])
     }
 }

@@ -1,5 +1,6 @@
 package import Basics
 import Localization
+import Operations
 import Reports
 
 /// An operation that was requested outside the console, such as by the demo.

@@ -42,7 +42,7 @@ enum CheckActions {
             keys: [.enter],
             in: [.problems],
             rejection: {
-                $0.problem?.command == nil && $0.problem?.object == nil
+                $0.problem?.fix == nil && $0.problem?.object == nil
                     ? "skep cannot send a fix for this problem" : nil
             },
             perform: { $0.openSelectedProblem() }
@@ -79,15 +79,15 @@ struct CheckCache: Sendable {
         }
     }
 
-    private var last: (checks: SwarmChecks, context: Context, at: WallTime)?
+    private var last: (checks: Findings, context: Context, at: WallTime)?
 
     /// Returns check results that are at most two seconds out of date.
-    mutating func look(at cluster: ClusterState, now: WallTime) -> SwarmChecks {
+    mutating func look(at cluster: ClusterState, now: WallTime) -> Findings {
         if let last, last.context.era == cluster.snapshot.era, now - last.at < Self.rest {
             return last.checks
         }
         if let last, !isOld(in: cluster) { return last.checks }
-        let checks = SwarmChecks(cluster)
+        let checks = Findings(cluster, withRisks: true)
         last = (checks, Context(cluster), now)
         return checks
     }
@@ -110,7 +110,7 @@ extension ConsoleModel {
 
     fileprivate mutating func openSelectedProblem() -> [ConsoleEffect] {
         guard let problem = selectedProblem, let cluster else { return [] }
-        if let command = problem.command, situation.stallReason == nil {
+        if let command = problem.fix?.command, situation.stallReason == nil {
             return runOrWarn(String(command.text.trimmingPrefix("skep ")))
         }
         if let service = problem.object?.service {

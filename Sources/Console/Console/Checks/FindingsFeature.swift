@@ -14,7 +14,7 @@ struct FindingsFeature: ConsoleFeature {
     private static let interval = Duration.seconds(2)
 
     /// The findings, most severe first.
-    private(set) var all: [ClusterFinding] = []
+    private(set) var all: [Finding] = []
     /// How often the findings have been computed.
     private(set) var readings = 0
     private var context: CheckCache.Context?
@@ -22,11 +22,11 @@ struct FindingsFeature: ConsoleFeature {
     private var due: WallTime?
 
     /// The errors and warnings.
-    var problems: ArraySlice<ClusterFinding> { all.prefix { $0.severity > .note } }
+    var problems: ArraySlice<Finding> { all.prefix { $0.severity > .note } }
 
     /// The worst problem of a service, or else any other problem, or else an operation in progress.
-    var headline: ClusterFinding? {
-        problems.first(where: \.kind.isAboutService) ?? problems.first
+    var headline: Finding? {
+        problems.first { $0.kind.scope == .service } ?? problems.first
             ?? all.first { $0.operation != nil }
     }
 
@@ -40,12 +40,13 @@ struct FindingsFeature: ConsoleFeature {
         }
         guard let due = model.findings.due, due <= model.now else { return [] }
         let rollouts = model.shownRollouts
-        let all = ClusterFindings(cluster.at(model.clusterNow), trackers: rollouts).all
+        let findings = Findings(cluster.at(model.clusterNow), trackers: rollouts)
+        let all = findings.listed
         // A lease, a restart loop and the wait for a task all end without a change to any object.
         // The second test reads every task of a service, which is too slow during a large update.
         let canExpire =
             rollouts.trackers.values.contains { $0.state?.isActive == true }
-            || all.contains { $0.canExpire(in: cluster, at: model.clusterNow) }
+            || findings.all.contains { $0.canExpire(in: cluster, at: model.clusterNow) }
         let isTimePassing = !cluster.snapshot.clock.isPaused && model.history.frozen == nil
         model.findings = Self(
             all: all,
@@ -65,7 +66,7 @@ struct FindingsFeature: ConsoleFeature {
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.findings.due }
 }
 
-extension ClusterFinding {
+extension Finding {
     fileprivate func canExpire(in cluster: ClusterState, at now: Moment) -> Bool {
         if [.deployment, .heartbeat].contains(kind) || operation != nil { return true }
         if kind == .clock { return severity > .note }

@@ -50,7 +50,7 @@ struct UrgencyFeature: ConsoleFeature {
 
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.urgency.holds.values.min() }
 
-    private static func urgencies(in cluster: ClusterState, problems: ArraySlice<ClusterFinding>)
+    private static func urgencies(in cluster: ClusterState, problems: ArraySlice<Finding>)
         -> [ServiceID: Urgency]
     {
         var urgencies: [ServiceID: Urgency] = [:]

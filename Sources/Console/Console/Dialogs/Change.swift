@@ -308,7 +308,7 @@ struct DialogContent: Sendable {
         lines.append(Line(message, role))
     }
 
-    mutating func warn(_ message: LocalizedText) {
-        dangers.append(Line("▲ " + message.safe, .warn))
-    }
+    mutating func warn(_ message: LocalizedText) { dangers.append([Self.warning(message)]) }
+
+    static func warning(_ message: LocalizedText) -> Span { Span("▲ " + message.safe, .warn) }
 }

@@ -317,26 +317,30 @@ extension DialogContent {
         explanation = first.contents.explanation
         isDestructive = first.contents.isDestructive
         needsAcceptance = possible.contains(where: \.contents.needsAcceptance)
-        for part in parts {
-            dangers += part.contents.dangers.map { [Span(part.name + ": ", .accent)] + $0 }
-        }
+        dangers = Self.named(parts, \.dangers)
         if parts.contains(where: { $0.contents.confirmName != nil }) { confirmName = count }
-        for part in parts {
-            let name = part.name
-            for line in part.contents.lines where !line.isEmpty {
-                lines.append([Span(name + ": ", .accent)] + line)
-            }
-            if let reason = part.contents.rejection {
-                lines.append([
-                    Span(name + ": ", .accent), Span("✗ skipped: \(reason)", .bad),
-                ])
-            }
+        lines = Self.named(parts) { contents in
+            contents.lines.filter { !$0.isEmpty }
+                + (contents.rejection.map { [Line("✗ skipped: \($0)", .bad)] } ?? [])
         }
         fieldLabel = parts.lazy.compactMap(\.contents.fieldLabel).first
         guard possible.isEmpty else { return }
         fieldError = parts.lazy.compactMap(\.contents.fieldError).first
         if fieldLabel == nil || parts.allSatisfy({ $0.contents.rejection != nil }) {
             rejection = "none of these changes can be applied"
+        }
+    }
+
+    /// Returns each distinct line once, after the names of the objects that have it.
+    private static func named(_ parts: [DialogItem], _ lines: (DialogContent) -> [Line]) -> [Line] {
+        var names: [Line: [String]] = [:]
+        for part in parts {
+            for line in lines(part.contents).uniqued() {
+                names[line, default: []].append(part.name)
+            }
+        }
+        return parts.flatMap { lines($0.contents) }.uniqued().map { line in
+            [Span((names[line] ?? []).joined(separator: ", ") + ": ", .accent)] + line
         }
     }
 }

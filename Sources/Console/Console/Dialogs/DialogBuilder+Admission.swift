@@ -17,7 +17,7 @@ extension DialogBuilder {
         let plan = contents.plan ?? plan(of: action)
         let accepted = plan.refusals.map(\.override)
         contents.refusal = plan.refusals.first
-        for warning in plan.warnings { contents.warn(warning) }
+        for warning in plan.warnings { contents.warn(warning.text) }
         for refusal in plan.refusals where !contents.suggestions.contains(refusal.remedy) {
             contents.needsAcceptance = true
             contents.warn(refusal.reason)

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import Reports
 
 /// The text of a dialog: a verdict, the risks, and then either the impact or the details.
@@ -25,9 +26,8 @@ struct DialogText {
         // The description of a rejected change would be false.
         var contents = forecast?.entry.forecast?.isRejected == true ? nil : chosenContents
         // The forecast can find a risk that the plan has too.
-        let predicted = (forecast?.entry.warnings ?? []).map(\.text.localized)
-        contents?.dangers.removeAll { line in predicted.contains { line.text.string.hasSuffix($0) }
-        }
+        let predicted = (forecast?.entry.warnings ?? []).map { DialogContent.warning($0.text) }
+        contents?.dangers.removeAll { $0.spans.last.map(predicted.contains) == true }
         let summary = forecast.map { DialogSummary($0, contents: contents) }
         let warnings = dialog.showsDetails ? forecast?.warningLines : summary?.risks
         var risks = warnings ?? []

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import Reports
 
 /// The short form of a forecast in a dialog: one verdict, the risks and a table of the impact.
@@ -16,9 +17,9 @@ struct DialogSummary {
     }
 
     /// The warnings that the dialog's own text does not already explain.
-    private var warnings: [ForecastWarning] {
+    private var warnings: [Risk] {
         text.entry.warnings.filter {
-            ![.downtime, .pending].contains($0.kind)
+            ![.downtime, .outage, .pending].contains($0.cause)
                 || contents?.awaitedNodes[$0.service ?? ""] == nil
         }
     }
@@ -30,7 +31,7 @@ struct DialogSummary {
     }
 
     /// Returns the harm that a safe drain would avoid, as the end of a sentence.
-    static func harm(of warnings: [ForecastWarning]) -> LocalizedText? {
+    static func harm(of warnings: [Risk]) -> LocalizedText? {
         let kinds = Set(warnings.map(\.kind))
         return switch (kinds.contains(.downtime), kinds.contains(.data)) {
         case (true, true): "causes downtime and leaves data behind"
@@ -45,7 +46,7 @@ struct DialogSummary {
         guard let forecast = text.entry.forecast, let contents else { return nil }
         let (message, role): (LocalizedText, StyleRole)
         let risks = warnings.count + contents.dangers.count
-        if warnings.contains(where: { [.rejected, .blocked].contains($0.kind) }) {
+        if warnings.contains(where: \.stopsChange) {
             (message, role) = ("✗ This change does not complete.", .bad)
         } else if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
             (message, role) = ("▲ This change breaks the quorum.", .bad)
@@ -55,6 +56,8 @@ struct DialogSummary {
             (message, role) = ("▲ This change cannot be undone.", .warn)
         } else if forecast.isCut {
             return nil
+        } else if let stop = text.entry.risks.first(where: { !$0.needsWarning }) {
+            (message, role) = ("\(stop.text).", .text)
         } else if forecast.services.contains(where: { $0.before > 0 && $0.lowest == 0 }) {
             // A removed service and a stopped job get no warning.
             (message, role) = ("▲ This change stops all replicas of a service.", .bad)
@@ -73,7 +76,8 @@ struct DialogSummary {
         } else if forecast.replicas.isEmpty {
             (message, role) = ("✓ No tasks are affected.", .ok)
         } else {
-            (message, role) = ("✓ No downtime.", .ok)
+            let condition = ForecastResponse.condition(of: forecast, before: text.cluster.store)
+            (message, role) = (condition.map { "✓ No downtime, \($0)." } ?? "✓ No downtime.", .ok)
         }
         var line = Line(message, role, .bold)
         if role == .ok, !forecast.replicas.isEmpty || forecast.endsPaused {
@@ -96,11 +100,11 @@ struct DialogSummary {
         var warnings = warnings
         let outcome = verdict == nil ? warnings.map(\.harm).filter { $0 != .other }.min() : nil
         warnings = warnings.filter { $0.harm == outcome } + warnings.filter { $0.harm != outcome }
-        let byKind = Dictionary(grouping: warnings, by: \.kind)
+        let byCause = Dictionary(grouping: warnings, by: \.cause)
         var lines = warnings.compactMap { warning -> Line? in
-            let alike = (byKind[warning.kind] ?? []).filter { $0.harm == warning.harm }
+            let alike = byCause[warning.cause] ?? []
             var line =
-                ForecastText.line(of: warning) + Line(warning.reason.map { ": " + $0 } ?? "", .warn)
+                ForecastText.line(of: warning) + Line(warning.error.map { ": " + $0 } ?? "", .warn)
             guard warning.service != nil, alike.count > Self.mostAlike else { return line }
             guard warning == alike.first else { return nil }
             let others = alike.dropFirst().compactMap(\.service).uniqued()

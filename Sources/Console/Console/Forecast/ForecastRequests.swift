@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -20,14 +21,16 @@ struct ForecastEntry: Sendable {
     /// The time that the forecast took to compute.
     var cost = Duration.zero
     var forecast: Forecast?
-    var warnings: [ForecastWarning] = []
+    var risks: [Risk] = []
     var failing: ExistingFailures?
     var error: EngineError?
+
+    var warnings: [Risk] { risks.filter(\.needsWarning) }
 
     mutating func show(_ forecast: Forecast, of cluster: ClusterState?) {
         self.forecast = forecast
         guard let cluster else { return }
-        warnings = ForecastWarning.all(
+        risks = Risk.all(
             in: forecast,
             before: cluster.store,
             inventories: cluster.inventories

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -30,8 +31,8 @@ struct ForecastText {
         return entry.warnings.map(Self.line(of:))
     }
 
-    static func line(of warning: ForecastWarning) -> Line {
-        [.rejected, .blocked, .update].contains(warning.kind)
+    static func line(of warning: Risk) -> Line {
+        warning.stopsChange || warning.cause == .update
             ? Line("✗ " + warning.text.safe, .bad) : Line("▲ " + warning.text.safe, .warn)
     }
 
@@ -76,7 +77,7 @@ struct ForecastText {
     func pageLines(of question: WhatIf) -> [Line] {
         var text = Description()
         if let forecast = entry.forecast {
-            let response = ForecastResponse(forecast, warnings: entry.warnings)
+            let response = ForecastResponse(forecast, warnings: entry.risks, before: cluster.store)
             if question.rejection != nil, response.severity == nil {
                 text.respond("Rejected", .bad)
             } else {
@@ -128,7 +129,7 @@ struct ForecastText {
         if !loss.weaknesses.isEmpty { text.section("Weaknesses") }
         for weakness in loss.weaknesses {
             text.line(Line("  ✗ " + weakness.text.safe, .bad))
-            text.field("Fix", weakness.fix, .accent)
+            text.field(fixes: weakness.fixes)
         }
     }
 

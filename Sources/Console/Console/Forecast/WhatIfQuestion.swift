@@ -80,8 +80,8 @@ package struct WhatIfQuestion: Sendable {
         else { return [] }
         cluster.inventories = inventories
         entry.show(forecast, of: cluster)
-        return ForecastText(cluster: cluster, entry: entry, width: width).pageLines(of: question)
-            .map { PageLine($0) }
+        let text = ForecastText(cluster: cluster, entry: entry, width: width)
+        return PageLine.all { text.pageLines(of: question) }
     }
 
     /// Converts phrases such as `node3 fails` and `node1 and node2 fail` to console commands.

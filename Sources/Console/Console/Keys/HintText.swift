@@ -16,7 +16,7 @@ extension ConsoleModel {
         case ("swarm.reveal", .text(let page)) where page.content == .swarm(reveals: true): "hide"
         case ("node.role", _): situation.node?.spec.role == .manager ? "demote" : "promote"
         case ("problem.fix", _)
-        where selectedProblem?.command == nil || situation.stallReason != nil: "details"
+        where selectedProblem?.fix == nil || situation.stallReason != nil: "details"
         default: action.hint
         }
     }

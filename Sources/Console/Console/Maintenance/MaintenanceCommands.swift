@@ -243,8 +243,8 @@ extension DialogBuilder {
             contents.warn("\(name) stays with its data, and is down until its node is back")
         }
         for node in nodes { addOutages(duringMaintenanceOf: node, to: &contents) }
-        for risk in nodes.flatMap({ DrainRisk.quorum(without: $0, cluster.snapshot.managers) }) {
-            contents.warn(LocalizedText(named: risk.text))
+        for risk in nodes.flatMap({ Risk.quorum(without: $0, cluster.snapshot.managers) }) {
+            contents.warn(risk.text)
         }
         let options =
             stopped.map { "--stop-in-place=\($0)" } + nodes.map { store.argument(for: $0.id) }

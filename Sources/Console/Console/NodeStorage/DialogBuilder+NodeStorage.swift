@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import NodeCalls
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore

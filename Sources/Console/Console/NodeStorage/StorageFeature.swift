@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import NodeCalls
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore

@@ -198,7 +198,7 @@ extension Painter {
             )
         case .blocked(let reason):
             if let task = row.slot.new.flatMap({ model.cluster?.store.task($0.id) }),
-                reading.tracker.service.passesOver(task)
+                reading.tracker.service.needsForcedUpdate(for: task)
             {
                 return ("needs a forced update (r)", .bad)
             }

@@ -137,11 +137,11 @@ struct RolloutVerdict {
             return (obstacle.safe, progress.fixChoices.map { LocalizedText(named: $0) })
         }
         if let text = progress.standstillText { return (text.safe, nil) }
-        if showsFailedTask, let failure { return (failure.cause, failure.knownFix) }
+        if showsFailedTask, let failure { return (failure.cause, failure.knownFix?.text) }
         if diagnosis.hasProblem, diagnosis.isSmallEnoughToExplain,
             let problem = diagnosis.startProblem
         {
-            return (problem.reason.safe, problem.fix)
+            return (problem.reason.safe, problem.fix.text)
         }
         guard let cause = diagnosis.briefCause else {
             let hasFailed = diagnosis.update == .paused || diagnosis.service.isRolledBackBySwarm

@@ -100,7 +100,7 @@ extension DialogBuilder {
 
     /// Names the services that any drain takes down, because they can run on no other node.
     private func addBoundServices(of node: Node, to contents: inout DialogContent) {
-        let bound = DrainRisk.replicatedServices(on: node, in: store).filter {
+        let bound = Risk.replicatedServices(on: node, in: store).filter {
             $0.isBound(to: node.id, in: store)
         }
         guard let first = bound.first else { return }
@@ -175,7 +175,7 @@ extension DialogBuilder {
     }
 
     func servicesWithData(on node: Node) -> [Service] {
-        DrainRisk.replicatedServices(on: node, in: store).filter {
+        Risk.replicatedServices(on: node, in: store).filter {
             !DataUse(of: $0, on: node.id, in: store).localVolumes.isEmpty
         }
     }

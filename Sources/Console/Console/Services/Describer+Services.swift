@@ -18,10 +18,7 @@ extension Describer {
             text.field("Reason", diagnosis.reasonText, .warn)
         }
         if diagnosis.health >= .degraded {
-            text.field(
-                "Fix",
-                diagnosis.text(of: diagnosis.updateFix ?? diagnosis.taskFix).localized
-            )
+            text.field(fixes: diagnosis.fixes(for: diagnosis.updateRemedy ?? diagnosis.taskRemedy))
         }
         text.field("Replicas", "\(counts.presentText) running", counts.isMissing ? .warn : .ok)
         text.field("Image", service.spec.task.container.image, .accent)

@@ -1,6 +1,7 @@
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore

@@ -2,7 +2,7 @@ package import ClusterSession
 import Grammar
 import Localization
 package import Operations
-package import Reports
+import Reports
 package import SwarmModel
 
 /// A request to deploy a stack.

@@ -1,7 +1,7 @@
 package import Basics
 import Localization
 package import Operations
-package import Reports
+import Reports
 import SwarmModel
 
 /// A skep subcommand that the console runs on its own cluster.
@@ -43,7 +43,7 @@ package enum SubcommandReport: Sendable {
     case question(SubcommandQuestion?)
     case maintenance(MaintenancePlan)
     /// The risks that have stopped the subcommand, and that the user can accept.
-    case risks([DrainRisk], node: String)
+    case risks([Risk], node: String)
     /// The services that the subcommand waits for.
     case services([ServiceWatch])
     /// A line from the user's command of a maintenance.

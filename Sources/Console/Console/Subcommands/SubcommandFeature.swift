@@ -45,7 +45,7 @@ struct SubcommandRun: Sendable {
         case .maintenance(let latest): plan = latest
         case .services(let latest): services = latest
         case .risks(let new, let node):
-            risks += new.map { ($0.text, RiskAcceptance($0.kind, name: $0.service ?? node)) }
+            risks += new.map { ($0.message, $0.acceptance(on: node)) }
         case .ended(let code):
             exitCode = code
             question = nil

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore

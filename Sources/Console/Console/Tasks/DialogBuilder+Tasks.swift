@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore

@@ -9,45 +9,50 @@ extension SwarmCheck {
     static let downtime: [SwarmCheck] = [
         SwarmCheck(
             "single-replica-stop-first",
+            .service,
             .note,
             "Services that are down during each update",
-            reason: "the only replica stops before its replacement starts",
-            fix: "docker service update --update-order start-first SERVICE",
-            command: "docker service update --update-order start-first"
+            cause: "the only replica stops before its replacement starts"
         ) { context in
             // Without room for a second task, start-first would stall every update.
             context.services.filter {
                 DowntimeRisk.singleReplica.applies(to: $0.userSpec)
                     && TaskFit($0, in: context.store).room(for: 1).limit == nil
-            }.map { context.subject($0) }
+            }.map {
+                context.match(
+                    $0,
+                    "",
+                    Fix("start the new task first", .change($0, .updateOrder(.startFirst)))
+                )
+            }
         },
         SwarmCheck(
             "port-without-health-check",
+            .service,
             .note,
             "Published ports without a health check",
-            reason:
-                "unless the image has a health check, a new task gets requests as soon as its container starts",
-            fix: "docker service update --health-cmd COMMAND SERVICE"
+            cause:
+                "unless the image has a health check, a new task gets requests as soon as its container starts"
         ) { context in
             context.services.filter { DowntimeRisk.noHealthCheck.applies(to: $0.userSpec) }.map {
-                context.subject($0)
+                let fix = Fix("add a health check", .change($0, .healthCommand("COMMAND")))
+                return context.match($0, "", fix.needingInput())
             }
         },
         SwarmCheck(
             "traefik-bypasses-vip",
+            .service,
             .note,
             "Traefik routes that bypass the virtual IP",
-            reason: "Traefik polls the tasks every 15 seconds, so it can keep using a stopped task",
-            fix: "route to the virtual IP"
+            cause: "Traefik polls the tasks every 15 seconds, so it can keep using a stopped task"
         ) { context in
             let isOldProxy = context.services.contains { TraefikLabel.isOldProxy($0.spec) }
             return context.services.compactMap { service in
                 TraefikLabel(missingIn: service.userSpec, isOldProxy: isOldProxy).map { label in
-                    context.subject(
-                        service,
-                        command:
-                            "docker service update --label-add \(label.rawValue)=true \(service.name)"
-                    )
+                    let edit = ServiceEdit.label(KeyEdit(name: label.rawValue, value: "true"))
+                    let title: LocalizedText =
+                        "if skep network check --probe finds that the virtual IPs work, route to them"
+                    return context.match(service, "", Fix(title, .change(service, edit)))
                 }
             }
         },

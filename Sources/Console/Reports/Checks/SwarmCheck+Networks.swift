@@ -5,47 +5,37 @@ import SwarmModel
 import SwarmStore
 
 extension SwarmCheck {
-    static let networks = [
-        fullNetworks, crowdedNetworks, full(ingress: true), crowded(ingress: true),
-    ]
+    static let networks = [fullNetworks, crowdedNetworks]
 
-    static let fullNetworks = full(ingress: false)
-    static let crowdedNetworks = crowded(ingress: false)
+    static let fullNetworks = SwarmCheck(
+        "full-networks",
+        .network,
+        .failure,
+        "Networks with no free addresses",
+        message: "has no free addresses",
+        cause:
+            "new tasks cannot attach, so updates, scaling and replacement tasks stay in the \"new\" state"
+    ) { occupied($0, isFull: true) }
 
-    private static func full(ingress: Bool) -> SwarmCheck {
-        SwarmCheck(
-            "full-networks",
-            .failure,
-            "Networks with no free addresses",
-            reason:
-                "new tasks cannot attach, so updates, scaling and replacement tasks stay in the \"new\" state",
-            fix: ingress ? FullNetworkAdvice.ingress : FullNetworkAdvice.overlay
-        ) { occupied($0, isFull: true, ingress: ingress) }
-    }
+    static let crowdedNetworks = SwarmCheck(
+        "crowded-networks",
+        .network,
+        .warning,
+        "Networks with few free addresses",
+        cause:
+            "at least 90% of the addresses are in use, and an update needs extra addresses while old tasks stop"
+    ) { occupied($0, isFull: false) }
 
-    private static func crowded(ingress: Bool) -> SwarmCheck {
-        SwarmCheck(
-            "crowded-networks",
-            .warning,
-            "Networks with few free addresses",
-            reason:
-                "at least 90% of the addresses are in use, and an update needs extra addresses while old tasks stop",
-            fix: ingress ? FullNetworkAdvice.ingress : FullNetworkAdvice.overlay
-        ) { occupied($0, isFull: false, ingress: ingress) }
-    }
-
-    private static func occupied(_ context: CheckContext, isFull: Bool, ingress: Bool)
-        -> [CheckFinding.Subject]
-    {
-        context.store.networks.filter { $0.spec.ingress == ingress }.compactMap { network in
+    private static func occupied(_ context: CheckContext, isFull: Bool) -> [Match] {
+        context.store.networks.compactMap { network in
             guard !network.spec.isNodeLocal, mayBeCrowded(network, context),
                 let (used, total) = NetworkMembers(network, in: context.cluster).occupancy,
                 (used >= total) == isFull, used * 10 >= total * 9
             else { return nil }
-            return CheckFinding.Subject(
-                .network(network.id),
-                network.name,
-                "\(used) of \(total) addresses are in use"
+            let detail: LocalizedText = "\(used) of \(total) addresses are in use"
+            return Match(
+                objects: [Finding.Subject(.network(network.id), network.name, detail)],
+                fixes: context.cluster.fixes(forFull: network)
             )
         }
     }

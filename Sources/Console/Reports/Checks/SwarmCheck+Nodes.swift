@@ -12,32 +12,39 @@ extension SwarmCheck {
     /// - Source: RFT-22: the majority of four managers is three.
     static let evenManagers = SwarmCheck(
         "even-managers",
+        .swarm,
         .warning,
         "Even number of managers",
-        reason:
-            "quorum needs more than half of the managers, so one manager fewer would tolerate the same number of failures",
-        fix: "make the number odd with docker node promote WORKER or docker node demote MANAGER"
+        cause:
+            "quorum needs more than half of the managers, so one manager fewer would tolerate the same number of failures"
     ) { context in
         let managers = context.nodes.filter { $0.manager != nil }
-        return managers.count.isMultiple(of: 2) ? managers.map { context.subject($0) } : []
+        guard !managers.isEmpty, managers.count.isMultiple(of: 2) else { return [] }
+        return [
+            Match(objects: managers.map { .of($0) }, fixes: ManagerAdvice(context.store).oddNumber)
+        ]
     }
 
     static let oneZone = SwarmCheck(
         "managers-in-one-zone",
+        .swarm,
         .warning,
         "All managers are in one zone",
-        reason:
-            "if that zone fails, you cannot change the cluster and tasks in other zones are not replaced",
-        fix: "promote a node in another zone: docker node promote WORKER"
+        cause:
+            "if that zone fails, you cannot change the cluster and tasks in other zones are not replaced"
     ) { context in
         let managers = context.nodes.filter { $0.manager != nil }
         guard managers.count > 1 else { return [] }
         let zones = context.cluster.zonings.first {
             $0.values.joined().count == context.nodes.count
         }
-        let zone = zones?.first { managers.allSatisfy($0.value.contains) }?.key
-        return zone.map { zone in managers.map { context.subject($0, LocalizedText(named: zone)) } }
-            ?? []
+        guard let (zone, members) = zones?.first(where: { managers.allSatisfy($0.value.contains) })
+        else { return [] }
+        let fix = ManagerAdvice(context.store).promotion("add a manager in another zone", count: 1)
+        {
+            !members.contains($0)
+        }
+        return [Match(objects: managers.map { .of($0, LocalizedText(named: zone)) }, fixes: [fix])]
     }
 
     /// Engines 29.0.0 to 29.2.0 compute the IPsec SPI, which selects the decryption key,
@@ -46,12 +53,13 @@ extension SwarmCheck {
     /// - Source: moby `51664a25d7`, "calculate SPI like older engines", and moby#51798.
     static let encryptedNetworks = SwarmCheck(
         "encrypted-networks",
+        .node,
         .failure,
         "Engines with incompatible network encryption",
-        reason:
+        message: "its network encryption is incompatible with other nodes",
+        cause:
             "engines 29.0.0 to 29.2.0 tag encrypted traffic differently from other "
-            + "versions, so names resolve but connections between the two groups fail",
-        fix: "upgrade these nodes to 29.2.1 or later"
+            + "versions, so names resolve but connections between the two groups fail"
     ) { context in
         let isUsed = context.store.networks.contains {
             $0.spec.driver.options["encrypted"].map { $0 != "false" } ?? false
@@ -63,7 +71,8 @@ extension SwarmCheck {
         let odd = known.filter { EngineRelease.marksOtherwise.contains($0.1) }
         guard !odd.isEmpty, odd.count < known.count else { return [] }
         return odd.map {
-            context.subject($0.0, LocalizedText(named: $0.0.description.engineVersion))
+            let version = LocalizedText(named: $0.0.description.engineVersion)
+            return context.match($0.0, version, Fix("upgrade Docker to 29.2.1 or later"))
         }
     }
 
@@ -72,12 +81,12 @@ extension SwarmCheck {
     /// - Source: swarmkit `ca/renewer.go`: renewal occurs after 50 to 80% of the validity period.
     static let certificates = SwarmCheck(
         "certificates",
+        .node,
         .warning,
         "Down nodes with expiring certificates",
-        reason:
+        cause:
             "a node can renew its certificate only while connected to a manager, and "
-            + "cannot reconnect after the certificate expires",
-        fix: "bring the node back now, or remove it and join it again"
+            + "cannot reconnect after the certificate expires"
     ) { context in
         let validity = context.store.cluster.spec.certificateExpiry - Moment.zero
         guard validity > .zero else { return [] }
@@ -87,12 +96,13 @@ extension SwarmCheck {
             guard away * 5 >= validity, StaleNode(node, in: context.store) == nil else {
                 return nil
             }
-            return context.subject(
+            return context.match(
                 node,
                 away >= validity
                     ? "down for \(Age.text(away)), certificate expired"
                     : "down for \(Age.text(away)), certificate lifetime \(Age.text(validity))",
-                command: QuotedCommand(removing: node, in: context.store)
+                Fix("bring the node back now"),
+                Fix("remove it, and join it again", .removing(node, in: context.store))
             )
         }
     }
@@ -102,11 +112,11 @@ extension SwarmCheck {
 
     static let forgottenNodes = SwarmCheck(
         "forgotten-nodes",
+        .node,
         .warning,
         "Ready nodes drained or paused for more than a day",
-        reason:
-            "these nodes accept no new tasks and have not changed since they were drained or paused",
-        fix: "activate the node, then rebalance to move tasks there"
+        cause:
+            "these nodes accept no new tasks and have not changed since they were drained or paused"
     ) { context in
         context.nodes.compactMap { node in
             let since = context.now - node.meta.updatedAt
@@ -114,28 +124,31 @@ extension SwarmCheck {
                 node.marker == nil, node.meta.updatedAt > .zero, since >= maintenance
             else { return nil }
             let word = node.spec.availability.rawValue
-            return context.subject(
+            return context.match(
                 node,
                 "availability \(word) for \(Age.text(since))",
-                command:
-                    "docker node update --availability active \(context.store.argument(for: node.id))"
+                Fix(
+                    "activate the node, then rebalance to move tasks there",
+                    .activate(node: context.store.argument(for: node.id))
+                )
             )
         }
     }
 
     static let unlimitedMemory = SwarmCheck(
         "unlimited-memory",
+        .service,
         .warning,
         "Services without a memory limit on heavily reserved nodes",
-        reason:
+        cause:
             "at least 90% of the node's memory is reserved, so a task that uses too much "
-            + "can get other tasks killed",
-        fix: "docker service update --limit-memory SIZE SERVICE"
+            + "can get other tasks killed"
     ) { context in
+        let reservedMemory = context.reservedMemory
         var nodeNames: [ServiceID: [String]] = [:]
         for node in context.nodes {
             let all = node.description.resources.memoryBytes
-            guard all > 0, let reserved = context.reservedMemory[node.id], reserved >= all / 10 * 9
+            guard all > 0, let reserved = reservedMemory[node.id], reserved >= all / 10 * 9
             else { continue }
             var seen: Set<ServiceID> = []
             for task in context.store.tasks(on: node.id)
@@ -145,8 +158,23 @@ extension SwarmCheck {
             }
         }
         return context.services.compactMap { service in
-            nodeNames[service.id].map { context.subject(service, "on \(Amount.list($0))") }
+            guard let names = nodeNames[service.id] else { return nil }
+            let fix = Fix("set a limit", .change(service, .memoryLimit("SIZE"))).needingInput()
+            return context.match(service, "on \(Amount.list(names))", fix)
         }
+    }
+}
+
+extension CheckContext {
+    fileprivate var reservedMemory: [NodeID: Int64] {
+        var reserved: [NodeID: Int64] = [:]
+        for service in services where service.spec.task.resources.reservations.memoryBytes > 0 {
+            for task in store.tasks(of: service.id) where task.isLive {
+                guard let node = task.nodeID else { continue }
+                reserved[node, default: 0] += task.spec.value.resources.reservations.memoryBytes
+            }
+        }
+        return reserved
     }
 }
 

@@ -9,12 +9,12 @@ import SwarmStore
 extension SwarmCheck {
     static let unpinnedVolume = SwarmCheck(
         "unpinned-volume",
+        .service,
         .warning,
         "Services that can move away from their local volumes",
-        reason:
+        cause:
             "a local volume stays on its node, so a task that an update, a restart or a drain "
-            + "moves to another node starts with an empty volume",
-        fix: "pin the service to the nodes that have its data"
+            + "moves to another node starts with an empty volume"
     ) { context in
         let store = context.store
         return context.services.compactMap { service in
@@ -35,21 +35,23 @@ extension SwarmCheck {
             // A service that has already left its data has its own finding, with another node.
             guard canMove, location.left == nil
             else { return nil }
-            return context.subject(
+            return context.match(
                 service,
                 "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))",
-                command: QuotedCommand(pinning: service, to: homes, in: store)
+                Fix(
+                    "pin the service to the nodes that have its data",
+                    .pinning(service, to: homes, in: store)
+                )
             )
         }
     }
 
     static let anonymousDatabase = SwarmCheck(
         "anonymous-volume",
+        .service,
         .warning,
         "Databases in an anonymous volume",
-        reason: "an anonymous volume starts empty in every new task, even on the same node",
-        fix:
-            "save the data with the database's own tool first, because any update discards it, and then mount a named volume at that path"
+        cause: "an anonymous volume starts empty in every new task, even on the same node"
     ) { context in
         context.services.compactMap { service in
             let location = DataLocation(
@@ -59,25 +61,28 @@ extension SwarmCheck {
                 now: context.now
             )
             guard let path = location.anonymousDatabase else { return nil }
-            return context.subject(service, LocalizedText(named: path))
+            let fix = Fix(
+                "save the data with the database's own tool first, because any update discards it, and then mount a named volume at that path"
+            )
+            return context.match(service, LocalizedText(named: path), fix)
         }
     }
 
     static let twoWriters = SwarmCheck(
         "start-first-with-volume",
+        .service,
         .warning,
         "Updates that run two tasks on one volume",
-        reason:
-            "with start-first, the new task can open a local volume while the old task still writes to it",
-        fix: "stop the old task first"
+        cause:
+            "with start-first, the new task can open a local volume while the old task still writes to it"
     ) { context in
         context.services.compactMap { service in
             let spec = service.userSpec
             guard DataUse.overlapWarning(for: spec) != nil else { return nil }
-            return context.subject(
+            return context.match(
                 service,
                 LocalizedText(named: Amount.list(DataUse.exclusiveVolumes(of: spec))),
-                command: "docker service update --update-order stop-first \(service.name)"
+                Fix("stop the old task first", .change(service, .updateOrder(.stopFirst)))
             )
         }
     }

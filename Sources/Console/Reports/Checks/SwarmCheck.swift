@@ -1,53 +1,64 @@
 import Basics
 import ClusterSession
 import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 
-/// A single cluster-wide check.
-///
-/// Each check is a small value so that it can be tested separately.
+/// One kind of finding, and how to find it in the whole cluster.
 ///
 /// A check relies only on data that the cluster reports. It finds nothing when the engine does not
 /// expose the data.
 struct SwarmCheck: Sendable {
-    let name: String
-    let look: @Sendable (CheckContext) -> CheckFinding?
+    /// The objects of one finding, and its fixes.
+    struct Match {
+        let objects: [Finding.Subject]
+        let fixes: [Fix]
+    }
+
+    let kind: Finding.Kind
+    let look: @Sendable (CheckContext) -> [Finding]
 
     /// - Parameters:
     ///   - name: The check's name in JSON output.
-    ///   - severity: The severity of the finding.
-    ///   - message: A title that covers all affected objects.
-    ///   - reason: Why the finding matters.
-    ///   - fix: The suggested fix.
-    ///   - command: The command in the fix without the service's name, if it needs no other value.
-    ///   - subjects: Returns the affected objects. An empty result means that the check passed.
+    ///   - scope: The kind of object that a finding is about.
+    ///   - severity: An error means that something is broken now. Anything less is a risk.
+    ///   - title: A heading that covers all affected objects.
+    ///   - message: The status of one object in `skep status`, for an error.
+    ///   - cause: Why the finding matters.
+    ///   - matches: Returns one match for each finding.
     init(
         _ name: String,
-        _ severity: ClusterFinding.Severity,
-        _ message: LocalizedText,
-        reason: LocalizedText,
-        fix: LocalizedText,
-        command: QuotedCommand? = nil,
-        subjects: @escaping @Sendable (CheckContext) -> [CheckFinding.Subject]
+        _ scope: Finding.Kind.Scope,
+        _ severity: Finding.Severity,
+        _ title: LocalizedText,
+        message: LocalizedText? = nil,
+        cause: LocalizedText,
+        matches: @escaping @Sendable (CheckContext) -> [Match]
     ) {
-        self.name = name
+        let isRisk = severity < .failure
+        let kind = Finding.Kind(
+            name: name,
+            scope: scope,
+            isRisk: isRisk,
+            mustLast: true,
+            title: title
+        )
+        self.kind = kind
         look = { context in
-            var subjects = subjects(context)
-            for (index, subject) in subjects.enumerated() where subject.kind == "service" {
-                subjects[index].stackFile = context.store.service(named: subject.name)?
-                    .stackFileLines(for: subject.command.text + " " + fix.english)
+            matches(context).map { match in
+                let subject = scope == .swarm ? .cluster : match.objects[0]
+                var finding = Finding(
+                    kind,
+                    severity,
+                    subject,
+                    message ?? title,
+                    cause: cause,
+                    fixes: match.fixes
+                )
+                finding.objects = match.objects
+                return finding
             }
-            if subjects.isEmpty { return nil }
-            return CheckFinding(
-                check: name,
-                severity: severity,
-                message: message,
-                reason: reason,
-                fix: fix,
-                subjects: subjects,
-                command: command
-            )
         }
     }
 
@@ -59,10 +70,6 @@ struct CheckContext: Sendable {
     let cluster: ClusterState
     let nodes: [Node]
     let services: [Service]
-    /// The reserved memory on each node.
-    ///
-    /// It is empty if no service reserves memory.
-    let reservedMemory: [NodeID: Int64]
 
     var store: Store { cluster.store }
     var now: Moment { cluster.snapshot.now }
@@ -71,26 +78,18 @@ struct CheckContext: Sendable {
         self.cluster = cluster
         nodes = cluster.nodeOrder.compactMap { cluster.store.node($0) }
         services = cluster.serviceOrder.compactMap { cluster.store.service($0) }
-        var reserved: [NodeID: Int64] = [:]
-        for service in services where service.spec.task.resources.reservations.memoryBytes > 0 {
-            for task in cluster.store.tasks(of: service.id) where task.isLive {
-                guard let node = task.nodeID else { continue }
-                reserved[node, default: 0] += task.spec.value.resources.reservations.memoryBytes
-            }
-        }
-        reservedMemory = reserved
     }
 
-    /// Returns a service as an entry in a finding's list of affected objects.
-    func subject(_ service: Service, _ detail: LocalizedText = "", command: QuotedCommand = "")
-        -> CheckFinding.Subject
+    func match(_ service: Service, _ detail: LocalizedText = "", _ fixes: Fix...)
+        -> SwarmCheck.Match
     {
-        CheckFinding.Subject(.service(service.id), service.name, detail, command: command)
+        SwarmCheck.Match(
+            objects: [.of(service, detail)],
+            fixes: fixes.withRisks(for: service, in: store)
+        )
     }
 
-    func subject(_ node: Node, _ detail: LocalizedText = "", command: QuotedCommand = "")
-        -> CheckFinding.Subject
-    {
-        CheckFinding.Subject(.node(node.id), node.displayName, detail, command: command)
+    func match(_ node: Node, _ detail: LocalizedText, _ fixes: Fix...) -> SwarmCheck.Match {
+        SwarmCheck.Match(objects: [.of(node, detail)], fixes: fixes)
     }
 }

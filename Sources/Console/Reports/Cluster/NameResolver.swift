@@ -6,6 +6,8 @@ import SwarmStore
 /// The reason that a command line was rejected.
 package struct PromptError: Error, Hashable, Sendable, CustomStringConvertible {
     package let message: String
+    /// Whether no task has the name, which can then be the name of something else.
+    var isUnknownTask = false
     package var description: String { message }
 
     package init(_ phrase: LocalizedText) { message = localized(phrase) }
@@ -85,7 +87,9 @@ package struct NameResolver {
         if let task = try taskOfSlot(text) { return task }
         let found = store.allTasks.filter { isID($0.id.description, startingWith: text) }
         guard let first = found.first, !text.isEmpty else {
-            throw PromptError("task \(text) not found")
+            var error = PromptError("task \(text) not found")
+            error.isUnknownTask = true
+            throw error
         }
         guard found.count == 1 else { throw Self.ambiguous("task", text, found.count) }
         return first

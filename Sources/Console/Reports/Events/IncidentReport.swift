@@ -108,11 +108,8 @@ package struct IncidentReport: Sendable {
     }
 
     private var causes: [String] {
-        let findings = ClusterFindings(cluster.snapshot, at: cluster.receivedAt).all.filter {
-            finding in
-            finding.severity != .note
-                && (cluster.store.service(named: finding.name) == nil
-                    || services.contains { $0.name == finding.name })
+        let findings = Findings(cluster).problems.filter { finding in
+            finding.service == nil || services.contains { $0.id == finding.service }
         }
         let releases = services.compactMap { FailedRelease(of: $0, in: cluster) }.map { failed in
             let cause = failed.task.map {

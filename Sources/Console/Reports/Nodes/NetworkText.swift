@@ -23,77 +23,26 @@ package struct NetworkText {
     }
 
     /// The problems, followed by notes about the nodes that were not checked.
-    package var findings: [CheckFinding] {
-        let unchecked = [
-            note(
-                report.unchecked,
-                "network-unchecked",
-                "Service discovery was not checked on these nodes",
-                fix: "run skep access for help with the connection"
-            ),
-            note(
-                report.unprobed,
-                "network-unprobed",
-                "The probe could not run on these nodes",
-                fix: "use --image to name an image with BusyBox that the nodes have"
-            ),
-        ]
-        return report.findings.map(finding) + balancers + overlaps + unchecked.compactMap(\.self)
+    package var findings: [Finding] {
+        let access = Fix("get help with the connection", .shell("skep access"))
+        let image = Fix("use --image to name an image with BusyBox that the nodes have")
+        return report.findings.map(finding) + balancers + overlaps
+            + notes(.unchecked, report.unchecked, access) + notes(.unprobed, report.unprobed, image)
     }
 
-    /// The problems in the form that `skep watch` tracks.
-    package var alerts: [ClusterFinding] {
-        report.findings.map { found in
-            let finding = finding(found)
-            var alert = ClusterFinding(
-                .network,
-                .failure,
-                id: "\(found.node)",
-                name: name(found.node),
-                message: finding.message,
-                reason: finding.reason.english
-            )
-            alert.fix = finding.fix
-            return alert
-        }
-            + Dictionary(grouping: report.overlaps, by: \.network).sorted { $0.key < $1.key }.map {
-                id,
-                overlaps in
-                ClusterFinding(
-                    .subnet,
-                    .warning,
-                    id: "\(id)",
-                    name: name(id),
-                    message: detail(overlaps[0])
-                )
-            }
-    }
-
-    private func note(
-        _ reasons: [NodeID: String],
-        _ check: String,
-        _ message: LocalizedText,
-        fix: LocalizedText
-    ) -> CheckFinding? {
-        let subjects = reasons.map {
-            CheckFinding.Subject(.node($0), name($0), LocalizedText(named: $1))
+    private func notes(_ kind: Finding.Kind, _ reasons: [NodeID: String], _ fix: Fix) -> [Finding] {
+        reasons.map { node, reason in
+            let subject = Finding.Subject(.node(node), name(node), LocalizedText(named: reason))
+            return Finding(kind, .note, subject, kind.title ?? "", fixes: [fix])
         }.sorted { $0.name < $1.name }
-        return subjects.isEmpty
-            ? nil
-            : CheckFinding(
-                check: check,
-                severity: .note,
-                message: message,
-                reason: "",
-                fix: fix,
-                subjects: subjects
-            )
     }
 
-    private func finding(_ found: NetworkReport.Finding) -> CheckFinding {
+    private func finding(_ found: NetworkReport.Finding) -> Finding {
         let (node, peers) = (name(found.node), Amount.list(found.peers.map(name), limit: 5))
         let networks = found.failures.map(\.network).uniqued().sorted { name($0) < name($1) }
+        let tasks = found.failures.flatMap(\.tasks).compactMap { store.task($0) }
         let (message, reason, fix): (LocalizedText, LocalizedText, LocalizedText)
+        var steps: [Fix.Step] = []
         switch found.cause {
         case .discovery:
             message = "Service discovery is broken between \(node) and \(peers)"
@@ -119,12 +68,14 @@ package struct NetworkText {
         case .offload:
             message = "TCP fails between \(node) and \(peers), although ping works"
             reason = "checksum offload often corrupts overlay packets, especially on VMware"
-            fix = "run ethtool -K INTERFACE tx-checksum-ip-generic off on the nodes"
+            fix = "turn it off on the nodes"
+            steps = [.shell("ethtool -K INTERFACE tx-checksum-ip-generic off")]
         case .staleEntry:
             message = "Some tasks are unreachable between \(node) and \(peers)"
             reason =
                 "other tasks on the same node respond, so a kernel forwarding entry is probably stale"
-            fix = "replace the tasks with docker service update --force"
+            fix = "replace the tasks"
+            steps = tasks.map(\.serviceName).uniqued().map { .restart(service: $0) }
         case .staleRecord:
             message = "Stopped tasks are still in service discovery between \(node) and \(peers)"
             reason = "some requests go to addresses that no task has"
@@ -137,62 +88,65 @@ package struct NetworkText {
                 tasks.map { store.task($0)?.rowName ?? $0.short }.sorted(),
                 limit: 4
             )
-            return CheckFinding.Subject(
+            return Finding.Subject(
                 .network(network),
                 name(network),
                 tasks.isEmpty ? "overlay network" : "affected tasks: \(names)"
             )
         }
-        return CheckFinding(
-            check: "network-" + found.cause.rawValue,
-            severity: .failure,
-            message: message,
-            reason: reason,
-            fix: fix,
-            subjects: subjects
+        let subject = Finding.Subject(.node(found.node), node)
+        var finding = Finding(
+            .network,
+            .failure,
+            subject,
+            message,
+            cause: reason,
+            fixes: [Fix(fix, steps)]
         )
+        finding.checkName = "network-" + found.cause.rawValue
+        finding.objects = subjects
+        return finding
     }
 
-    private var balancers: [CheckFinding] {
-        [false, true].compactMap { isIngress in
-            let dead = report.deadBalancers.filter { $0.test.network.spec.ingress == isIngress }
-            guard !dead.isEmpty else { return nil }
-            return CheckFinding(
-                check: isIngress ? "network-ingress" : "network-vip",
-                severity: .failure,
-                message: isIngress
-                    ? "Ingress ports accept no connections" : "Virtual IPs accept no connections",
-                reason: isIngress
+    private var balancers: [Finding] {
+        let fix = Fix(
+            "on the node, enable IPVS and forwarding, and then restart Docker",
+            .shell("modprobe ip_vs && sysctl -w net.ipv4.ip_forward=1")
+        )
+        return report.deadBalancers.map { test, targets in
+            let isIngress = test.network.spec.ingress
+            let kind: Finding.Kind = isIngress ? .ingressPorts : .virtualIPs
+            let names = targets.map { "\($0.address) (\($0.task.serviceName))" }
+            let detail = LocalizedText(named: Amount.list(names, limit: 4))
+            return Finding(
+                kind,
+                .failure,
+                Finding.Subject(.node(test.node), name(test.node), detail),
+                kind.title ?? "",
+                cause: isIngress
                     ? "the node's load balancer does not forward, or the service does not listen on its target port"
                     : "the task responds at its own address, so the node's load balancer does not forward",
-                fix:
-                    "on the node, run modprobe ip_vs and sysctl -w net.ipv4.ip_forward=1, and then restart Docker",
-                subjects: dead.map { test, targets in
-                    let names = targets.map { "\($0.address) (\($0.task.serviceName))" }
-                    return CheckFinding.Subject(
-                        .node(test.node),
-                        name(test.node),
-                        LocalizedText(named: Amount.list(names, limit: 4))
-                    )
-                }
+                fixes: [fix]
             )
         }
     }
 
-    private var overlaps: [CheckFinding] {
-        guard !report.overlaps.isEmpty else { return [] }
-        return [
-            CheckFinding(
-                check: "network-subnet",
-                severity: .warning,
-                message: "Overlapping subnets",
-                reason: "tasks on these networks are rejected, or cannot reach the other addresses",
-                fix: "recreate the network with a --subnet that nothing else uses",
-                subjects: report.overlaps.map {
-                    CheckFinding.Subject(.network($0.network), name($0.network), detail($0))
-                }
+    private var overlaps: [Finding] {
+        report.overlaps.map(\.network).uniqued().map { network in
+            let objects = report.overlaps.filter { $0.network == network }.map {
+                Finding.Subject(.network(network), name(network), detail($0))
+            }
+            var finding = Finding(
+                .subnet,
+                .warning,
+                objects[0],
+                objects[0].detail,
+                cause: "tasks on these networks are rejected, or cannot reach the other addresses",
+                fixes: [Fix("recreate the network with a --subnet that nothing else uses")]
             )
-        ]
+            finding.objects = objects
+            return finding
+        }
     }
 
     private func detail(_ overlap: NetworkReport.Overlap) -> LocalizedText {
@@ -206,20 +160,20 @@ package struct NetworkText {
 
     // MARK: - Page
 
-    package func page(width: Int) -> [PageLine] { lines(width: width).map { PageLine($0) } }
+    package func page(width: Int) -> [PageLine] { PageLine.all { lines(width: width) } }
 
     package func lines(width: Int) -> [Line] {
         var text = Description()
-        let findings = findings
-        let problems = findings.count { $0.severity > .note }
+        let groups = FindingGroup.all(of: findings)
+        let problems = groups.count(where: \.first.isProblem)
         if problems > 0 {
             text.respond("Network problems found: \(problems)", .bad)
-        } else if !findings.isEmpty {
+        } else if !groups.isEmpty {
             text.respond("No problems found, but some nodes were not checked", .warn)
         } else {
             text.respond("No network problems found", .ok)
         }
-        for finding in findings { ChecksText.write(finding, into: &text) }
+        for group in groups { group.write(into: &text) }
         text.line(Line())
         matrix(into: &text, width: width)
         text.line(Line())

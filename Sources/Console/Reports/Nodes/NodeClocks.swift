@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -37,25 +38,25 @@ struct NodeClocks: Sendable {
         readings[node] = Reading(taskCreatedAt: created, lead: reported - plausible)
     }
 
-    func finding(for node: Node, now: Moment) -> ClusterFinding? {
+    func finding(for node: Node, now: Moment) -> Finding? {
         guard node.status.state == .ready, let reading = readings[node.id] else { return nil }
         let skew = max(reading.lead, .zero - reading.lead)
         guard skew > Self.tolerance else { return nil }
         let age = now - reading.taskCreatedAt
-        var finding = ClusterFinding(
+        let fix = Fix(
+            "synchronize the clocks of \(node.displayName) and the leader, which the node's next task confirms",
+            .shell("timedatectl set-ntp true")
+        )
+        return Finding(
             .clock,
             age < Self.freshness ? .warning : .note,
-            id: node.id.description,
-            name: node.displayName,
-            message: reading.lead > .zero
+            .of(node),
+            reading.lead > .zero
                 ? "clock is about \(Age.text(skew)) ahead of the leader's"
                 : "clock is about \(Age.text(skew)) behind the leader's",
-            reason: localized(
-                "measured at the node's newest task; clock skew breaks certificate checks and the order of logs"
-            )
+            cause:
+                "measured at the node's newest task; clock skew breaks certificate checks and the order of logs",
+            fixes: [fix]
         )
-        finding.fix =
-            "run timedatectl set-ntp true on \(node.displayName) and on the leader; the node's next task confirms the correction"
-        return finding
     }
 }

@@ -34,21 +34,21 @@ package struct NodeOutages: Hashable, Sendable {
         (times[node] ?? []).filter { $0 <= now && now - $0 < Self.window }
     }
 
-    func finding(for node: Node, now: Moment) -> ClusterFinding? {
+    func finding(for node: Node, now: Moment) -> Finding? {
         let count = recent(of: node.id, now: now).count
         guard count >= Self.threshold, node.spec.availability != .drain else { return nil }
-        var finding = ClusterFinding(
+        let fix = Fix(
+            "check the load, free memory and network of \(node.displayName), and read its Docker log",
+            .readDockerLog
+        )
+        return Finding(
             .heartbeat,
             .warning,
-            id: node.id.description,
-            name: node.displayName,
-            message: "keeps missing heartbeats",
-            reason: localized(
-                "it was marked down \(count) times in the last \(Age.text(Self.window)), and Swarm replaces its tasks each time"
-            )
+            .of(node),
+            "keeps missing heartbeats",
+            cause:
+                "it was marked down \(count) times in the last \(Age.text(Self.window)), and Swarm replaces its tasks each time",
+            fixes: [fix]
         )
-        finding.fix =
-            "check the load, free memory and network of \(node.displayName), and read its Docker log: journalctl -u docker"
-        return finding
     }
 }

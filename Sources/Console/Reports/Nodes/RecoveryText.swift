@@ -72,8 +72,9 @@ package struct RecoveryText {
         var steps: [LocalizedText] = nodes.filter {
             $0.status.state != .ready
                 && ($0.spec.role == .manager || $0.manager == nil && count < 3)
-        }.map {
-            "If \($0.displayName) is permanently lost, remove it: \(QuotedCommand(removing: $0, in: store).text)"
+        }.map { node in
+            Fix("If \(node.displayName) is permanently lost, remove it", .removing(node, in: store))
+                .text
         }
         guard count < 3 else { return steps }
         let workers = nodes.filter { $0.spec.role == .worker && $0.status.state == .ready }.prefix(

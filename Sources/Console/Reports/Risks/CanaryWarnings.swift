@@ -1,15 +1,15 @@
 package import ClusterSession
 import Localization
-import Operations
+package import Operations
 import SwarmModel
 package import SwarmStore
 
-extension ForecastWarning {
+extension Risk {
     /// Warns if a change gives a canary more new tasks without promoting it.
     ///
     /// Swarm creates every task from the current spec, and a new leader restarts the update
     /// (UPD-67).
-    package static func canaries(in forecast: Forecast, _ store: Store) -> [ForecastWarning] {
+    package static func canaries(in forecast: Forecast, _ store: Store) -> [Risk] {
         let hasElection = forecast.managersBefore.leader != forecast.managersAfter.leader
         return ServiceCanary.partial(in: store).compactMap { canary in
             let (service, name) = (canary.service, canary.service.name)

@@ -8,6 +8,8 @@ import SwarmStore
 /// The services that are failing before a change, which its forecast does not warn about.
 package struct ExistingFailures: Sendable {
     package let names: [String]
+    /// The names without the services whose spec the change replaces, which it is meant to fix.
+    private let others: [String]
     private let areUnaffected: Bool
 
     package init(besides forecast: Forecast? = nil, in cluster: ClusterState) {
@@ -19,13 +21,18 @@ package struct ExistingFailures: Sendable {
         }
         .filter { cluster.diagnosis(of: $0).health >= .degraded }
         names = failing.map(\.name)
+        let specs = Dictionary(
+            (forecast?.services ?? []).map { ($0.service, $0.spec?.withoutMarker) }
+        ) { $1 }
+        let untouched = failing.filter { specs[$0.id] ?? $0.userSpec == $0.userSpec }
+        others = untouched.map(\.name)
         let changed = forecast.map { Set($0.replicas.map(\.service)) }
-        areUnaffected = changed?.isDisjoint(with: failing.map(\.id)) == true
+        areUnaffected = changed?.isDisjoint(with: untouched.map(\.id)) == true
     }
 
     package var text: LocalizedText? {
-        if names.isEmpty { return nil }
-        let list = Amount.list(names, limit: 3)
+        if others.isEmpty { return nil }
+        let list = Amount.list(others, limit: 3)
         return areUnaffected
             ? "Already failing, and not affected: \(list)" : "Already failing: \(list)"
     }

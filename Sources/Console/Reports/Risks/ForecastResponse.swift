@@ -2,15 +2,16 @@ import Basics
 package import Cells
 package import ClusterSession
 package import Localization
-import Operations
+package import Operations
 import SwarmModel
+package import SwarmStore
 
 /// A one-sentence summary of a forecast that names the worst problem, or reports success.
 package struct ForecastResponse {
     package let text: LocalizedText
     package let role: StyleRole
 
-    package init(_ forecast: Forecast, warnings: [ForecastWarning]) {
+    package init(_ forecast: Forecast, warnings: [Risk], before store: Store) {
         let outage = Self.shortOutage(forecast)
         let unfinished = Self.stallReason(forecast) ?? Self.shortage(forecast)
         let isShortAtEnd = warnings.contains {
@@ -23,11 +24,12 @@ package struct ForecastResponse {
             outage, unfinished, Self.harm(warnings),
         ].compactMap(\.self)
         let worst = outcomes.first ?? Self.success(forecast)
-        text = worst.0
+        let condition = outcomes.isEmpty ? Self.condition(of: forecast, before: store) : nil
+        text = condition.map { "\(worst.0), \($0)" } ?? worst.0
         role = outcomes.contains { $0.1 == .bad } ? .bad : worst.1
     }
 
-    package var severity: ClusterFinding.Severity? {
+    package var severity: Finding.Severity? {
         switch role {
         case .bad: .failure
         case .warn: .warning
@@ -35,8 +37,26 @@ package struct ForecastResponse {
         }
     }
 
+    /// What a good result depends on, if skep could not check it.
+    ///
+    /// An estimate assumes that every image can be pulled, and only a digest shows that the registry has it.
+    package static func condition(of forecast: Forecast, before store: Store) -> LocalizedText? {
+        guard forecast.basis == .estimate else { return nil }
+        let images = forecast.services.compactMap { outlook -> String? in
+            guard let image = outlook.spec?.task.container.image,
+                ImageReference(image)?.digest == nil,
+                !store.tasks(of: outlook.service).contains(where: {
+                    $0.image == image && $0.isServing
+                })
+            else { return nil }
+            return outlook.after > 0 ? image : nil
+        }.uniqued()
+        if images.isEmpty { return nil }
+        return "if the nodes can pull \(Amount.list(images, limit: 2)), which skep has not checked"
+    }
+
     /// Reports any other warning about a service, so that a summary never contradicts the warnings.
-    private static func harm(_ warnings: [ForecastWarning]) -> (LocalizedText, StyleRole)? {
+    private static func harm(_ warnings: [Risk]) -> (LocalizedText, StyleRole)? {
         warnings.first { $0.service != nil }.map { ($0.text, .warn) }
     }
 
@@ -46,12 +66,12 @@ package struct ForecastResponse {
             return ("The change is rejected: \(rejection)", .bad)
         }
         return forecast.obstacles.first.map {
-            ("The operation stops and needs your decision: \($0)", .bad)
+            ("The operation stops and needs your decision: \($0.message)", .bad)
         }
     }
 
     /// Reports lost quorum or a service that stays down.
-    private static func loss(_ forecast: Forecast, _ warnings: [ForecastWarning]) -> (
+    private static func loss(_ forecast: Forecast, _ warnings: [Risk]) -> (
         LocalizedText, StyleRole
     )? {
         if forecast.managersBefore.hasQuorum, !forecast.managersAfter.hasQuorum {
@@ -93,7 +113,7 @@ package struct ForecastResponse {
         let missing = forecast.replicas.filter(\.outcome.isProblem)
         guard let first = missing.first else {
             if forecast.isSettled || forecast.endsPaused { return nil }
-            if forecast.isCut { return (ForecastWarning.incomplete, .warn) }
+            if forecast.isCut { return (Risk.incomplete, .warn) }
             if forecast.endsDelayed {
                 return ("The update has a long delay and ends after the forecast", .warn)
             }

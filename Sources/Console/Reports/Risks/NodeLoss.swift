@@ -2,7 +2,7 @@ package import Basics
 package import Cells
 package import ClusterSession
 package import Localization
-import Operations
+package import Operations
 import Scheduling
 import SwarmModel
 package import SwarmStore
@@ -11,34 +11,23 @@ package import SwarmStore
 ///
 /// It has no times and no replacement nodes, because those depend on random choices.
 package struct NodeLoss: Hashable, Sendable {
-    package struct Weakness: Hashable, Sendable {
-        /// The worst kind comes first.
-        ///
-        /// The raw values appear in JSON output.
-        package enum Kind: String, CaseIterable, Sendable {
-            case quorum, down, unreplaced, data, degraded, unknown
-        }
-
-        package let kind: Kind
-        package var service: String?
-        package let text: LocalizedText
-        package let fix: LocalizedText
-    }
+    /// The worst cause comes first.
+    private static let order: [Risk.Cause] = [.outage, .unreplaced, .data, .pending, .socket]
 
     /// The weaknesses, the worst first.
-    package let weaknesses: [Weakness]
+    package let weaknesses: [Risk]
 
     package static func request(losing nodes: [NodeID]) -> ForecastRequest {
         ForecastRequest(nodes.map { .fault(.powerOff($0)) })
     }
 
     package init(of nodes: [NodeID], _ forecast: Forecast, before store: Store) {
-        if let weakness = Self.aboutSwarm(forecast, lostNodes: nodes.count) {
+        if let weakness = Self.aboutSwarm(forecast, lostNodes: nodes.count, in: store) {
             weaknesses = [weakness]
             return
         }
         let replicas = Dictionary(grouping: forecast.replicas, by: \.service)
-        var found = forecast.services.flatMap { outlook -> [Weakness] in
+        var found = forecast.services.flatMap { outlook -> [Risk] in
             guard let service = store.service(outlook.service) else { return [] }
             return ServiceLoss(
                 service: service,
@@ -48,43 +37,34 @@ package struct NodeLoss: Hashable, Sendable {
                 store: store
             ).weaknesses
         }
-        for warning in ForecastWarning.all(in: forecast, before: store)
-        where warning.kind == .socket {
-            let name = warning.service ?? ""
-            found.append(
-                Weakness(
-                    kind: .degraded,
-                    service: name,
-                    text: "\(name) moves to a worker, but needs a manager",
-                    fix:
-                        "run \("docker service update --constraint-add node.role==manager " + name)"
-                )
-            )
+        for risk in Risk.all(in: forecast, before: store) where risk.cause == .socket {
+            guard let service = risk.service.flatMap({ store.service(named: $0) }) else { continue }
+            let fix = Fix("keep it on a manager", .change(service, .toManager))
+            let text: LocalizedText = "\(service.name) moves to a worker, but needs a manager"
+            found.append(Risk(.socket, text, service: service.name, fixes: [fix]))
         }
-        weaknesses = Weakness.Kind.allCases.flatMap { kind in found.filter { $0.kind == kind } }
+        weaknesses = Self.order.flatMap { cause in found.filter { $0.cause == cause } }
     }
 
-    private static func aboutSwarm(_ forecast: Forecast, lostNodes: Int) -> Weakness? {
+    private static func aboutSwarm(_ forecast: Forecast, lostNodes: Int, in store: Store) -> Risk? {
         if forecast.isCut || !forecast.rejections.isEmpty {
-            return Weakness(kind: .unknown, text: "unknown: the forecast did not finish", fix: "")
+            return Risk(.unknown, "unknown: the forecast did not finish")
         }
         if forecast.managersAfter.hasQuorum { return nil }
         let managers = forecast.managersBefore
-        let fix: LocalizedText =
-            if managers.reachable < managers.total {
-                "bring the unreachable managers back"
-            } else if lostNodes > 1, managers.total >= 3 {
-                "spread the managers over three zones, so that no zone has half of them"
-            } else {
-                "use three managers: docker node promote WORKER"
-            }
-        return Weakness(kind: .quorum, text: "the swarm loses its quorum", fix: fix)
+        let isInOneZone =
+            managers.reachable == managers.total && lostNodes > 1 && managers.total >= 3
+        let fixes =
+            isInOneZone
+            ? [Fix("spread the managers over three zones, so that no zone has half of them")]
+            : ManagerAdvice(store).moreTolerance
+        return Risk(.quorum, "the swarm loses its quorum", fixes: fixes)
     }
 
     /// The worst weakness, for a table cell.
     package var summary: (text: LocalizedText, role: StyleRole) {
         guard let worst = weaknesses.first else { return ("✓ recovers", .ok) }
-        if worst.kind == .unknown { return ("? \(worst.text)", .unknown) }
+        if worst.cause == .unknown { return ("? \(worst.text)", .unknown) }
         let more = weaknesses.count - 1
         return (more == 0 ? "✗ \(worst.text)" : "✗ \(worst.text), and \(more) more", .bad)
     }
@@ -100,7 +80,7 @@ private struct ServiceLoss {
 
     private var name: String { service.name }
 
-    var weaknesses: [NodeLoss.Weakness] {
+    var weaknesses: [Risk] {
         // The answer would depend on whether a job happens to be running.
         // The restart condition `none` alone is the very weakness to report.
         let workload = Workload(of: service, in: store, now: store.now)
@@ -108,104 +88,87 @@ private struct ServiceLoss {
         return [missingReplicas, emptyVolume].compactMap(\.self)
     }
 
-    private func weakness(_ kind: NodeLoss.Weakness.Kind, _ text: LocalizedText, fix: LocalizedText)
-        -> NodeLoss.Weakness
-    {
-        NodeLoss.Weakness(
-            kind: kind,
-            service: name,
-            text: text,
-            fix: service.addingStackFile(to: fix)
-        )
+    private func weakness(_ cause: Risk.Cause, _ text: LocalizedText, _ fixes: [Fix]) -> Risk {
+        Risk(cause, text, service: name, fixes: fixes.withRisks(for: service, in: store))
     }
 
     private func localVolumes(on node: NodeID) -> [String] {
         DataUse(of: service, on: node, in: store).localVolumes
     }
 
-    private var missingReplicas: NodeLoss.Weakness? {
+    private var missingReplicas: Risk? {
         // A global service is meant to have one task fewer.
         guard outlook.after < outlook.before, !service.isGlobal || outlook.after == 0 else {
             return nil
         }
         let problem = replicas.lazy.compactMap(\.outcome.problem).first
         guard problem != nil || service.isGlobal else {
-            let option =
+            let edit: ServiceEdit =
                 service.spec.task.restart?.condition == .some(.none)
-                ? "--restart-condition any" : "--restart-max-attempts 0"
-            return weakness(
-                .unreplaced,
-                "\(name) is not replaced",
-                fix: "change its restart policy: docker service update \(option) \(name)"
-            )
+                ? .restartAlways : .unlimitedRestarts
+            let fix = Fix("change its restart policy", .change(service, edit))
+            return weakness(.unreplaced, "\(name) is not replaced", [fix])
         }
-        let (reason, fix) = obstacle(problem ?? "")
-        if outlook.after == 0 { return weakness(.down, "\(name) stays down: \(reason)", fix: fix) }
+        let (reason, fixes) = obstacle(problem ?? "")
+        if outlook.after == 0 { return weakness(.outage, "\(name) stays down: \(reason)", fixes) }
         return weakness(
-            .degraded,
+            .pending,
             "\(name) keeps only \(outlook.after) of \(outlook.before) replicas: \(reason)",
-            fix: fix
+            fixes
         )
     }
 
     /// Explains why a replacement does not run, given its error.
-    private func obstacle(_ error: String) -> (reason: LocalizedText, fix: LocalizedText) {
+    private func obstacle(_ error: String) -> (reason: LocalizedText, fixes: [Fix]) {
         let fit = TaskFit(service, in: store)
         let others = store.nodes.filter { !lost.contains($0.id) }
         let matching = others.filter { fit.mismatch(with: $0) == nil }
         if !others.contains(where: service.parsedConstraints.allMatch) {
             let hasData = lost.contains { !localVolumes(on: $0).isEmpty }
-            return (
-                "no other node matches its constraint",
+            let title: LocalizedText =
                 hasData
-                    ? "keep the constraint, which protects its data; to survive this loss, replicate the data or use shared storage"
-                    : "make a second node match the constraint, or remove the constraint"
-            )
+                ? "keep the constraint, which protects its data; to survive this loss, replicate the data or use shared storage"
+                : "make a second node match the constraint, or remove the constraint"
+            return ("no other node matches its constraint", [Fix(title)])
         }
-        if matching.isEmpty {
-            return ("no other node has its platform and plugins", "add a matching node")
-        }
+        if matching.isEmpty { return ("no other node has its platform and plugins", [.addingNode]) }
         if !matching.contains(where: \.acceptsNewTasks) {
+            let names = Amount.list(matching.map(\.displayName), limit: 3)
             return (
-                "no other matching node is available",
-                "return \(Amount.list(matching.map(\.displayName), limit: 3)) to service"
+                "no other matching node is available", [Fix("return \(names) to service", .addNode)]
             )
         }
-        if error.contains("insufficient resources") {
+        switch FilterRejection(schedulerMessage: error) {
+        case .insufficientResources:
             return (
                 "no other node has room for its reservations",
-                "add a matching node, or lower the reservations"
+                [.addingNode, Fix("lower the reservations")]
             )
+        case .replicaLimit:
+            let fix = Fix("raise --replicas-max-per-node")
+            return ("the other nodes have its maximum of replicas", [.addingNode, fix])
+        case .hostPortInUse: return ("its host port is in use on the other nodes", [.addingNode])
+        default:
+            let advice = TaskErrorAdvice(error: error, service: name, node: "")
+            let fix = Fix("see the details", .askWhy(service: name))
+            return (advice.cause ?? LocalizedText(named: error), [fix])
         }
-        if error.contains("max replicas per node") {
-            return (
-                "the other nodes have its maximum of replicas",
-                "add a matching node, or raise --replicas-max-per-node"
-            )
-        }
-        if error.contains("port already in use") {
-            return ("its host port is in use on the other nodes", "add a matching node")
-        }
-        let advice = TaskErrorAdvice(error: error, service: name, node: "")
-        return (advice.cause ?? LocalizedText(named: error), "run \("skep why " + name)")
     }
 
-    private var emptyVolume: NodeLoss.Weakness? {
+    private var emptyVolume: Risk? {
         let left = replicas.filter { $0.outcome == .running && $0.to != $0.from }.compactMap(\.from)
             .filter(lost.contains)
         guard left.contains(where: { !localVolumes(on: $0).isEmpty }) else { return nil }
         let homes = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID).uniqued()
             .compactMap { store.node($0) }
-        let pin = QuotedCommand(pinning: service, to: homes, in: store)
+        let pin = Fix("make it wait for its node", .pinning(service, to: homes, in: store))
         let canWait = homes.count == 1 && !service.spec.dataMounts().names(of: .named).isEmpty
         return weakness(
             .data,
             homes.count == 1
                 ? "\(name) restarts with an empty volume"
                 : "\(name) restarts a replica without its data",
-            fix: canWait
-                ? "use shared storage, or make it wait for its node: \(pin.text)"
-                : "use shared storage for its volumes"
+            [Fix("use shared storage for its volumes")] + (canWait ? [pin] : [])
         )
     }
 }

@@ -18,16 +18,16 @@ struct ServiceWarnings {
     private var name: String { outlook.name }
 
     private func warning(
-        _ kind: ForecastWarning.Kind,
+        _ cause: Risk.Cause,
         _ text: LocalizedText,
         reason: String? = nil
-    ) -> ForecastWarning {
-        ForecastWarning(kind, text, service: name, reason: reason)
+    ) -> Risk {
+        Risk(cause, text, service: name, error: reason)
     }
 
-    var data: [ForecastWarning] { leftVolumes + [discardedDatabase].compactMap(\.self) }
+    var data: [Risk] { leftVolumes + [discardedDatabase].compactMap(\.self) }
 
-    private var discardedDatabase: ForecastWarning? {
+    private var discardedDatabase: Risk? {
         guard let service = store.service(outlook.service),
             replicas.contains(where: { $0.from != nil })
         else { return nil }
@@ -41,7 +41,7 @@ struct ServiceWarnings {
     ///
     /// This includes tasks that the forecast happens to keep on their node, because nothing makes
     /// the scheduler choose that node.
-    private var leftVolumes: [ForecastWarning] {
+    private var leftVolumes: [Risk] {
         guard let service = store.service(outlook.service), let spec = outlook.spec,
             case .replicated = spec.mode
         else { return [] }
@@ -71,7 +71,7 @@ struct ServiceWarnings {
     }
 
     /// The warnings other than those about data, which a removed service never has.
-    var others: [ForecastWarning] {
+    var others: [Risk] {
         guard let spec = outlook.spec else { return [] }
         if Workload(of: spec, in: store, now: forecast.start).isOrdinaryJob {
             let stops = stoppedRun.map { [$0, unreplaced(spec)] } ?? []
@@ -83,7 +83,7 @@ struct ServiceWarnings {
             + reservedPorts(spec)
     }
 
-    private func reservedPorts(_ spec: ServiceSpec) -> [ForecastWarning] {
+    private func reservedPorts(_ spec: ServiceSpec) -> [Risk] {
         let known = store.service(outlook.service).map { ReservedPort.all(in: $0.spec) } ?? []
         return ReservedPort.all(in: spec).filter { !known.contains($0) }.map {
             warning(.port, "\(name) \($0.message): \(ReservedPort.effect)")
@@ -91,7 +91,7 @@ struct ServiceWarnings {
     }
 
     /// Warns if a task that reads the swarm starts on a worker.
-    private func socket(_ spec: ServiceSpec) -> ForecastWarning? {
+    private func socket(_ spec: ServiceSpec) -> Risk? {
         guard DockerSocketUse(of: spec, in: store) == .readsSwarm else { return nil }
         let targets = replicas.filter { $0.to != $0.from }.compactMap(\.to).map { id in
             forecast.nodes.first { $0.before.id == id }?.after ?? store.node(id)
@@ -101,7 +101,7 @@ struct ServiceWarnings {
         }
     }
 
-    private var stoppedRun: ForecastWarning? {
+    private var stoppedRun: Risk? {
         let running = store.tasks(of: outlook.service).filter(\.isServing)
         let spared = tasks.filter { $0.desired <= .running || $0.state == .complete }.map(\.id)
         return running.allSatisfy { spared.contains($0.id) }
@@ -109,12 +109,12 @@ struct ServiceWarnings {
     }
 
     /// Warns if the change makes two tasks write to one local volume.
-    private func writers(_ spec: ServiceSpec) -> ForecastWarning? {
+    private func writers(_ spec: ServiceSpec) -> Risk? {
         let volumes = DataUse.exclusiveVolumes(of: spec)
         guard !volumes.isEmpty else { return nil }
         let isUpdated = store.service(outlook.service)?.spec.task != spec.task
         if isUpdated, outlook.before > 0, let overlap = DataUse.overlapWarning(for: spec) {
-            return warning(.writers, overlap)
+            return warning(.secondWriter, overlap)
         }
         func isShared(_ nodes: [NodeID]) -> Bool { Set(nodes).count < nodes.count }
         let before = store.tasks(of: outlook.service).filter { $0.isLive && $0.isDesired }
@@ -123,25 +123,27 @@ struct ServiceWarnings {
             !spec.namedVolumes.contains(where: { $0.contains("{{") })
         else { return nil }
         return warning(
-            .writers,
+            .secondWriter,
             "\(name): several tasks on one node will write to volume \(Amount.list(volumes))"
         )
     }
 
-    private var downtime: ForecastWarning? {
+    private var downtime: Risk? {
         guard outlook.before > 0, outlook.lowest == 0 else { return nil }
         if outlook.after > 0 {
             let time = Age.length(outlook.below)
             return warning(.downtime, "\(name) will be down for about \(time)")
         }
         if forecast.isCut { return nil }
-        var outage = warning(.downtime, "\(name) will have no running replicas")
-        outage.staysDown = true
-        return outage
+        // A rollback can restore a count that the user has not asked for.
+        let isRequested = outlook.spec?.mode.replicas == 0 && outlook.update?.isRollback != true
+        return isRequested
+            ? warning(.scaledToZero, "\(name) stops, because it is scaled to 0")
+            : warning(.outage, "\(name) will have no running replicas")
     }
 
     /// Swarm creates no task for a global service without an eligible node, so none stays pending.
-    private func ineligible(_ spec: ServiceSpec) -> ForecastWarning? {
+    private func ineligible(_ spec: ServiceSpec) -> Risk? {
         let isChanged = spec != store.service(outlook.service)?.spec
         guard spec.mode == .global || spec.mode == .globalJob, !forecast.isCut,
             isChanged || spec.mode == .global && outlook.before > 0,
@@ -151,7 +153,7 @@ struct ServiceWarnings {
         return warning(.ineligible, "\(name) will have no eligible node")
     }
 
-    private var pending: ForecastWarning? {
+    private var pending: Risk? {
         let reasons = replicas.compactMap { replica -> String? in
             if case .waiting = replica.outcome { replica.outcome.problem } else { nil }
         }
@@ -167,7 +169,7 @@ struct ServiceWarnings {
         }
     }
 
-    private var failing: ForecastWarning? {
+    private var failing: Risk? {
         let errors = replicas.compactMap { replica -> String? in
             switch replica.outcome {
             case .failing(let error), .failed(let error): error
@@ -182,7 +184,7 @@ struct ServiceWarnings {
 
     /// Swarm applies the restart policy regardless of why a task stopped, including drains and node
     /// failures (RST-3).
-    private func unreplaced(_ spec: ServiceSpec) -> ForecastWarning? {
+    private func unreplaced(_ spec: ServiceSpec) -> Risk? {
         guard case .replicated(let desired) = spec.mode,
             desired >= store.service(outlook.service)?.spec.mode.replicas ?? 0
         else { return nil }
@@ -201,7 +203,7 @@ struct ServiceWarnings {
     }
 
     /// An unhealthy container that exits with 0 when it is stopped counts as complete.
-    private func exited(_ spec: ServiceSpec) -> ForecastWarning? {
+    private func exited(_ spec: ServiceSpec) -> Risk? {
         let complete = replicas.count { $0.outcome == .complete }
         guard complete > 0, spec.task.container.hasHealthCheck else { return nil }
         let count = Amount.count(complete, "task")
@@ -211,16 +213,16 @@ struct ServiceWarnings {
         )
     }
 
-    private var update: ForecastWarning? {
+    private var update: Risk? {
         outlook.failsToUpdate(in: forecast)
             ? warning(.update, "The update of \(name) does not complete") : nil
     }
 
     /// Swarm does not reconcile a job when a node changes (JOB-2), and stops its tasks when the job
     /// is updated (JOB-6).
-    private func job(_ spec: ServiceSpec) -> [ForecastWarning?] {
+    private func job(_ spec: ServiceSpec) -> [Risk?] {
         let running = store.tasks(of: outlook.service).filter(\.isServing)
-        var warnings: [ForecastWarning] = []
+        var warnings: [Risk] = []
         let remaining = Set(tasks.filter { $0.desired <= .complete }.map(\.id))
         if spec != store.service(outlook.service)?.spec,
             running.contains(where: { !remaining.contains($0.id) })

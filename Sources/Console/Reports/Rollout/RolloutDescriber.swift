@@ -11,12 +11,15 @@ package struct RolloutDescriber: RolloutDescribing {
         diagnosis.updateCause
     }
 
-    package func obstacle(of diagnosis: ServiceDiagnosis, in canary: Canary?) -> String? {
+    package func obstacle(of diagnosis: ServiceDiagnosis) -> String? {
         if diagnosis.update == .pausedByOperator { return "the update is paused" }
         if let stall = diagnosis.stallText { return stall }
         let reasons = diagnosis.reasons.filter { !$0.isProgress && $0 != .notRestarted(.complete) }
-        return reasons.isEmpty
-            ? diagnosis.canaryText(of: canary)?.english : diagnosis.text(of: reasons).withoutKeys
+        return reasons.isEmpty ? nil : diagnosis.text(of: reasons)
+    }
+
+    package func step(of diagnosis: ServiceDiagnosis, in canary: Canary?) -> String? {
+        diagnosis.canaryText(of: canary)?.english
     }
 
     package func message(_ failure: ServiceDiagnosis.Failure, of diagnosis: ServiceDiagnosis)
@@ -35,7 +38,9 @@ package struct RolloutDescriber: RolloutDescribing {
     /// Includes the fix, because a stalled task is not among the failed tasks that a wait lists.
     private func stallMessage(_ task: TaskFailure, service: String) -> String {
         let advice = TaskErrorAdvice(task, service: service)
-        let parts = [task.message, advice.cause?.english, advice.fix?.english].compactMap(\.self)
+        let parts = [task.message, advice.cause?.english, advice.fix?.text.english].compactMap(
+            \.self
+        )
         return "a task is stalled: " + parts.joined(separator: "; ")
     }
 }

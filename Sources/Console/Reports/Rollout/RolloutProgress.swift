@@ -2,6 +2,7 @@ package import Basics
 import ClusterSession
 package import Localization
 package import Operations
+import Scheduling
 package import SwarmModel
 
 /// The progress of a rollout at one moment, as shown on the rollout screen.
@@ -81,15 +82,16 @@ package struct RolloutProgress: Sendable {
         if tracker.kind == .update, tracker.service.previousSpec != nil {
             settings.insert("roll back", at: 0)
         }
-        if obstacle.contains("max replicas per node") {
+        let limit = FilterRejection(schedulerMessage: obstacle)
+        if limit == .replicaLimit {
             settings.append(
                 startsFirst ? "raise max replicas and use stop-first" : "raise max replicas"
             )
-        } else if obstacle.contains("insufficient resources") {
+        } else if limit == .insufficientResources {
             settings.append(
                 startsFirst ? "lower reservations and use stop-first" : "lower reservations"
             )
-        } else if obstacle.contains("port already in use"), startsFirst {
+        } else if limit == .hostPortInUse, startsFirst {
             settings.append("use stop-first")
         }
         return settings.map { localized($0) }.joined(separator: ", ")

@@ -51,9 +51,11 @@ package struct Description {
         _ role: StyleRole = .text
     ) {
         guard !value.isEmpty else { return }
-        lines.append([
-            Span("  " + name.safe.padded(toWidth: Self.nameWidth), .dim), Span(String(value), role),
-        ])
+        lines.append([Self.name(name), Span(String(value), role)])
+    }
+
+    static func name(_ name: LocalizedText) -> Span {
+        Span("  " + name.safe.padded(toWidth: nameWidth), .dim)
     }
 
     package mutating func list(_ name: LocalizedText, _ values: [String]) {
@@ -101,11 +103,12 @@ package struct Description {
         lines.flatMap { (line: Line) -> [Line] in
             if isField(line) { return line.wrapped(toWidth: width, indent: nameWidth + 2) }
             let isSentence = line.spans.count == 1 && !line.text.string.hasPrefix(" ")
-            return isSentence ? line.wrapped(toWidth: width, indent: nil) : [line]
+            return isSentence || line.spans.last?.isCommand == true
+                ? line.wrapped(toWidth: width, indent: nil) : [line]
         }
     }
 
     private static func isField(_ line: Line) -> Bool {
-        line.spans.count == 2 && line.spans[0].text.width == nameWidth + 2
+        line.spans.count(where: { !$0.isCommand }) == 2 && line.spans[0].text.width == nameWidth + 2
     }
 }

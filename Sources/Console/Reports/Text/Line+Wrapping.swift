@@ -13,6 +13,9 @@ extension Line {
     package func wrapped(toWidth width: Int, indent: Int? = nil) -> [Line] {
         guard self.width > width, width > 0 else { return [self] }
         let blanks = indent ?? text.string.prefix { $0 == " " }.count
+        if let command = spans.last, command.isCommand {
+            return wrapped(before: command, toWidth: width, indent: min(blanks, width / 2))
+        }
         let start = Line(SafeText.space.repeated(min(blanks, width / 2)), .text)
         var lines: [Line] = []
         var current = Line()

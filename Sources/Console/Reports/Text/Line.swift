@@ -7,6 +7,8 @@ package struct Span: Hashable, Sendable {
     package var text: SafeText
     package var role: StyleRole
     package var attributes: CellAttributes
+    /// Whether the text is a command to paste, which wrapping must keep intact.
+    var isCommand = false
 
     @_disfavoredOverload
     package init(_ text: SafeText, _ role: StyleRole = .text, _ attributes: CellAttributes = []) {

@@ -1,5 +1,6 @@
 import Basics
 import Localization
+import Operations
 import SwarmModel
 import SwarmStore
 
@@ -43,62 +44,61 @@ struct ConstraintAdvice {
         return "no available node satisfies \(rule); the nodes have \(actual)"
     }
 
-    /// The fix, and its command unless the user has to choose a node.
-    var fix: (text: LocalizedText, command: QuotedCommand?) {
+    var fixes: [Fix] {
         let intended = rules.map(\.intended)
         let corrected = rules.filter { $0.written != $0.intended }
         let correction = update(removing: corrected, adding: corrected.map(\.intended))
         if nodes.contains(where: { intended.allMatch($0) }) {
-            return ("correct the constraint: \(correction.text)", correction)
+            return [Fix("correct the constraint", correction)]
         }
-        if let (labeling, namesNode) = labeling {
-            let both = QuotedCommand.joining([labeling, correction], with: " && ")
-            return corrected.isEmpty
-                ? ("label a node: \(labeling.text)", namesNode ? labeling : nil)
-                : ("label a node and correct the constraint: \(both.text)", namesNode ? both : nil)
+        if let (edits, choices) = labeling {
+            let isClear = choices.count == 1
+            let step = Fix.Step.label(node: isClear ? choices[0] : "NODE", edits)
+            let names = choices.prefix(4).joined(separator: ", ")
+            let title: LocalizedText =
+                isClear || choices.count == nodes.count ? "label a node" : "label one of \(names)"
+            let fix =
+                corrected.isEmpty
+                ? Fix(title, step) : Fix("\(title) and correct the constraint", step, correction)
+            return [fix.needingInput(!isClear)]
         }
         let unmet = nodes.map { node in rules.filter { !$0.written.matches(node) } }
         let removal = update(removing: unmet.min { $0.count < $1.count } ?? [], adding: [])
-        return ("add a matching node, or remove the constraint: \(removal.text)", removal)
+        return [.addingNode, Fix("remove the constraint", removal)]
     }
 
-    private func update(removing old: [Rule], adding new: [Constraint]) -> QuotedCommand {
-        let flags: [QuotedCommand] =
-            old.map { "--constraint-rm \($0.text)" } + new.map { "--constraint-add \($0)" }
-        return .joining(["docker service update"] + flags + ["\(service.name)"])
+    private func update(removing old: [Rule], adding new: [Constraint]) -> Fix.Step {
+        .change(
+            service,
+            old.map { .removeConstraint($0.text) } + new.map { .addConstraint("\($0)") }
+        )
     }
 
-    /// The command that labels a node so that it satisfies every constraint, if labels can do that.
+    /// The labels with which a node satisfies every constraint, and the nodes that need only those.
     ///
-    /// It names a node only if the choice is clear, because the label may stand for data or
-    /// hardware.
-    private var labeling: (command: QuotedCommand, namesNode: Bool)? {
+    /// A label may stand for data or hardware, so a node is preferred only if skep has evidence.
+    private var labeling: (edits: [KeyEdit], nodes: [String])? {
         let intended = rules.map(\.intended)
-        let options = nodes.compactMap { node -> (node: NodeID, flags: [QuotedCommand])? in
+        let options = nodes.compactMap { node -> (node: NodeID, edits: [KeyEdit])? in
             var labeled = node
-            var flags: [QuotedCommand] = []
+            var edits: [KeyEdit] = []
             for rule in intended where !rule.matches(labeled) {
                 guard let label = rule.nodeLabel else { return nil }
-                let isAdded = rule.comparison == .equal
-                labeled.spec.labels[label] = isAdded ? rule.value : nil
-                flags.append(
-                    isAdded ? "--label-add \(label + "=" + rule.value)" : "--label-rm \(label)"
-                )
+                let edit = KeyEdit(name: label, value: rule.comparison == .equal ? rule.value : nil)
+                labeled.spec.labels[label] = edit.value
+                edits.append(edit)
             }
-            return intended.allMatch(labeled) ? (node.id, flags) : nil
+            return intended.allMatch(labeled) ? (node.id, edits) : nil
         }
         let rejoined = store.nodes { intended.allMatch($0) }
             .compactMap { StaleNode($0, in: store)?.new.id }
-        let preferred = options.filter { rejoined.contains($0.node) }
+        let homes = DataLocation(of: service, in: store, now: store.now).nodes ?? []
+        let preferred = options.filter { (rejoined + homes).contains($0.node) }
         let choices = preferred.isEmpty ? options : preferred
-        guard let best = choices.min(by: { $0.flags.count < $1.flags.count }) else { return nil }
-        let equals = choices.filter { $0.flags == best.flags }.map(\.node)
-        let node = equals.count == 1 ? store.argument(for: best.node) : "NODE"
-        let command = QuotedCommand.joining(["docker node update"] + best.flags + ["\(node)"])
-        guard equals.count > 1, equals.count < nodes.count else {
-            return (command, equals.count == 1)
-        }
-        let names = equals.prefix(4).map { id -> QuotedCommand in "\(store.argument(for: id))" }
-        return (command.commented(.joining(["NODE:", .joining(names, with: " or ")])), false)
+        guard let best = choices.min(by: { $0.edits.count < $1.edits.count }) else { return nil }
+        return (
+            best.edits,
+            choices.filter { $0.edits == best.edits }.map { store.argument(for: $0.node) }
+        )
     }
 }

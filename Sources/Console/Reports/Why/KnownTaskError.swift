@@ -8,11 +8,18 @@ package struct KnownTaskError: Sendable {
         let source: String
     }
 
+    /// The command that follows the text of a fix.
+    enum Action: String {
+        case restart, manager, why, logs
+        case registryAuth = "registry-auth"
+    }
+
     let group: String
     let title: String
     package let name: String
     let cause: String
     let fix: String
+    let action: Action?
     let fixWithMemoryLimit: String?
     let isInLog: Bool
     let samples: [Sample]
@@ -62,6 +69,7 @@ package struct KnownTaskError: Sendable {
         name = entry["name"]?.text ?? ""
         cause = entry["cause"]?.text ?? ""
         fix = entry["fix"]?.text ?? ""
+        action = entry["action"]?.text.flatMap(Action.init)
         fixWithMemoryLimit = entry["fixWithMemoryLimit"]?.text
         isInLog = entry["inLog"]?.text == "true"
         samples = (entry["samples"]?.items ?? []).map {

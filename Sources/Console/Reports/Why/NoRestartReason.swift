@@ -33,5 +33,5 @@ extension JobFailures {
     static let cutOffText: LocalizedText =
         "Swarm does not replace job tasks on a node that is down; restore the node or update the job"
     static let neverStartedText: LocalizedText =
-        "Swarm does not retry scheduling this job; force an update (r) to run it"
+        "Swarm does not retry scheduling this job; force an update to run it"
 }

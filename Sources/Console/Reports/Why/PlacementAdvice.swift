@@ -8,9 +8,7 @@ import SwarmStore
 /// Why no node is eligible for a service, and the change that makes one eligible.
 struct PlacementAdvice {
     let reason: LocalizedText
-    let fix: LocalizedText
-    /// The command in the fix, if it needs no choice.
-    private(set) var command: QuotedCommand?
+    private(set) var fixes: [Fix]
     private var unavailableNode: Node?
 
     /// The reason in a few words.
@@ -37,32 +35,32 @@ struct PlacementAdvice {
         if let node = matching.first(where: { $0.status.state == .ready })
             ?? matching.first(where: { StaleNode($0, in: store) == nil })
         {
-            (reason, fix) = Self.unavailable(node, in: store)
+            (reason, fixes) = Self.unavailable(node, in: store)
             unavailableNode = node
-            if node.status.state == .ready { command = Self.activation(of: node, in: store) }
         } else if service.spec.marker?.kind.isPin == true,
             let claim = Claim(of: service, in: store, now: store.now)
         {
             // The constraint keeps the service away from missing or partial data.
             reason = "it is held by \(claim.signature)"
-            fix = claim.remedy
+            fixes = claim.state == .running ? [Fix(claim.remedy)] : claim.fixes
         } else if available.isEmpty {
-            (reason, fix) = ("no node is ready and active", "activate a node, or add a node")
+            reason = "no node is ready and active"
+            fixes = [Fix("activate a node"), Fix("add a node", .addNode)]
         } else if let node = allowed.first(where: { fit.missingPlugins(on: $0).isEmpty }) {
             let platforms = service.spec.task.placement.platforms.map(Self.text)
             reason =
                 "the image is for \(Amount.list(platforms)), but \(node.displayName) is \(Self.text(node.description.platform))"
-            fix = "use an image for the nodes' platform, or add a matching node"
+            fixes = [Fix("use an image for the nodes' platform"), .addingNode]
         } else if let node = allowed.first {
             let plugins = Amount.list(fit.missingPlugins(on: node).map(\.name))
             reason = "missing plugin: \(plugins)"
-            fix = "install the plugin \(plugins) on a node, or change the service's driver"
+            fixes = [Fix("install the plugin \(plugins) on a node, or change the service's driver")]
         } else {
             let advice = ConstraintAdvice(service: service, nodes: available, store: store)
             reason = advice.reason
-            fix = service.addingStackFile(to: advice.fix.text)
-            command = advice.fix.command
+            fixes = advice.fixes
         }
+        fixes = fixes.withRisks(for: service, in: store)
     }
 
     private static func text(_ platform: Platform) -> String {
@@ -72,24 +70,21 @@ struct PlacementAdvice {
     private static func unavailable(
         _ node: Node,
         in store: Store
-    ) -> (LocalizedText, LocalizedText) {
+    ) -> (LocalizedText, [Fix]) {
         let name = node.displayName
         guard node.status.state == .ready else {
             return (
                 "\(name) matches, but its status is \(node.status.state.rawValue)",
-                "bring \(name) back, or add a matching node"
+                [Fix("bring \(name) back"), .addingNode]
             )
         }
         return (
             "\(name) matches, but its availability is \(node.spec.availability.rawValue)",
-            "run \(activation(of: node, in: store).text)"
+            [Fix("activate it", .activate(node: store.argument(for: node.id)))]
         )
     }
+}
 
-    private static func activation(of node: Node, in store: Store) -> QuotedCommand {
-        let argument = store.argument(for: node.id)
-        // Only skep also undoes the temporary changes of an operation on the node.
-        return node.marker == nil
-            ? "docker node update --availability active \(argument)" : "skep activate \(argument)"
-    }
+extension Fix {
+    static let addingNode = Fix("add a matching node", .addNode)
 }

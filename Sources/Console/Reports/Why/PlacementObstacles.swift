@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Operations
 import Scheduling
 import SwarmModel
 
@@ -31,14 +32,14 @@ struct PlacementObstacles {
         )
     }
 
-    /// Returns the fix for a service whose eligible nodes are full.
-    static func help(for limit: FilterRejection?) -> LocalizedText {
-        switch limit {
-        case .insufficientResources:
-            "to fix: lower the reservations (E on the service), or add a node"
-        case .hostPortInUse: "to fix: add a node, scale down (s), or use the routing mesh (E)"
-        case .replicaLimit: "to fix: add a node, or raise max replicas per node (E on the service)"
-        default: ""
+    /// Returns the fixes for a service whose eligible nodes are full.
+    static func fixes(for limit: FilterRejection?) -> [Fix] {
+        let node = Fix("add a node", .addNode)
+        return switch limit {
+        case .insufficientResources: [Fix("lower the reservations"), node]
+        case .hostPortInUse: [node, Fix("scale down, or use the routing mesh")]
+        case .replicaLimit: [Fix("raise max replicas per node"), node]
+        default: []
         }
     }
 }

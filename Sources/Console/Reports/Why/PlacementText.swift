@@ -108,11 +108,8 @@ struct PlacementText {
                 .bad
             )
         } else if let task = unallocated, let network = cluster.fullNetwork(neededBy: task) {
-            text.respond(
-                "Network \(network.name) has no free addresses",
-                .bad,
-                help: isReasonKnown ? "" : FullNetworkAdvice.fix(for: network)
-            )
+            text.respond("Network \(network.name) has no free addresses", .bad)
+            if !isReasonKnown { text.add(cluster.fixes(forFull: network)) }
         } else if unallocated != nil {
             text.respond(
                 "The task cannot be scheduled until its network addresses are allocated",
@@ -127,9 +124,7 @@ struct PlacementText {
             text.respond(TaskExitReport.falseCompletion, .bad)
         } else if let (message, role) = stallReason(report) {
             // A forced update does not help if no node accepts the task.
-            let needsUpdate = [WaitReason.passedOverText, JobFailures.neverStartedText]
-                .contains { $0.english == message.english }
-            if needsUpdate, ranked.open.isEmpty {
+            if needsForcedUpdate(report), ranked.open.isEmpty {
                 rejection(report, into: &text)
             }
             text.respond(message, role, help: isGlobal ? rollout(report)?.fixes ?? "" : "")
@@ -173,6 +168,14 @@ struct PlacementText {
         }
     }
 
+    private func needsForcedUpdate(_ report: PlacementReport) -> Bool {
+        guard let service = cluster.store.service(report.service) else { return false }
+        guard case .task(let id) = question else {
+            return cluster.diagnosis(of: service).isNeverBegun
+        }
+        return report.isPassedOver && cluster.store.task(id).map(service.needsForcedUpdate) == true
+    }
+
     /// Returns the reason that scheduling is not attempted on any node, or `nil` if it is
     /// attempted.
     private func stallReason(_ report: PlacementReport) -> (LocalizedText, StyleRole)? {
@@ -199,7 +202,7 @@ struct PlacementText {
                 return JobFailures.refills(task, in: cluster.store)
                     ? (JobFailures.refillsText, .warn) : (end.text, .bad)
             }
-            return report.isPassedOver ? (WaitReason.passedOverText, .bad) : nil
+            return needsForcedUpdate(report) ? (WaitReason.passedOverText, .bad) : nil
         }
     }
 
@@ -284,12 +287,13 @@ struct PlacementText {
         guard let service = cluster.store.service(report.service) else { return }
         if let advice = PlacementAdvice(service, in: cluster.store) {
             if !isReasonKnown { text.line(Line(advice.reason, .warn)) }
-            text.line(Line("to fix: \(advice.fix)", .accent))
+            text.add(advice.fixes, lead: "to fix:")
             return
         }
+        if let help = rollout(report)?.fixes { return text.line(Line(help, .accent)) }
         let limit = TaskFit(service, in: cluster.store).room(for: 1).limit
-        let help = rollout(report)?.fixes ?? PlacementObstacles.help(for: limit)
-        if !help.isEmpty { text.line(Line(help, .accent)) }
+        let fixes = PlacementObstacles.fixes(for: limit).withRisks(for: service, in: cluster.store)
+        text.add(fixes, lead: "to fix:")
     }
 
     /// Returns the service's rollout in progress.

@@ -1,8 +1,8 @@
-import Operations
+package import Operations
 package import Basics
 import Cells
 import ClusterSession
-package import Localization
+import Localization
 import NodeCalls
 package import SwarmModel
 
@@ -23,7 +23,8 @@ package struct PostMortemText {
     /// With `evidenceFirst`, the health check and the log precede the details of the task.
     func lines(evidenceFirst: Bool = false) -> [Line] {
         var text = Description()
-        text.respond(report.headline, report.severity, help: report.help)
+        text.respond(report.headline, report.severity)
+        if let fix = report.fix { text.add([fix]) }
         if task.hasDied, let end = report.restartEnd { text.line(Line(end, .warn)) }
         if evidenceFirst { reportEvidence(into: &text) }
         text.section(task.isDead ? "Termination" : "Startup")
@@ -47,8 +48,8 @@ package struct PostMortemText {
     }
 
     /// The fix from the catalog of errors, if the task's error needs more than a look at its logs.
-    package var knownFix: LocalizedText? {
-        report.cause == .notStarted || knownCause != nil ? report.help : nil
+    package var knownFix: Fix? {
+        report.cause == .notStarted || knownCause != nil ? report.fix : nil
     }
 
     package var hasLog: Bool { !report.log.isEmpty }
@@ -169,7 +170,7 @@ extension TaskExitReport {
             "State": .string(task.state.word),
             "Cause": .string(cause.rawValue),
             "Message": .string(headline.english),
-            "Help": .string(help.english),
+            "Help": .string(fix?.completeText.english ?? ""),
             "ExitCode": exitCode.map { JSONValue($0) } ?? .null,
             "Signal": exitCode.flatMap { ExitMeaning.signal($0) }.map { .string($0) } ?? .null,
             "OOMKilled": exitState.map { .bool($0.wasKilledForMemory) } ?? .null,

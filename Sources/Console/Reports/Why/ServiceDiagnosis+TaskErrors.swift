@@ -13,7 +13,7 @@ extension ServiceDiagnosis {
     }
 
     /// The fix for the newest failed task, if its engine failed and its logs are therefore empty.
-    var engineErrorFix: LocalizedText? {
+    var engineErrorFix: Fix? {
         let task = newestTask {
             ($0.hasDied || $0.state == .complete) && $0.spec == service.taskSpec
         }
@@ -22,7 +22,7 @@ extension ServiceDiagnosis {
     }
 
     /// Why a node does not start a task and how to fix that, or `nil` if no node has that problem.
-    package var startProblem: (reason: LocalizedText, fix: LocalizedText)? {
+    package var startProblem: (reason: LocalizedText, fix: Fix)? {
         switch reasons.first {
         case .stuck(let task): return (task.text, task.fix(service: service.name))
         case .taskError(let error): return Self.startProblem(advice(for: error))
@@ -35,7 +35,7 @@ extension ServiceDiagnosis {
 
     private static func startProblem(
         _ advice: TaskErrorAdvice
-    ) -> (reason: LocalizedText, fix: LocalizedText)? {
+    ) -> (reason: LocalizedText, fix: Fix)? {
         guard advice.isEngineError, let fix = advice.fix else { return nil }
         return (advice.reason, fix)
     }

@@ -41,8 +41,8 @@ extension ServiceDiagnosis {
     }
 
     /// The worst problem with the service's data or with an operation on it.
-    package var operationFinding: ClusterFinding? {
-        ClusterFinding.aboutOperations(on: service, in: store, now: now)
+    package var operationFinding: Finding? {
+        Finding.aboutOperations(on: service, in: store, now: now)
             .first { $0.severity > .note }
     }
 
@@ -140,69 +140,6 @@ extension ServiceDiagnosis {
     /// Why the update is stalled and how to continue, or `nil` if it is not stalled.
     var stallText: String? {
         rollout.flatMap { RolloutProgress(tracker: $0, now: now).standstillText }
-    }
-
-    /// Whether the dry run of a rollback passes.
-    private var canRollBack: Bool {
-        let plan = ServiceRequest(.rollback(to: nil), of: service.id).plan(
-            in: ClusterSnapshot(of: store, now: now)
-        )
-        return plan.draft.rejection == nil && plan.refusals.isEmpty
-    }
-
-    package func text(of fix: Fix?) -> LocalizedText {
-        let name = service.name
-        return switch fix {
-        case .rollBack where !canRollBack: "deploy a fixed release"
-        case .resume where !canRollBack: "run skep rollout resume \(name) to continue it"
-        case .rollBack: "run skep rollout undo \(name), or deploy a fixed release"
-        case .resume:
-            "run skep rollout resume \(name) to continue it, or skep rollout undo \(name) to roll it back"
-        case .promote:
-            "run skep rollout promote \(name) to continue it, or skep rollout abort \(name) to roll it back"
-        case .forceUpdate: forceUpdateFix
-        case .readLogs: engineErrorFix ?? logsFix
-        case .readHealthCheck: "see the result of the health check: skep why \(name)"
-        case .checkPlacement:
-            PlacementAdvice(service, in: store)?.fix
-                ?? "see why each node is rejected: skep why \(name)"
-        case .restartAlways:
-            service.addingStackFile(
-                to:
-                    "restart it after every exit: docker service update --restart-condition any \(name)"
-            )
-        case .handleError(let error): advice(for: error).fix ?? logsFix
-        case .inspect(let task): task.fix(service: name)
-        case .restoreNode:
-            "restore the node, or rerun the job: docker service update --force \(name)"
-        case nil: ""
-        }
-    }
-
-    /// Returns the command that carries out a fix, or `nil` if the user has to choose or investigate.
-    func command(for fix: Fix?) -> QuotedCommand? {
-        let name = service.name
-        switch fix {
-        case .rollBack: return canRollBack ? "skep rollout undo \(name)" : nil
-        case .resume: return "skep rollout resume \(name)"
-        case .promote: return "skep rollout promote \(name)"
-        case .forceUpdate: return "skep restart \(name)"
-        case .checkPlacement: return PlacementAdvice(service, in: store)?.command
-        case .restartAlways: return "docker service update --restart-condition any \(name)"
-        case .handleError(let error): return advice(for: error).command
-        case .readLogs, .readHealthCheck, .inspect, .restoreNode, nil: return nil
-        }
-    }
-
-    private var logsFix: LocalizedText {
-        "find the cause in the logs: docker service logs \(service.name)"
-    }
-
-    /// New tasks would fail in the same way, so the fix for a node's problem comes first.
-    private var forceUpdateFix: LocalizedText {
-        let replace: LocalizedText =
-            "replace the tasks: docker service update --force \(service.name)"
-        return startProblem.map { "\($0.fix); then \(replace)" } ?? replace
     }
 }
 

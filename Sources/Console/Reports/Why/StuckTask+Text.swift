@@ -12,16 +12,17 @@ extension StuckTask {
     }
 
     /// Returns where to look, because Swarm reports no cause.
-    func fix(service: String) -> LocalizedText {
+    func fix(service: String) -> Fix {
         guard let node, state >= .assigned else {
-            return "read Docker's log on the leader: journalctl -u docker"
+            return Fix("read Docker's log on the leader", .readDockerLog)
         }
-        return switch state {
-        case .preparing:
-            "look for a slow pull or a hanging mount in Docker's log on \(node): journalctl -u docker"
-        case .starting:
-            "check the task's health check with skep why \(service), and Docker's log on \(node) with journalctl -u docker"
-        default: "read Docker's log on \(node): journalctl -u docker"
-        }
+        let title: LocalizedText =
+            switch state {
+            case .preparing: "look for a slow pull or a hanging mount in Docker's log on \(node)"
+            case .starting:
+                "check the task's health check with skep why \(service), and Docker's log on \(node)"
+            default: "read Docker's log on \(node)"
+            }
+        return Fix(title, .readDockerLog)
     }
 }

@@ -12,6 +12,7 @@ package struct TaskErrorAdvice {
     /// The name of the task's node, or an empty string if it is unknown.
     private let node: String
     private let memoryLimit: Int64
+    var isInStack = false
 
     /// Looks up the error, and then the container's last log lines.
     ///
@@ -31,6 +32,7 @@ package struct TaskErrorAdvice {
             node: task.nodeID.map { store.node($0)?.displayName ?? $0.short } ?? "",
             memoryLimit: task.spec.value.resources.limits.memoryBytes
         )
+        isInStack = store.service(task.serviceID)?.stack != nil
     }
 
     package init(_ failure: TaskFailure, log: [String] = [], service: String) {
@@ -55,23 +57,23 @@ package struct TaskErrorAdvice {
     }
 
     /// The fix or where to look, or `nil` if only the task's logs can show the cause.
-    package var fix: LocalizedText? {
-        if memoryLimit > 0, let fix = known?.fixWithMemoryLimit { return text(of: fix) }
-        if let known { return text(of: known.fix) }
+    package var fix: Fix? {
+        if memoryLimit > 0, let fix = known?.fixWithMemoryLimit { return Fix(text(of: fix)) }
+        if let known { return Fix(text(of: known.fix), known.action.map { [step(for: $0)] } ?? []) }
         guard isEngineError else { return nil }
-        return
-            "skep does not recognize this error; read Docker's log on \(nodeName): journalctl -u docker"
+        return Fix(
+            "skep does not recognize this error; read Docker's log on \(nodeName)",
+            .readDockerLog
+        )
     }
 
-    /// The command in the fix that changes the service, if there is one.
-    var command: QuotedCommand? {
-        let template = known?.fix.split(separator: "`").first {
-            $0.hasPrefix("skep restart ") || $0.hasPrefix("docker service update ")
-        }
-        return template.map {
-            QuotedCommand(
-                verbatim: String($0.replacing("SERVICE", with: QuotedCommand.quoted(service)))
-            )
+    private func step(for action: KnownTaskError.Action) -> Fix.Step {
+        switch action {
+        case .restart: .restart(service: service)
+        case .registryAuth: .update(service: service, [.registryAuth], isInStack: false)
+        case .manager: .update(service: service, [.toManager], isInStack: isInStack)
+        case .why: .askWhy(service: service)
+        case .logs: .readLogs(service: service)
         }
     }
 

@@ -3,7 +3,7 @@ package import Cells
 import ClusterSession
 package import Localization
 package import NodeCalls
-import Operations
+package import Operations
 package import SwarmModel
 import SwarmStore
 
@@ -177,38 +177,49 @@ extension TaskExitReport {
         }
     }
 
-    /// The suggested fix, or an empty string if no action is needed.
-    package var help: LocalizedText {
-        cluster.store.service(task.serviceID)?.addingStackFile(to: fix) ?? fix
+    /// The suggested fix, or `nil` if no action is needed.
+    package var fix: Fix? {
+        guard let plainFix, let service = cluster.store.service(task.serviceID) else {
+            return plainFix
+        }
+        return [plainFix].withRisks(for: service, in: cluster.store).first
     }
 
-    private var fix: LocalizedText {
-        let service = task.serviceName
+    private var plainFix: Fix? {
         switch cause {
-        case .done, .stopped: return ""
+        case .done, .stopped: return nil
         case .alive:
             let period = task.spec.value.container.healthCheck?.startPeriod ?? .zero
-            return ServiceDiagnosis.Reason.healthCheck(startPeriod: period).text
+            return Fix(ServiceDiagnosis.Reason.healthCheck(startPeriod: period).text)
         case .lost:
-            return
-                "Swarm replaces the task on another node; use :node to check the lost node"
+            return Fix("Swarm replaces the task on another node; use :node to check the lost node")
         case .killedForMemory:
             let more = Amount.bytes(min(max(memoryLimit, 32 << 20), Int64.max / 2) * 2)
-            return memoryLimit > 0
-                ? "reduce memory usage, or raise the limit: docker service update --limit-memory \(more) \(service)"
-                : "set a memory limit to protect the node: docker service update --limit-memory \(more) \(service)"
+            return Fix(
+                memoryLimit > 0
+                    ? "reduce memory usage, or raise the limit"
+                    : "set a memory limit to protect the node",
+                change(.memoryLimit(more))
+            )
         case .unhealthy:
             if exitState?.probes.contains(where: { $0.exitCode == 0 }) == true {
-                return "the task was healthy at first; see the health check output below"
+                return Fix("the task was healthy at first; see the health check output below")
             }
             let current = task.spec.value.container.healthCheck?.startPeriod ?? .zero
-            let period = "\(max(60, current.components.seconds * 2))s"
-            return
-                "see the health check output below; if the task starts slowly, run docker service update --health-start-period \(period) \(service)"
+            return Fix(
+                "see the health check output below; if the task starts slowly, give it more time",
+                change(.healthStartPeriod("\(max(60, current.components.seconds * 2))s"))
+            )
         case .notStarted:
-            return advice.fix ?? "read Docker's log on \(nodeName): journalctl -u docker"
-        case .exit: return advice.fix ?? exitHelp
+            return advice.fix ?? Fix("read Docker's log on \(nodeName)", .readDockerLog)
+        case .exit: return advice.fix ?? Fix(exitHelp)
         }
+    }
+
+    private var isInStack: Bool { cluster.store.service(task.serviceID)?.stack != nil }
+
+    private func change(_ edit: ServiceEdit) -> Fix.Step {
+        .update(service: task.serviceName, [edit], isInStack: isInStack)
     }
 
     /// The catalog's advice for the task's error, its container's error or its last log lines.
@@ -217,12 +228,14 @@ extension TaskExitReport {
         if error.isEmpty { error = exitState?.error ?? "" }
         let log = cause == .exit ? try? postMortem?.log.get() : nil
         // The report shows whether the task ran out of memory, so the fix ignores the limit.
-        return TaskErrorAdvice(
+        var advice = TaskErrorAdvice(
             error: error,
             log: log ?? [],
             service: task.serviceName,
             node: nodeName.string
         )
+        advice.isInStack = isInStack
+        return advice
     }
 
     private var exitHelp: LocalizedText {

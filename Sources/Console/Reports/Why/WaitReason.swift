@@ -15,5 +15,5 @@ package enum WaitReason {
     }
 
     static let passedOverText: LocalizedText =
-        "Swarm no longer schedules this task because the service has changed; force an update (r)"
+        "Swarm no longer schedules this task because the service has changed; force an update"
 }

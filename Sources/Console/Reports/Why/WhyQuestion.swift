@@ -3,6 +3,7 @@ import Cells
 package import ClusterSession
 import Localization
 package import NodeCalls
+import Operations
 package import SwarmModel
 import SwarmStore
 
@@ -36,7 +37,7 @@ package struct WhyQuestion: Sendable {
             question = .task(task.id)
             service = task.serviceID
         } catch {
-            guard error.message.hasSuffix("not found") else { throw error }
+            guard error.isUnknownTask else { throw error }
             throw PromptError("no such service or task: \(word)")
         }
     }
@@ -52,20 +53,22 @@ package struct WhyQuestion: Sendable {
     package func page(
         _ response: PlacementReport,
         _ postMortem: PostMortem? = nil,
-        findings: [ClusterFinding],
+        findings: [Finding],
         width: Int
     ) -> [PageLine] {
         var text = Description()
-        let advice = cluster.store.service(service).flatMap {
+        // The sections below have the details, and the fixes for a task that cannot be scheduled.
+        let placement = cluster.store.service(service).flatMap {
             PlacementAdvice($0, in: cluster.store)
         }
         for finding in findings {
-            let reason = finding.reason.isEmpty ? "" : ": \(finding.reason)"
+            let cause = finding.cause.isEmpty ? "" : ": \(finding.cause.english)"
             let role: StyleRole = finding.severity == .failure ? .bad : .warn
-            // The placement section has the fix for a task that cannot be scheduled.
-            let isBelow = finding.fix.english.contains("skep why") || finding.fix == advice?.fix
-            let message = LocalizedText(named: "\(finding.name): \(finding.explanation)\(reason)")
-            text.respond(message, role, help: isBelow ? "" : finding.fix)
+            text.respond(
+                LocalizedText(named: "\(finding.name): \(finding.explanation)\(cause)"),
+                role
+            )
+            text.add(finding.fixes.filter { !$0.asksWhy && placement?.fixes.contains($0) != true })
         }
         let why = WhyText(
             cluster: cluster,
@@ -76,7 +79,7 @@ package struct WhyQuestion: Sendable {
             width: width,
             isStatusKnown: !findings.isEmpty
         )
-        return (text.lines(width: width) + why.lines()).map { PageLine($0) }
+        return PageLine.all { text.lines(width: width) + why.lines() }
     }
 
     /// The terminated task that the answer explains, if any.
@@ -89,4 +92,8 @@ package struct WhyQuestion: Sendable {
     }
 
     package func name(of node: NodeID) -> String { cluster.nodeName(node).string }
+}
+
+extension Fix {
+    var asksWhy: Bool { if case .askWhy? = steps.first { true } else { false } }
 }

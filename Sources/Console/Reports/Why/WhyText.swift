@@ -16,7 +16,7 @@ package struct WhyText {
     package var postMortem: PostMortem?
     package var placement: Result<PlacementReport, EngineError>?
     var unavailableReason: LocalizedText?
-    private let findings: [ClusterFinding]
+    private let findings: [Finding]
     package let width: Int
     /// Whether the lines above this text already have the service's status.
     var isStatusKnown = false
@@ -28,7 +28,7 @@ package struct WhyText {
         postMortem: PostMortem? = nil,
         placement: Result<PlacementReport, EngineError>? = nil,
         unavailableReason: LocalizedText? = nil,
-        findings: [ClusterFinding] = [],
+        findings: [Finding] = [],
         width: Int,
         isStatusKnown: Bool = false
     ) {
@@ -75,7 +75,8 @@ package struct WhyText {
                 || finding.kind == .rollout && (failedRelease != nil || isWaiting)
             guard finding.operation != nil || finding.severity > .note && !isBelow else { continue }
             text.line(finding.line)
-            if !finding.reason.isEmpty { text.line(Line(finding.reason, .accent)) }
+            if !finding.cause.isEmpty { text.line(Line(finding.cause)) }
+            text.add(finding.fixes)
         }
         let diagnosis = cluster.diagnosis(of: service)
         if question == .next(service.id),

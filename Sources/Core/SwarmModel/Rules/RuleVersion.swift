@@ -25,7 +25,11 @@ package enum RuleVersion: Int, Codable, Comparable, Sendable {
     /// ended tasks again, and a rollback restores the earlier registry credentials.
     case fifth = 5
 
-    package static let newest = fifth
+    /// A container reaches itself at a loopback address and at its own addresses, also before it is
+    /// healthy.
+    case sixth = 6
+
+    package static let newest = sixth
 
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
 }

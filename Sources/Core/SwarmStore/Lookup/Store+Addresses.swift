@@ -64,7 +64,9 @@ extension Store {
         from task: TaskID
     ) -> RequestTarget {
         if let node = node(atHost: host) { return .published(node: node.id, port: port ?? 80) }
-        if host.hasPrefix("127."), let own = self.task(task)?.networks.first?.addresses.first {
+        if rules < .sixth, host.hasPrefix("127."),
+            let own = self.task(task)?.networks.first?.addresses.first
+        {
             return .name(String(own.prefix { $0 != "/" }), port: port, from: task)
         }
         return .name(host, port: port, from: task)

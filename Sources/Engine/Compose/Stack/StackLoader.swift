@@ -41,8 +41,7 @@ struct StackLoader {
                 } ?? file
             warnings += Self.directives(in: tree) + PortAddresses.warnings(in: tree)
         }
-        let unset = interpolation.variables.unset.map(ComposeWarning.unsetVariable)
-        warnings = dotEnv(interpolation.variables) + unset + warnings
+        warnings = self.warnings(about: interpolation.variables) + warnings
         return (merged ?? StackFile(), warnings + IgnoredOptions(in: roots).warnings)
     }
 
@@ -101,6 +100,10 @@ struct StackLoader {
             for entry in mapping.entries { try checkValues(of: entry.value) }
         case .null, .boolean, .integer, .large, .number, .date, .text: return
         }
+    }
+
+    func warnings(about variables: StackVariables) -> [ComposeWarning] {
+        dotEnv(variables) + variables.unset.map(ComposeWarning.unsetVariable)
     }
 
     /// Warns that Docker does not read the `.env` file, and lists the variables that it would have

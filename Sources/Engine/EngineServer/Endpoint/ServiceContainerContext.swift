@@ -92,17 +92,7 @@ struct ServiceContainerContext: ContainerContext {
 
     private func fetch(_ fetch: ShellFetch) async throws(EngineError) -> ShellOutput {
         let snapshot = await session.snapshot()
-        var host = fetch.host
-        if host.hasPrefix("127."), let own = snapshot.store.task(task) {
-            // Skip the ingress network, whose addresses cannot be used to reach a task.
-            let ingress = snapshot.store.ingressNetwork?.id
-            let inner = own.networks.first { $0.network != ingress }
-            guard let address = inner?.addresses.first else {
-                return await fetchOfItself(fetch, own)
-            }
-            host = String(address.prefix { $0 != "/" })
-        }
-        let target = snapshot.store.requestTarget(host: host, port: fetch.port, from: task)
+        let target = snapshot.store.requestTarget(host: fetch.host, port: fetch.port, from: task)
         let outcome = try await session.perform(.request(target, count: 1))
         guard let report = outcome.requests else { return ShellOutput(code: 1) }
         if case .unknownName = report.failure, let page = SimulatedInternet.page(fetch) {
@@ -113,28 +103,5 @@ struct ServiceContainerContext: ContainerContext {
             report,
             body: await session.page(of: report, path: fetch.path, snapshot.store)
         )
-    }
-
-    /// Handles a loopback request from a container that has no network, bypassing the network
-    /// simulation.
-    private func fetchOfItself(_ fetch: ShellFetch, _ own: SwarmTask) async -> ShellOutput {
-        let port = fetch.port ?? 80
-        let target = RequestTarget.name(fetch.host, port: port, from: task)
-        let node = own.nodeID ?? NodeID(digits: .zero)
-        var report = RequestReport(target, count: 1, entry: node)
-        let image = await (session as? any MachineSession)?.image(named: own.image)
-        // A command set by the service replaces the image's server.
-        let isOwnCommand = await (session as? any ContainerFiles)?.files(of: task) != nil
-        let isListening = image?.exposedPorts.contains("\(port)/tcp") == true && !isOwnCommand
-        guard isListening else {
-            report.failure = .refused("\(own.rowName) does not listen on \(port)")
-            return ShellResponses.fetch(fetch, report, body: nil)
-        }
-        let path = fetch.path.prefix { $0 != "?" }
-        let page = image?.responses.first { $0.path == path }
-        report.traces = [
-            .init(task: task, node: node, address: fetch.host, status: page?.status ?? 200)
-        ]
-        return ShellResponses.fetch(fetch, report, body: page.map { PageText.filled($0.body, own) })
     }
 }

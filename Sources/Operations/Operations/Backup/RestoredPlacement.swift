@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Localization
 import SwarmModel
 import SwarmStore
@@ -41,10 +42,11 @@ struct RestoredPlacement {
             note = "starts without the volumes on \(names)"
             guard !isAccepted else { return }
             refusal = Refusal(
+                .data,
                 "\(saved.name) had its volumes on \(names), where it cannot run in this swarm.",
+                service: saved.name,
                 remedy:
-                    "Join that node, or copy the volumes to the nodes that can run the service.",
-                override: RiskAcceptance(.data, name: saved.name)
+                    "Join that node, or copy the volumes to the nodes that can run the service."
             )
             return
         }

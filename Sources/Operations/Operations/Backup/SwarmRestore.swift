@@ -32,7 +32,7 @@ package struct SwarmRestore: ClusterOperation {
     }
 
     package var claim: Claim.Kind? { .pin }
-    package var obstacles: [String] { [failure].compactMap(\.self) }
+    package var obstacles: [Obstacle] { failure.map { [Obstacle($0)] } ?? [] }
 
     package var status: String {
         remaining > 0 || pinned.isEmpty

@@ -22,11 +22,9 @@ extension Admission {
         try keepVolumes(of: service, &spec, &decision)
         try checkJob(service, spec, &decision)
         if let warning = discardWarning(for: service), stopsTasks(of: service, with: spec) {
-            decision.warnings.append(warning)
+            decision.warn(.data, warning, of: service)
         }
-        if let warning = writersWarning(for: spec, replacing: service) {
-            decision.warnings.append(warning)
-        }
+        decision.warn(.secondWriter, writersWarning(for: spec, replacing: service), of: service)
         switch command {
         case .updateService(let id, let version, _) where spec != requested,
             .rollbackService(let id, let version) where spec != requested:
@@ -45,11 +43,13 @@ extension Admission {
         if let refusal = held.refusal.flatMap({ unlessAccepted($0, for: service.name) }) {
             throw refusal
         }
-        if let warning = held.warning { decision.warnings.append(warning) }
+        decision.warn(.release, held.warning, of: service)
         // A request for one service has its own warning.
         if requester.operation == .deployment, service.spec.isPausedByOperator {
-            decision.warnings.append(
-                "\(service.name): the update stays paused, but Swarm replaces one more task."
+            decision.warn(
+                .release,
+                "\(service.name): the update stays paused, but Swarm replaces one more task.",
+                of: service
             )
         }
     }
@@ -68,7 +68,9 @@ extension Admission {
         // Any change during an update overwrites the spec that Swarm would roll back to.
         guard isReplaced || service.updateStatus?.state == .updating else { return }
         let supervised = UpdatePause.supervised(spec, of: service, in: store, now: now)
-        if supervised != spec { decision.warnings.append(ServiceRequest.supervision) }
+        if supervised != spec {
+            decision.warnings.append(Risk(.update, ServiceRequest.supervision, about: service.name))
+        }
         spec = supervised
     }
 
@@ -91,7 +93,7 @@ extension Admission {
         else { return }
         if let risk = marker.kind == .volume ? .data : risk(of: spec, to: service, pinnedBy: marker)
         {
-            let refusal = Refusal(service.name, heldBy: claim, risk: risk)
+            let refusal = Refusal(service.name, heldBy: claim, cause: risk)
             if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
             if risk == .data { return }
         }
@@ -102,7 +104,7 @@ extension Admission {
 
     /// Returns why a change cannot be combined with the pin of a maintenance run or a restore.
     private func risk(of spec: ServiceSpec, to service: Service, pinnedBy marker: ServiceMarker)
-        -> RiskKind?
+        -> Risk.Cause?
     {
         let current = service.userSpec
         let desired = spec.withoutMarker
@@ -178,8 +180,7 @@ extension Admission {
     func dataRefusal(of spec: ServiceSpec, replacing service: Service?) -> Refusal? {
         guard let risk = MovedVolumeRisk(of: spec.withoutMarker, replacing: service, in: store)
         else { return nil }
-        let override = RiskAcceptance(.data, name: spec.name)
-        let refusal = Refusal(risk.reason, remedy: risk.remedy, override: override)
+        let refusal = Refusal(.data, risk.reason, service: spec.name, remedy: risk.remedy)
         return unlessAccepted(refusal, for: spec.name)
     }
 }

@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Localization
 import Scheduling
 import SwarmModel
@@ -29,7 +30,7 @@ extension Admission {
                 )
             else { return spec = VolumePin.removed(from: spec) }
             if starts, requester.followsDocker, requester.isVerbatim {
-                return decision.warnings.append(pin.warning)
+                return decision.warn(.data, pin.warning, of: service)
             }
 
             let pinned = pin.applied(to: sent)
@@ -38,7 +39,7 @@ extension Admission {
             if isRelease, !requester.rollsBack, sent.marker?.kind != .rollback {
                 decision.pin = "\(pin.text) \(pin.rollbackNote)"
             }
-            if let warning = pin.slotWarning { decision.warnings.append(warning) }
+            decision.warn(.data, pin.slotWarning, of: service)
             spec = pinned
         } catch {
             // A supervisor only does what Swarm would have done.
@@ -48,7 +49,7 @@ extension Admission {
                 && (spec.mode.replicas ?? 0) > (service.userSpec.mode.replicas ?? 0)
             let onlyWarns = starts && requester.followsDocker && !waitsForData(service, spec)
             guard addsReaders || onlyWarns else { throw error }
-            decision.warnings.append(error.reason)
+            decision.warn(.data, error.reason, of: service)
             spec = VolumePin.removed(from: spec)
         }
     }
@@ -75,7 +76,9 @@ extension Admission {
     /// Returns a service that is created again to the nodes on which it has left its data.
     func decide(creating requested: ServiceSpec) -> Decision {
         var decision = Decision(command: .createService(requested))
-        decision.warnings = [DataUse.overlapWarning(for: requested)].compactMap(\.self)
+        if let overlap = DataUse.overlapWarning(for: requested) {
+            decision.warnings = [Risk(.secondWriter, overlap, service: requested.name)]
+        }
         guard requested.mode.replicas != nil, DataRecord(of: requested.name, in: store) != nil
         else { return decision }
         var random = SeededGenerator(seed: 0)
@@ -86,7 +89,7 @@ extension Admission {
             try keepVolumes(of: stopped, &spec, &decision)
         } catch {
             // The volumes may have been removed together with the service.
-            decision.warnings.append(error.reason)
+            decision.warn(.data, error.reason, of: stopped)
         }
         decision.command = .createService(spec)
         return decision
@@ -129,17 +132,16 @@ extension Admission {
         throws(Refusal)
     {
         guard [nil, .deployment].contains(requester.operation) else { return }
-        if let warning = runWarning(for: spec, replacing: service) {
-            decision.warnings.append(warning)
-        }
+        decision.warn(.job, runWarning(for: spec, replacing: service), of: service)
         guard service.spec.mode.isJob else { return }
         guard requester.operation == nil, !requester.followsDocker, spec.task == service.spec.task,
             spec.labels != service.spec.labels
         else { return }
         let refusal = Refusal(
+            .rerun,
             "Any update reruns job \(service.name), even a label change.",
-            remedy: "Make the change together with the job's next run.",
-            override: RiskAcceptance(.job, name: service.name)
+            service: service.name,
+            remedy: "Make the change together with the job's next run."
         )
         if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
     }

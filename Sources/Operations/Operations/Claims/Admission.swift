@@ -27,7 +27,11 @@ struct Admission: Sendable {
         /// The command to send, which may have gained a marker.
         var command: ClusterCommand
         var pin: LocalizedText?
-        var warnings: [LocalizedText] = []
+        var warnings: [Risk] = []
+
+        mutating func warn(_ cause: Risk.Cause, _ text: LocalizedText?, of service: Service) {
+            if let text { warnings.append(Risk(cause, text, service: service.name)) }
+        }
     }
 
     let store: Store
@@ -49,10 +53,10 @@ struct Admission: Sendable {
             let warnings = DockerSocketUse.warnings(forDemoting: node, in: store)
             return Decision(command: command, warnings: warnings)
         }
-        if case .removeService(let id) = command,
-            let warning = store.service(id).flatMap(discardWarning(for:))
-        {
-            return Decision(command: command, warnings: [warning])
+        if case .removeService(let id) = command, let service = store.service(id) {
+            var decision = Decision(command: command)
+            decision.warn(.data, discardWarning(for: service), of: service)
+            return decision
         }
         if case .createService(let spec) = command { return decide(creating: spec) }
         return Decision(command: command)
@@ -165,7 +169,7 @@ extension Admission {
         for service in users where service.spec.marker?.kind.isPin == true {
             guard let claim = Claim(of: service, in: store, now: now), claim.nodes.contains(node)
             else { continue }
-            return unlessAccepted(Refusal(name, heldBy: claim, risk: .data), for: service.name)
+            return unlessAccepted(Refusal(name, heldBy: claim, cause: .data), for: service.name)
         }
         return nil
     }

@@ -68,7 +68,12 @@ package struct Claim: Hashable, Sendable {
         owner.map { "operation \(name) by \($0.author)" } ?? "operation \(name)"
     }
 
-    /// How to get the operation out of the way.
+    /// The ways to end an interrupted operation.
+    package var fixes: [Fix] {
+        [Fix("finish it", .resume(operation: name)), Fix("cancel it", .cancel(operation: name))]
+    }
+
+    /// How to get the operation out of the way, as the sentence of an error.
     package var remedy: LocalizedText {
         let cancel: LocalizedText = "cancel it with skep operations cancel \(name)"
         if state == .running {

@@ -111,7 +111,7 @@ package struct StackDeployment: RolloutFollowing {
     package var isAboutToSucceed: Bool { stage == .startingWave && wave == plan.waves.count }
     /// Without a lock, no other skep can resume the deployment, so it does not wait for long.
     package var stallTimeout: Duration? { isStaged ? nil : .seconds(120) }
-    package var obstacles: [String] { [failure].compactMap(\.self) }
+    package var obstacles: [Obstacle] { failure.map { [Obstacle($0)] } ?? [] }
 
     /// Why the deployment or its undo stopped, or `nil` if neither has.
     package var failure: String? {

@@ -65,7 +65,7 @@ package enum DockerSocketUse: Sendable {
     }
 
     /// The warnings about the tasks that keep running on a node after its demotion.
-    static func warnings(forDemoting node: Node, in store: Store) -> [LocalizedText] {
+    static func warnings(forDemoting node: Node, in store: Store) -> [Risk] {
         var worker = node
         worker.role = .worker
         worker.spec.role = .worker
@@ -73,8 +73,12 @@ package enum DockerSocketUse: Sendable {
             store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }.map(\.serviceID)
         )
         return store.services.filter { ids.contains($0.id) && $0.spec.allows(worker) }
-            .compactMap {
-                Self(of: $0.spec, in: store)?.warning(for: $0.name, on: node.displayName)
+            .compactMap { service in
+                let text = Self(of: service.spec, in: store)?.warning(
+                    for: service.name,
+                    on: node.displayName
+                )
+                return text.map { Risk(.socket, $0, service: service.name) }
             }
     }
 }

@@ -38,7 +38,8 @@ extension ServiceDiagnosis {
         case noTasks
     }
 
-    package enum Fix: Hashable, Sendable {
+    /// What helps, which the reports turn into fixes.
+    package enum Remedy: Hashable, Sendable {
         case rollBack, resume, promote, forceUpdate, readLogs, readHealthCheck, checkPlacement,
             restoreNode, restartAlways
         /// The error of a task can show the fix. Otherwise the logs do.
@@ -122,29 +123,29 @@ extension ServiceDiagnosis {
             .max { $0.meta.createdAt < $1.meta.createdAt }
     }
 
-    /// The fix for the update, or `nil` if it needs none.
-    package var updateFix: Fix? {
+    /// The remedy for the update, or `nil` if it needs none.
+    package var updateRemedy: Remedy? {
         switch update {
         case .pausedByOperator: .resume
         case .canary: .promote
         case .paused where runs?.needsResume == true: .resume
-        case .paused: service.updateStatus?.state == .paused ? .rollBack : failedUpdateFix
+        case .paused: service.updateStatus?.state == .paused ? .rollBack : failedUpdateRemedy
         case .stalled(.blocked): rollout?.stranded.isEmpty == false ? .forceUpdate : .checkPlacement
         case .stalled: .forceUpdate
-        case .rollingBack, .rolledBack: service.isRolledBackBySwarm ? failedUpdateFix : nil
+        case .rollingBack, .rolledBack: service.isRolledBackBySwarm ? failedUpdateRemedy : nil
         case .updating, nil: nil
         }
     }
 
-    private var failedUpdateFix: Fix {
+    private var failedUpdateRemedy: Remedy {
         Self.failedTask(ofUpdate: service, in: store).map { .handleError($0.shownError) }
             ?? .readLogs
     }
 
-    /// The fix for the tasks, or `nil` if they need none.
-    package var taskFix: Fix? {
-        let fixes = reasons.compactMap(\.fix)
-        return fixes.last == .readLogs ? fixes.first : fixes.last
+    /// The remedy for the tasks, or `nil` if they need none.
+    package var taskRemedy: Remedy? {
+        let remedies = reasons.compactMap(\.remedy)
+        return remedies.last == .readLogs ? remedies.first : remedies.last
     }
 
     private func reason(of task: SwarmTask) -> Reason? {
@@ -160,6 +161,7 @@ extension ServiceDiagnosis {
             if case .noAddress = reason, isNew { return .inProgress(task.state) }
             return reason
         }
+        if service.isAboutToReplace(pending: task) { return .inProgress(task.state) }
         if task.isRefused { return .unschedulable(task.status.error) }
         if !task.status.error.isEmpty { return .taskError(task.shownError) }
         guard task.isLive, task.isDesired else { return nil }
@@ -188,7 +190,7 @@ extension ServiceDiagnosis.Reason {
         }
         if JobFailures.isCutOff(task, in: store) {
             self = .jobTaskOnDownNode
-        } else if service.passesOver(task) {
+        } else if service.needsForcedUpdate(for: task) {
             self = .passedOver
         } else if task.state != .new {
             return nil
@@ -222,7 +224,7 @@ extension ServiceDiagnosis.Reason {
     /// Whether the reason is a step that every task goes through.
     package var isProgress: Bool { if case .inProgress = self { true } else { false } }
 
-    fileprivate var fix: ServiceDiagnosis.Fix? {
+    fileprivate var remedy: ServiceDiagnosis.Remedy? {
         switch self {
         case .inProgress, .healthCheck, .noTasks, .notRestarted(.complete), .awaitsExit: nil
         case .serverExited(let workload): workload.exits ? nil : .restartAlways
@@ -244,5 +246,17 @@ extension Store {
         let own = task.spec.value.networks.compactMap { network($0.target) }
         let usesIngress = service(task.serviceID)?.spec.endpoint?.usesIngress == true
         return own + (usesIngress ? [ingressNetwork].compactMap(\.self) : [])
+    }
+}
+
+extension Service {
+    /// Whether the scheduler skips a pending task, and no update is on its way to it.
+    package func needsForcedUpdate(for task: SwarmTask) -> Bool {
+        passesOver(task) && !isAboutToReplace(pending: task)
+    }
+
+    fileprivate func isAboutToReplace(pending task: SwarmTask) -> Bool {
+        task.state == .pending && updateStatus?.state.isActive == true && !spec.isPausedByOperator
+            && !RolloutTracker.isClean(task, for: self)
     }
 }

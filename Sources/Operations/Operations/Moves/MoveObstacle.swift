@@ -1,3 +1,4 @@
+package import ClusterSession
 package import Scheduling
 package import SwarmModel
 
@@ -38,5 +39,31 @@ extension MoveObstacle {
     package init?(pausing service: Service) {
         guard service.spec.isPausedByOperator else { return nil }
         self = service.spec.canary == nil ? .pausedByOperator : .canary
+    }
+}
+
+extension RiskKind {
+    package init(_ obstacle: MoveObstacle) {
+        switch obstacle {
+        case .unschedulable(let message): self.init(FilterRejection(schedulerMessage: message))
+        case .noRoom(let limit, _): self.init(limit)
+        case .localVolume: self = .data
+        case .runInProgress: self = .job
+        default: self = .service
+        }
+    }
+
+    init(_ limit: FilterRejection?) {
+        switch limit {
+        case .notReady, .insufficientResources, .replicaLimit, .hostPortInUse: self = .capacity
+        case .unmetConstraints: self = .constraint
+        case .missingPlugin, .unsupportedPlatform, nil: self = .service
+        }
+    }
+}
+
+extension Obstacle {
+    package init(_ obstacle: MoveObstacle, of service: String) {
+        self.init(obstacle.message, kind: RiskKind(obstacle), service: service)
     }
 }

@@ -55,7 +55,7 @@ package struct Rebalance: ClusterOperation {
 
     package var isOver: Bool { phase.isOver }
     package var claim: Claim.Kind? { .rebalance }
-    package var obstacles: [String] { blocked.map { "\($0.name): \($0.obstacle.message)" } }
+    package var obstacles: [Obstacle] { blocked.map { Obstacle($0.obstacle, of: $0.name) } }
 
     /// The progress, such as `rebalance: 1 of 3 tasks moved; web: node1 → node3`.
     package var status: String {

@@ -1,3 +1,4 @@
+package import ClusterSession
 import Localization
 
 // The progress of a safe drain as the subcommands print it.
@@ -28,9 +29,9 @@ extension SafeDrain {
 
     package var status: String { "\(name): \(summary)" }
 
-    /// One line for each service that could not move.
-    package var obstacles: [String] {
-        moves.compactMap { move in move.obstacle.map { "\(move.name): \($0.message)" } }
+    /// The services that could not move.
+    package var obstacles: [Obstacle] {
+        moves.compactMap { move in move.obstacle.map { Obstacle($0, of: move.name) } }
     }
 
     package var warnings: [String] { moves.compactMap(\.replacementWarning?.english) }

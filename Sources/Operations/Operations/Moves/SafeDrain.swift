@@ -138,14 +138,8 @@ package struct SafeDrain: ClusterOperation {
     private var phaseAfterMoves: Phase {
         if blocked.isEmpty { return .draining }
         if options.asksUser { return .held }
-        let isAccepted = blocked.allSatisfy { move in
-            move.obstacle.map { accepts(RiskKind($0), of: move) } ?? true
-        }
+        let isAccepted = obstacles.allSatisfy { options.accepted.accepts(Risk($0), on: name) }
         return isAccepted ? .draining : .canceling
-    }
-
-    private func accepts(_ risk: RiskKind, of move: TaskMove) -> Bool {
-        options.accepted.accepts(risk, service: move.name, node: name)
     }
 
     /// Ends the drain without a cleanup, because the cluster was rewound.
@@ -249,7 +243,8 @@ package struct SafeDrain: ClusterOperation {
 
     /// A task can arrive on the node after the front end has checked the risks.
     private func volumeLeftBehind(by move: TaskMove, in store: Store) -> String? {
-        guard move.state == .waiting, move.left > 0, !accepts(.data, of: move),
+        guard move.state == .waiting, move.left > 0,
+            !options.accepted.accepts(.data, service: move.name, node: name),
             let service = store.service(move.service), service.spec.marker == nil
         else { return nil }
         return DataUse(of: service, on: node, in: store).localVolumes.first

@@ -38,6 +38,7 @@ package struct CanaryRequest: ChangeRequest {
         if draft.services.isEmpty { draft.rejection = "no canary is in progress" }
         draft.commands = draft.rejection == nil ? draft.commands.uniqued() : []
         draft.lines = draft.lines.uniqued()
+        draft.namesServices = true
         return draft
     }
 
@@ -96,7 +97,7 @@ extension ChangeDraft {
             )
         }
         if canary.conditions.contains(.gates) {
-            warnings.append("The gates of this step are skipped if they have not run yet.")
+            warn("The gates of this step are skipped if they have not run yet.")
         }
         if case .baking(let left) = canary.phase, !canary.isManual {
             details.append("The remaining bake time of \(Age.clock(left)) is skipped.")
@@ -130,7 +131,7 @@ extension ChangeDraft {
                     .releaseBeforeBypassedCanary(now: now)
             else { continue }
             self.services.append(service)
-            warnings.append(
+            warn(
                 "Another client ended the canary of \(service.name) without a promotion."
             )
             rollBack(service) { () throws(Rollback.Rejection) in

@@ -52,7 +52,7 @@ package struct ChangePlan: Sendable {
     /// The commands to send if the user accepts all ``refusals``.
     package private(set) var commands: [ClusterCommand] = []
     package private(set) var refusals: [Refusal] = []
-    package private(set) var warnings: [LocalizedText]
+    package private(set) var warnings: [Risk]
     /// One sentence for each service that the commands keep with its data.
     package private(set) var pins: [LocalizedText] = []
 

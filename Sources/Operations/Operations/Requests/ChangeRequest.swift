@@ -48,7 +48,7 @@ package struct ChangeDraft: Sendable {
     var commands: [ClusterCommand] = []
     var resources: [ClaimedResource] = []
     var followsDocker = false
-    var warnings: [LocalizedText] = []
+    var warnings: [Risk] = []
     /// Why the change is impossible, whatever the user accepts.
     package var rejection: LocalizedText?
     /// The services to wait for, as they are before the change.
@@ -59,9 +59,15 @@ package struct ChangeDraft: Sendable {
     /// Whether the request only waits for a rollback that has begun, or speeds it up.
     package var joinsRollback = false
     package var lines: [LocalizedText] = []
+    /// Whether each of the ``lines`` starts with the name of its service.
+    package var namesServices = false
     package var details: [LocalizedText] = []
     /// What to report when the commands are sent.
     package var result: String?
+
+    mutating func warn(_ text: LocalizedText) {
+        warnings.append(Risk(.update, text, about: subject))
+    }
 
     package func restartedServices(in store: Store) -> [Service] {
         commands.compactMap { $0.restartedService(in: store) }

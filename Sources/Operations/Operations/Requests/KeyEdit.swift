@@ -4,7 +4,7 @@ package struct KeyEdit: Hashable, Sendable {
     /// The new value, or `nil` to remove the key.
     package let value: String?
 
-    private init(name: String, value: String?) {
+    package init(name: String, value: String?) {
         self.name = name
         self.value = value
     }

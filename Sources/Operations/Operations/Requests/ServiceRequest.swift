@@ -140,12 +140,12 @@ extension ChangeDraft {
             rejection = ServiceRequest.canaryRejection
         }
         if UpdatePause.isPaused(service), !spec.isSameRelease(as: service.spec) {
-            warnings.append("This release replaces the paused update, and reaches every task.")
+            warn("This release replaces the paused update, and reaches every task.")
         } else if let warning = ServiceRequest.updateWarning(for: service) {
-            warnings.append(warning)
+            warn(warning)
         }
         if let name = service.stack, spec.labels[StackLabel.namespace] != name {
-            warnings.append("the service will no longer belong to stack \(name)")
+            warn("the service will no longer belong to stack \(name)")
         }
     }
 
@@ -179,12 +179,12 @@ extension ChangeDraft {
         // A pause only slows down what Swarm is doing.
         followsDocker = true
         if service.isGlobal {
-            warnings.append(
+            warn(
                 "A pause does not hold a global service. Swarm updates its task whenever a node changes, even for another stack. To stop the release, roll it back."
             )
         }
         if service.userSpec.update?.failureAction == .rollback {
-            warnings.append(ServiceRequest.supervision)
+            warn(ServiceRequest.supervision)
         }
     }
 
@@ -202,13 +202,13 @@ extension ChangeDraft {
         ) {
             rollbacks = [rollback]
             isAutomatic = true
-            warnings.append(
+            warn(
                 "New tasks have failed and the failure action is rollback, so skep rolls back to \(rollback.target.name)."
             )
         } else {
             result = "\(service.name) is resumed"
             if command.spec?.marker?.kind == .supervise {
-                warnings.append(ServiceRequest.supervision)
+                warn(ServiceRequest.supervision)
             }
         }
     }
@@ -220,7 +220,7 @@ extension ChangeDraft {
         in snapshot: ClusterSnapshot
     ) {
         let store = snapshot.store
-        if let warning = snapshot.hiddenRecordsWarning { warnings.append(warning) }
+        if let warning = snapshot.hiddenRecordsWarning { warn(warning) }
         do {
             let rollback = try Rollback(
                 of: service,
@@ -235,12 +235,12 @@ extension ChangeDraft {
             if !rollback.target.outcome.isGood,
                 rollback.target.number != rollback.history.current.number
             {
-                warnings.append(
+                warn(
                     "Release \(rollback.target.number) did not succeed when it was deployed."
                 )
             }
             if let warning = ServiceRequest.updateWarning(for: service, isRollback: true) {
-                warnings.append(warning)
+                warn(warning)
             }
             guard number == nil else { return }
             if let skipped = rollback.skippedText { details.append(skipped) }
@@ -253,7 +253,7 @@ extension ChangeDraft {
                     service: service.name
                 )
             } else {
-                warnings.append(Rollback.gapWarning(for: service.name))
+                warn(Rollback.gapWarning(for: service.name))
             }
         } catch {
             let text = error.text(service: service.name)

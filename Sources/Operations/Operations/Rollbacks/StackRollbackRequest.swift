@@ -75,7 +75,7 @@ package struct StackRollbackRequest: Hashable, Sendable {
         return StackRollbackPlan(
             rollback: rollback,
             steps: steps,
-            warnings: change.pins + change.warnings + gaps
+            warnings: change.pins + change.warnings.map(\.text) + gaps
         )
     }
 

@@ -60,17 +60,19 @@ struct HeldRelease {
         let name = service.name
         if verdict == .failing {
             return Refusal(
+                .release,
                 "The update of \(name) is failing, and this change would replace another working task with the failing release.",
-                remedy: service.remedyForFailure(in: store, now: now),
-                override: RiskAcceptance(.release, name: name)
+                service: name,
+                remedy: service.remedyForFailure(in: store, now: now)
             )
         }
         return canaryRisk.map {
             Refusal(
+                .release,
                 $0,
+                service: name,
                 remedy:
-                    "First run skep rollout promote \(name) --full, or skep rollout abort \(name).",
-                override: RiskAcceptance(.release, name: name)
+                    "First run skep rollout promote \(name) --full, or skep rollout abort \(name)."
             )
         }
     }
@@ -111,9 +113,10 @@ extension Service {
             return nil
         }
         return Refusal(
+            .release,
             "The update of \(name) stays paused, because its new tasks are not healthy.",
-            remedy: remedyForFailure(in: store, now: now),
-            override: RiskAcceptance(.release, name: name)
+            service: name,
+            remedy: remedyForFailure(in: store, now: now)
         )
     }
 

@@ -76,6 +76,8 @@ package struct ServiceWatch: Sendable {
 
     /// Whether an operator has paused the update.
     package private(set) var isPaused = false
+    /// Whether the obstacle in the state is the step of a canary, and not a problem.
+    package private(set) var onlyWaitsForCanary = false
     /// Whether a global service that matches no node counts as done.
     package var allowsNoEligibleNode = false
 
@@ -283,6 +285,7 @@ extension ServiceWatch {
         let service = diagnosis.service
         let status = status(of: service)
         isPaused = service.spec.isPausedByOperator
+        onlyWaitsForCanary = false
         if isCanary, rollbackReason == nil, !service.userSpec.task.equals(userTask),
             service.spec.marker?.kind == .rollback || status?.state.isRollback == true
         {
@@ -311,8 +314,10 @@ extension ServiceWatch {
         case .failed(.noEligibleNode) where allowsNoEligibleNode: return .done
         case .failed(let failure): return .failed(text?.message(failure, of: diagnosis) ?? "")
         case .pending:
-            let obstacle = text?.obstacle(of: diagnosis, in: canary)
-            return .turning(up: up, desired: desired, obstacle: obstacle)
+            let obstacle = text?.obstacle(of: diagnosis)
+            let step = obstacle == nil ? text?.step(of: diagnosis, in: canary) : nil
+            onlyWaitsForCanary = step != nil
+            return .turning(up: up, desired: desired, obstacle: obstacle ?? step)
         case .converged: break
         }
         // The diagnosis cannot know about an update that Swarm has not started yet.

@@ -24,8 +24,8 @@ package protocol ClusterOperation: Sendable {
     var needsDecision: Bool { get }
     /// Whether the user has asked for the rollbacks that the operation sends.
     var isUndo: Bool { get }
-    /// One line for each part of the work that was not possible.
-    var obstacles: [String] { get }
+    /// The parts of the work that were not possible.
+    var obstacles: [Obstacle] { get }
 
     /// Returns the commands to send now. They do not depend on each other.
     ///
@@ -53,7 +53,7 @@ extension ClusterOperation {
     package var cleanupTime: Duration { .seconds(3) }
     package var needsDecision: Bool { false }
     package var isUndo: Bool { false }
-    package var obstacles: [String] { [] }
+    package var obstacles: [Obstacle] { [] }
 
     package mutating func observe(_ snapshot: ClusterSnapshot) {}
     package func followsDocker(_ command: ClusterCommand) -> Bool { false }

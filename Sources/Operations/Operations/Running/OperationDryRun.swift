@@ -8,7 +8,7 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
     private let accepted: [RiskAcceptance]
     private let makeOperation: @Sendable (Store) throws -> Operation?
     private var runner: OperationRunner<Operation>?
-    private var rejections: [String] = []
+    private var rejections: [Obstacle] = []
     private var hasBegun = false
 
     /// - Parameters:
@@ -27,7 +27,7 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
             do {
                 runner = try makeOperation(store).map { OperationRunner($0, accepted: accepted) }
             } catch {
-                rejections = ["\(error)"]
+                rejections = [Obstacle("\(error)")]
             }
             hasBegun = true
         }
@@ -41,7 +41,7 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
     package var isFinished: Bool { runner.map { $0.isOver || $0.needsDecision } ?? hasBegun }
     /// The polling interval, which matches the console's.
     package var pause: Duration? { .seconds(1) }
-    package var obstacles: [String] { runner?.obstacles ?? rejections }
+    package var obstacles: [Obstacle] { runner?.obstacles ?? rejections }
 }
 
 extension ClusterSnapshot {

@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import SwarmModel
 package import SwarmStore
 

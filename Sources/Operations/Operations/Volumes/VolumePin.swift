@@ -52,7 +52,6 @@ struct VolumePin {
                 replicas <= found.count
             else { return nil }
         }
-        let override = RiskAcceptance(.data, name: service.name)
         guard var homes = found else {
             if eligible.count <= replicas { return nil }
             var reason: LocalizedText =
@@ -62,9 +61,10 @@ struct VolumePin {
                 reason = "\(reason) These nodes have a copy: \(store.names(of: copies))."
             }
             throw Refusal(
+                .data,
                 reason,
-                remedy: "Add a constraint for the node with the data.",
-                override: override
+                service: service.name,
+                remedy: "Add a constraint for the node with the data."
             )
         }
         if homes.isEmpty || eligible.isSubset(of: homes) { return nil }
@@ -83,11 +83,12 @@ struct VolumePin {
         }
         guard eligible.isSuperset(of: homes), !addsReplicas else {
             throw Refusal(
+                .data,
                 "\(service.name) has volume \(Amount.list(volumes)) on \(names), and a task would start on another node with an empty volume.",
+                service: service.name,
                 remedy: addsReplicas
                     ? "Change the replica count after the update."
-                    : "Let the service run on \(names), or move the volume first.",
-                override: override
+                    : "Let the service run on \(names), or move the volume first."
             )
         }
         slotWarning =
@@ -104,9 +105,10 @@ struct VolumePin {
             // A rollback is urgent, and its release is known to start.
             guard sent.marker?.kind == .rollback else {
                 throw Refusal(
+                    .data,
                     "\(service.name) uses start-first, but a second task cannot start next to its volume \(volumeNames) on \(names).",
-                    remedy: "Use stop-first, which keeps the data but stops each old task first.",
-                    override: override
+                    service: service.name,
+                    remedy: "Use stop-first, which keeps the data but stops each old task first."
                 )
             }
             order = .stopFirst

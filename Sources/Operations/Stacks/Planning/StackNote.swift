@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import Compose
 import Localization
-import Operations
+package import Operations
 import SwarmModel
 
 /// A warning about a stack that does not prevent its deployment.
@@ -19,8 +19,7 @@ package enum StackNote: Hashable, Sendable {
     case lastStep(service: String, isGlobal: Bool)
     /// The deployment gives all tasks the release of an unfinished canary.
     case endsCanary(service: String)
-    /// A warning that concerns another operation or the service's data.
-    case hazard(String)
+    case risk(Risk)
     /// Docker cannot update these settings of an existing network, secret or config.
     case keptSettings(StackPlan.Kind, name: String, fields: [String])
     /// The nodes that already have this volume do not apply these settings.
@@ -45,10 +44,7 @@ extension StackSteps {
     }
 
     func missingImages(among images: Set<String>) -> String? {
-        let missing = images.filter { request.facts.images[$0] == .missing }.sorted()
-        guard !missing.isEmpty else { return nil }
-        return
-            "the registry does not have \(Amount.list(missing)), so tasks fail on every node that has no local copy"
+        ImageResponse.warning(aboutMissing: images.filter { request.facts.images[$0] == .missing })
     }
 
     /// The warning about the unresolved images of new and changed services.
@@ -93,6 +89,13 @@ extension StackSteps {
 }
 
 extension ImageResponse {
+    /// Why no forecast is possible for images that the registry does not have, if there are any.
+    package static func warning(aboutMissing images: Set<String>) -> String? {
+        guard !images.isEmpty else { return nil }
+        return
+            "the registry does not have \(Amount.list(images.sorted())), so tasks fail on every node that has no local copy"
+    }
+
     var isFailure: Bool {
         switch self {
         case .unknown, .missing: true

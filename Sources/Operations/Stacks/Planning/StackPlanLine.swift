@@ -38,7 +38,8 @@ extension StackNote {
                 kind: nil,
                 values: [image]
             )
-        case .unknown(let warning), .hazard(let warning):
+        case .risk(let risk): StackPlanLine(message: "%@", kind: nil, values: [risk.message])
+        case .unknown(let warning):
             StackPlanLine(message: "%@", kind: nil, values: [warning])
         case .keptSettings(let kind, let name, let fields):
             StackPlanLine(

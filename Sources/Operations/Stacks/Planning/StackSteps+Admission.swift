@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Compose
 import Localization
 import Operations
@@ -52,7 +53,7 @@ extension StackSteps {
         let plan = changePlan(step.command, using: unchanged.map { [.service($0.id)] } ?? [])
         step.command = plan.commands.first
         step.note = plan.pins.first?.english ?? step.note
-        step.warnings = plan.warnings.map(\.english)
+        step.warnings = plan.warnings
         if let error = plan.refusals.first {
             let rejection = StackError.notAdmitted(error)
             step.command = nil

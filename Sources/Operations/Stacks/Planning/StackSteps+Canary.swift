@@ -215,8 +215,11 @@ extension StackSteps {
         guard let total = spec.mode.replicas.map({ Int(clamping: $0) }) else { return notes }
         if let count = canary.plan.oversizedStep(for: total) {
             notes.append(
-                .hazard(
-                    "\(spec.name): the step \(count) is a number of replicas, and updates all \(total) of them. For a percentage, write \(count)%."
+                .risk(
+                    Risk(
+                        .update,
+                        "\(spec.name): the step \(count) is a number of replicas, and updates all \(total) of them. For a percentage, write \(count)%."
+                    )
                 )
             )
         }
@@ -225,8 +228,11 @@ extension StackSteps {
         )
         if !deferred.isEmpty {
             notes.append(
-                .hazard(
-                    "\(spec.name): these changes wait for the last step of the canary: \(Amount.list(deferred))"
+                .risk(
+                    Risk(
+                        .update,
+                        "\(spec.name): these changes wait for the last step of the canary: \(Amount.list(deferred))"
+                    )
                 )
             )
         }
@@ -234,7 +240,7 @@ extension StackSteps {
     }
 
     func canaryWarnings(for steps: [Step]) -> [StackNote] {
-        var warnings: [String] = []
+        var warnings: [LocalizedText] = []
         let started = steps.compactMap { $0.command?.spec?.canary }
         if started.contains(where: { $0.role == .late }),
             !started.contains(where: { $0.hasNewTasks(at: 0) })
@@ -248,7 +254,7 @@ extension StackSteps {
                 "\($0.name) is not removed before the last step of the canary."
             }
         }
-        return warnings.map { .hazard($0) }
+        return warnings.map { .risk(Risk(.update, $0)) }
     }
 }
 

@@ -1,3 +1,4 @@
+import ClusterSession
 import Compose
 import Operations
 import SwarmModel

@@ -83,7 +83,9 @@ extension StackSteps {
     func rolloutNotes(for steps: [Step]) -> [StackNote] {
         var notes: [StackNote] = []
         for step in steps {
-            if let note = step.note { notes.append(.hazard(note)) }
+            if let note = step.note {
+                notes.append(.risk(Risk(.operation, LocalizedText(named: note))))
+            }
             guard let spec = step.command?.spec else { continue }
             if spec.canary != nil {
                 notes += canaryNotes(for: spec)
@@ -93,6 +95,6 @@ extension StackSteps {
                 notes.append(.endsCanary(service: spec.name))
             }
         }
-        return notes + canaryWarnings(for: steps) + steps.flatMap(\.warnings).map { .hazard($0) }
+        return notes + canaryWarnings(for: steps) + steps.flatMap(\.warnings).map { .risk($0) }
     }
 }

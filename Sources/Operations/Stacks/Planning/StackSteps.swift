@@ -13,7 +13,7 @@ struct StackSteps {
         var command: ClusterCommand?
         /// How the step differs from the file in order to keep a pin, a pause or a canary.
         var note: String?
-        var warnings: [String] = []
+        var warnings: [Risk] = []
     }
 
     let request: StackRequest

@@ -100,8 +100,6 @@ extension KoreanTexts {
             %@: 카나리 태스크가 %@/%@개에서 %@/%@개로 늘어납니다
         the service is in a canary release; promote or abort it instead
             카나리 릴리스가 진행 중입니다. 승격하거나 중단하세요
-        run skep rollout promote %@ to continue it, or skep rollout abort %@ to roll it back
-            계속하려면 skep rollout promote %@, 롤백하려면 skep rollout abort %@ 실행
         %@: canary started
             %@: 카나리 시작됨
         Advance the canary of %@

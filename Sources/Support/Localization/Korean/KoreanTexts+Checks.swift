@@ -34,8 +34,6 @@ extension KoreanTexts {
             암호화된 네트워크로 다른 노드와 통신할 수 없는 엔진
         engines 29.0.0 to 29.2.0 tag encrypted traffic differently from other versions, so names resolve but connections between the two groups fail
             엔진 29.0.0~29.2.0은 암호화된 트래픽을 다른 버전과 다르게 표시합니다. 이름은 찾지만 두 종류 사이에 연결이 되지 않습니다
-        upgrade these nodes to 29.2.1 or later
-            이 노드들을 29.2.1 이상으로 업데이트합니다
         Down nodes with expiring certificates
             오래 떨어져 있어 인증서가 만료되는 노드
         a node can renew its certificate only while connected to a manager, and cannot reconnect after the certificate expires
@@ -54,8 +52,6 @@ extension KoreanTexts {
             노드 메모리의 90 % 이상이 예약되어 있습니다. 몫보다 많이 쓰면 다른 태스크가 강제 종료됩니다
         network %@ has no free addresses
             네트워크 %@에 남은 주소가 없습니다
-        run fewer tasks that publish ports, or replace the ingress network, which interrupts those ports: remove each with docker service update --publish-rm TARGET-PORT SERVICE, run docker network rm ingress && docker network create -d overlay --ingress --subnet 10.30.0.0/20 ingress, then publish the ports again
-            포트를 게시하는 태스크를 줄이거나 ingress 네트워크를 교체합니다. 교체하는 동안 게시된 포트가 중단됩니다. 각 포트를 제거하고(docker service update --publish-rm TARGET-PORT SERVICE) 네트워크를 다시 만든 뒤(docker network rm ingress && docker network create -d overlay --ingress --subnet 10.30.0.0/20 ingress) 포트를 다시 게시합니다
         Networks with no free addresses
             빈 주소가 없는 네트워크
         new tasks cannot attach, so updates, scaling and replacement tasks stay in the "new" state
@@ -78,14 +74,10 @@ extension KoreanTexts {
             바뀌는 태그를 쓰는 이미지
         "latest" (the default tag) can point to a new image at any time, so nodes may run different images and a rollback does not restore the old image
             "latest"나 태그 없는 이미지는 내일 다른 이미지가 됩니다. 노드마다 다를 수 있고, 롤백해도 예전 이미지가 돌아오지 않습니다
-        pin a version or digest: docker service update --image IMAGE:VERSION SERVICE
-            버전이나 다이제스트를 지정합니다: docker service update --image IMAGE:VERSION SERVICE
         Tasks on nodes that no longer exist
             사라진 노드에 있는 태스크
         Swarm counts these tasks as running, but their actual state is unknown
             스웜은 실행 중인 것으로 세지만 어떻게 되었는지 아무도 알 수 없습니다
-        replace the tasks with docker service update --force SERVICE
-            docker service update --force SERVICE로 그 자리에 새 태스크를 만듭니다
         Pending tasks that need a forced update
             강제 업데이트로만 깨어나는 대기 태스크
         the service changed after these tasks were created, and the scheduler skips tasks from an older spec version even when nodes have room
@@ -120,8 +112,6 @@ extension KoreanTexts {
             %@ 실행 중, %@
         check the connection to the cluster, and that its engine is running
             클러스터로 가는 연결과 그쪽 엔진을 확인합니다
-        bring managers back; if they are permanently lost, run docker swarm init --force-new-cluster on a surviving manager
-            매니저를 복구합니다. 영영 잃었다면 남은 매니저에서 docker swarm init --force-new-cluster
         has a leftover temporary change made by skep (%@)
             skep의 임시 변경이 남아 있음 (%@)
         is pinned to %@ by a maintenance run that did not finish
@@ -140,30 +130,16 @@ extension KoreanTexts {
             리밸런스를 위해 일시 중지됨
         update is PAUSED
             업데이트가 일시 중지됨
-        make the number odd with docker node promote WORKER or docker node demote MANAGER
-            docker node promote WORKER 또는 docker node demote MANAGER로 홀수로 만듭니다
-        promote a node in another zone: docker node promote WORKER
-            다른 영역의 노드를 승격합니다: docker node promote WORKER
-        bring the node back now, or remove it and join it again
-            노드를 지금 복구하거나, 제거한 뒤 다시 참여시킵니다
         activate the node, then rebalance to move tasks there
             노드를 활성화한 뒤 rebalance로 태스크를 옮깁니다
-        docker service update --limit-memory SIZE SERVICE
-            docker service update --limit-memory SIZE SERVICE
-        subnets cannot be resized; create a larger network with docker network create -d overlay --subnet 10.20.0.0/20 NAME, then move each service with docker service update --network-rm NETWORK --network-add NAME SERVICE
-            서브넷 크기는 바꿀 수 없습니다. 더 큰 네트워크를 만들고(docker network create -d overlay --subnet 10.20.0.0/20 NAME) 각 서비스를 옮깁니다: docker service update --network-rm NETWORK --network-add NAME SERVICE
         a task was replaced recently, and may be in a crash loop
             최근 태스크가 교체되었으며 계속 비정상 종료되고 있을 수 있습니다
         the task history limit is %@, so Swarm deletes failed tasks and their logs at once
             태스크 이력 한도가 %@개여서 스웜이 실패한 태스크와 로그를 바로 삭제합니다
-        keep failed tasks: docker swarm update --task-history-limit 5
-            실패한 태스크를 보관합니다: docker swarm update --task-history-limit 5
         set the window to several times the delay
             재시작 윈도를 지연 시간의 몇 배로 설정합니다
         the new task must start before the old task stops, but no eligible node has room for it
             기존 태스크가 멈추기 전에 새 태스크가 시작되어야 하지만, 배치 가능한 노드에 여유가 없습니다
-        run docker service update --update-order stop-first SERVICE, or make room for one more task
-            docker service update --update-order stop-first SERVICE를 실행하거나, 태스크 하나가 더 들어갈 여유를 만듭니다
         max %@ per node
             노드당 최대 %@개
         Services that can move away from their local volumes
@@ -172,20 +148,12 @@ extension KoreanTexts {
             로컬 볼륨은 노드에 남으므로, 업데이트나 재시작, 드레인으로 다른 노드로 옮겨진 태스크는 빈 볼륨으로 시작합니다
         pin the service to the nodes that have its data
             데이터가 있는 노드에 서비스를 고정합니다
-        promote a node: docker node promote WORKER
-            노드를 승격합니다: docker node promote WORKER
-        bring the unreachable managers back, or replace each: docker node demote MANAGER && docker node promote WORKER
-            연결할 수 없는 매니저를 복구하거나 하나씩 교체합니다: docker node demote MANAGER && docker node promote WORKER
         check the machine and its connection to the managers
             머신과 매니저 연결을 확인합니다
-        check the machine; if it is permanently lost, remove it with %@
-            머신을 확인합니다. 복구할 수 없다면 제거합니다: %@
         stale entry %@
             이전 항목 %@
         is pinned to %@ by a volume move that is in progress or was interrupted
             진행 중이거나 중단된 볼륨 이동 때문에 %@에 고정됨
-        To keep the data, first run: skep volume move %@ --to NODE
-            데이터를 유지하려면 먼저 실행하세요: skep volume move %@ --to NODE
         Updates that run two tasks on one volume
             한 볼륨에서 두 태스크를 실행하는 업데이트
         with start-first, the new task can open a local volume while the old task still writes to it
@@ -230,16 +198,12 @@ extension KoreanTexts {
             하트비트를 계속 놓침
         it was marked down %@ times in the last %@, and Swarm replaces its tasks each time
             최근 %2$@ 동안 %1$@번 다운으로 표시되었고 그때마다 스웜이 태스크를 교체합니다
-        check the load, free memory and network of %@, and read its Docker log: journalctl -u docker
-            %@의 부하, 여유 메모리, 네트워크를 점검하고 Docker 로그를 확인하세요: journalctl -u docker
         clock is about %@ ahead of the leader's
             시계가 리더보다 약 %@ 빠름
         clock is about %@ behind the leader's
             시계가 리더보다 약 %@ 느림
         measured at the node's newest task; clock skew breaks certificate checks and the order of logs
             노드의 최신 태스크에서 측정했습니다. 시계 오차는 인증서 검사와 로그 순서를 깨뜨립니다
-        run timedatectl set-ntp true on %@ and on the leader; the node's next task confirms the correction
-            %@ 노드와 리더에서 timedatectl set-ntp true를 실행하세요. 노드의 다음 태스크에서 수정 여부가 확인됩니다
         SSH
             SSH
         the swarm's managers
@@ -252,14 +216,8 @@ extension KoreanTexts {
             %2$@의 기본 포트인 %1$@ 포트를 게시함
         on every node, the routing mesh sends new connections to this service instead
             모든 노드에서 라우팅 메시가 새 연결을 이 서비스로 보냅니다
-        remove the port, and publish another: %@
-            이 포트를 제거하고 다른 포트를 게시하세요: %@
-        %@; if the nodes use this port, %@
-            %@. 노드가 이 포트를 사용한다면 %@
         the subnet of network %@ overlaps network %@
             네트워크 %@의 서브넷이 %@ 네트워크와 겹칩니다
-        recreate network %@ with another subnet, or remove network %@
-            %@ 네트워크를 다른 서브넷으로 다시 만들거나 %@ 네트워크를 삭제하세요
         Open the dialog of the fix, or the details if skep cannot send a fix
             해결 방법의 대화 상자 열기, 보낼 수 없으면 상세 보기
         fix
@@ -270,7 +228,5 @@ extension KoreanTexts {
             skep이 이 문제의 해결 명령을 보낼 수 없습니다
         Swarm has not allocated network %@
             Swarm이 네트워크 %@을(를) 할당하지 못했습니다
-        find the reason, such as a subnet that overlaps another network, with journalctl -u docker on the leader
-            리더에서 journalctl -u docker로 원인(다른 네트워크와 겹치는 서브넷 등)을 찾으세요
         """#
 }

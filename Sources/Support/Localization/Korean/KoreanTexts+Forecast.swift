@@ -204,12 +204,6 @@ extension KoreanTexts {
             이동하는 태스크가 없습니다
         %@ on %@
             %@(%@)
-        to fix: lower the reservations (E on the service), or add a node
-            해결: 예약량 줄이기(서비스에서 E), 노드 추가
-        to fix: add a node, scale down (s), or use the routing mesh (E)
-            해결: 노드 추가, 레플리카 줄이기(s), 라우팅 메시(E)
-        to fix: add a node, or raise max replicas per node (E on the service)
-            해결: 노드 추가, 노드당 한도 늘리기(서비스에서 E)
         not ready or not active
             준비 안 됨 또는 비활성
         insufficient CPU or memory
@@ -312,26 +306,16 @@ extension KoreanTexts {
             약 %@ 후 업데이트를 재개할 때까지 일시 중지됩니다
         Expected result: unknown until the registry returns the digest.
             예상 결과: 레지스트리가 다이제스트를 반환하기 전에는 알 수 없습니다.
-        run %@
-            실행: %@
-        to fix: %@
-            해결: %@
         no node is ready and active
             준비되고 활성 상태인 노드가 없습니다
-        activate a node, or add a node
-            노드를 활성화하거나 추가합니다
         the image is for %@, but %@ is %@
             이미지는 %@용이지만 %@의 플랫폼은 %@입니다
-        use an image for the nodes' platform, or add a matching node
-            노드의 플랫폼에 맞는 이미지를 사용하거나, 맞는 노드를 추가합니다
         missing plugin: %@
             없는 플러그인: %@
         install the plugin %@ on a node, or change the service's driver
             노드에 %@ 플러그인을 설치하거나 서비스의 드라이버를 바꿉니다
         %@ matches, but its status is %@
             %@ 노드가 조건에 맞지만 상태가 %@입니다
-        bring %@ back, or add a matching node
-            %@ 노드를 복구하거나, 조건에 맞는 노드를 추가합니다
         %@ matches, but its availability is %@
             %@ 노드가 조건에 맞지만 가용성이 %@입니다
         no available node satisfies %@ together
@@ -342,14 +326,6 @@ extension KoreanTexts {
             사용 가능한 노드 중 %@ 값이 있는 노드가 없습니다
         no available node satisfies %@; the nodes have %@
             사용 가능한 노드 중 %@ 조건을 만족하는 노드가 없습니다. 노드의 값: %@
-        correct the constraint: %@
-            제약 조건을 고칩니다: %@
-        label a node: %@
-            노드에 레이블을 붙입니다: %@
-        label a node and correct the constraint: %@
-            노드에 레이블을 붙이고 제약 조건을 고칩니다: %@
-        add a matching node, or remove the constraint: %@
-            조건에 맞는 노드를 추가하거나 제약 조건을 제거합니다: %@
         %@ will have no eligible node
             실행할 수 있는 노드 없음: %@
         causes downtime and leaves data behind
@@ -422,8 +398,6 @@ extension KoreanTexts {
             연결할 수 없는 매니저를 복구하세요
         spread the managers over three zones, so that no zone has half of them
             어느 존에도 절반이 몰리지 않도록 매니저를 세 존에 분산하세요
-        use three managers: docker node promote WORKER
-            매니저를 세 개 사용하세요: docker node promote WORKER
         the swarm loses its quorum
             스웜이 쿼럼을 잃습니다
         ✓ recovers
@@ -432,8 +406,6 @@ extension KoreanTexts {
             ✗ %@ 외 %@건
         %@ is not replaced
             %@{이} 교체되지 않습니다
-        change its restart policy: docker service update %@ %@
-            재시작 정책을 바꾸세요: docker service update %@ %@
         %@ stays down: %@
             %@{이} 다운 상태로 남습니다: %@
         %@ keeps only %@ of %@ replicas: %@
@@ -454,20 +426,14 @@ extension KoreanTexts {
             %@{을} 다시 투입하세요
         no other node has room for its reservations
             예약을 수용할 다른 노드가 없습니다
-        add a matching node, or lower the reservations
-            조건에 맞는 노드를 추가하거나 예약을 줄이세요
         the other nodes have its maximum of replicas
             다른 노드는 최대 레플리카 수에 도달했습니다
-        add a matching node, or raise --replicas-max-per-node
-            조건에 맞는 노드를 추가하거나 --replicas-max-per-node를 늘리세요
         its host port is in use on the other nodes
             다른 노드에서 호스트 포트가 사용 중입니다
         %@ restarts with an empty volume
             %@{이} 빈 볼륨으로 다시 시작됩니다
         %@ restarts a replica without its data
             %@의 레플리카가 데이터 없이 다시 시작됩니다
-        use shared storage, or make it wait for its node: %@
-            공유 스토리지를 사용하거나 노드를 기다리게 하세요: %@
         use shared storage for its volumes
             볼륨에 공유 스토리지를 사용하세요
         Weaknesses

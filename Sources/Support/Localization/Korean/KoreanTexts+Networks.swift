@@ -126,8 +126,6 @@ extension KoreanTexts {
             노드에 연결하는 중 …
         Service discovery was not checked on these nodes
             다음 노드의 서비스 디스커버리는 점검하지 못했습니다
-        run skep access for help with the connection
-            연결 방법은 skep access로 확인하세요
         The probe could not run on these nodes
             다음 노드에서는 프로브를 실행하지 못했습니다
         use --image to name an image with BusyBox that the nodes have
@@ -158,14 +156,10 @@ extension KoreanTexts {
             %@{과} %@ 사이에 핑은 되지만 TCP가 실패합니다
         checksum offload often corrupts overlay packets, especially on VMware
             체크섬 오프로드가 오버레이 패킷을 손상하는 경우가 많습니다. 특히 VMware에서 그렇습니다
-        run ethtool -K INTERFACE tx-checksum-ip-generic off on the nodes
-            노드에서 ethtool -K INTERFACE tx-checksum-ip-generic off를 실행하세요
         Some tasks are unreachable between %@ and %@
             %@{과} %@ 사이에 일부 태스크가 응답하지 않습니다
         other tasks on the same node respond, so a kernel forwarding entry is probably stale
             같은 노드의 다른 태스크는 응답하므로 커널의 포워딩 항목이 오래되었을 수 있습니다
-        replace the tasks with docker service update --force
-            docker service update --force로 태스크를 교체하세요
         Stopped tasks are still in service discovery between %@ and %@
             %@{과} %@ 사이의 서비스 디스커버리에 중지된 태스크가 남아 있습니다
         some requests go to addresses that no task has
@@ -216,8 +210,6 @@ extension KoreanTexts {
             노드의 로드 밸런서가 전달하지 않거나 서비스가 대상 포트에서 대기하지 않습니다
         the task responds at its own address, so the node's load balancer does not forward
             태스크는 자기 주소에서 응답하므로 노드의 로드 밸런서가 전달하지 않는 것입니다
-        on the node, run modprobe ip_vs and sysctl -w net.ipv4.ip_forward=1, and then restart Docker
-            노드에서 modprobe ip_vs와 sysctl -w net.ipv4.ip_forward=1을 실행한 뒤 Docker를 재시작합니다
         Probed %@ load balancers through a virtual IP or the ingress ports.
             가상 IP나 인그레스 포트로 로드 밸런서 %@개를 시험했습니다.
         """#

@@ -40,10 +40,6 @@ extension KoreanTexts {
             %1$@{이} %3$@ 만에 종료 코드 %2$@{으로} 죽었습니다
         Swarm replaces the task on another node; use :node to check the lost node
             남은 노드에서 다른 태스크가 대신합니다. :node로 노드 상태를 볼 수 있습니다
-        reduce memory usage, or raise the limit: docker service update --limit-memory %@ %@
-            docker service update --limit-memory %@ %@, 또는 메모리를 덜 쓰게 합니다
-        set a memory limit to protect the node: docker service update --limit-memory %@ %@
-            제한을 두면 메모리를 다 쓰지 못합니다: docker service update --limit-memory %@ %@
         check the last log lines for the cause
             이유는 대개 마지막 줄에 있습니다
         the terminal closed, or a configuration reload was requested
@@ -112,8 +108,6 @@ extension KoreanTexts {
             비정상 컨테이너가 코드 0으로 종료되어, 스웜은 태스크를 완료로 보고 교체하지 않습니다
         the task was healthy at first; see the health check output below
             태스크가 처음에는 정상이었습니다. 아래의 헬스 체크 출력을 확인하세요
-        see the health check output below; if the task starts slowly, run docker service update --health-start-period %@ %@
-            아래의 헬스 체크 출력을 확인하세요. 태스크가 느리게 시작한다면: docker service update --health-start-period %@ %@
         a failed health check can cause this; only the container on %@ shows it
             헬스 체크 실패가 원인일 수 있습니다. %@의 컨테이너에서만 확인할 수 있습니다
         Stack file
@@ -122,8 +116,6 @@ extension KoreanTexts {
             %@ # 스택 파일에도 반영: %@
         deploy a fixed release
             수정한 릴리스를 배포하세요
-        run skep rollout resume %@ to continue it
-            계속하려면 skep rollout resume %@ 실행
         task stalled
             태스크 멈춤
         """#

@@ -54,20 +54,14 @@ extension KoreanTexts {
             업데이트할 때마다 중단되는 서비스
         the only replica stops before its replacement starts
             하나뿐인 레플리카가 대체 태스크보다 먼저 멈춥니다
-        docker service update --update-order start-first SERVICE
-            docker service update --update-order start-first SERVICE 실행
         Published ports without a health check
             헬스 체크 없이 공개된 포트
         unless the image has a health check, a new task gets requests as soon as its container starts
             이미지에 헬스 체크가 없다면 새 태스크는 컨테이너가 시작되자마자 요청을 받습니다
-        docker service update --health-cmd COMMAND SERVICE
-            docker service update --health-cmd COMMAND SERVICE 실행
         Traefik routes that bypass the virtual IP
             가상 IP를 우회하는 Traefik 라우트
         Traefik polls the tasks every 15 seconds, so it can keep using a stopped task
             Traefik은 15초마다 태스크를 조회하므로 멈춘 태스크를 계속 사용할 수 있습니다
-        route to the virtual IP
-            가상 IP로 라우팅하세요
         the new release returns errors (%@)
             새 릴리스가 오류를 반환합니다(%@)
         abort or undo the release, and read its logs with skep logs SERVICE

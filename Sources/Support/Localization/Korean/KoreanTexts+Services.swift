@@ -174,20 +174,6 @@ extension KoreanTexts {
             태스크가 시작 직후 종료되기를 반복합니다
         tasks exit soon after they start, and the restart limit is never reached because the restart window is no longer than the delay
             태스크가 시작 직후 종료되기를 반복합니다. 집계 기간이 지연 시간보다 길지 않아 재시작 한도에 이르지 않습니다
-        run skep rollout undo %@, or deploy a fixed release
-            skep rollout undo %@ 명령을 실행하거나 수정한 릴리스를 배포하세요
-        run skep rollout resume %@ to continue it, or skep rollout undo %@ to roll it back
-            계속하려면 skep rollout resume %@, 롤백하려면 skep rollout undo %@ 명령을 실행하세요
-        replace the tasks: docker service update --force %@
-            태스크를 교체하세요: docker service update --force %@
-        see the result of the health check: skep why %@
-            헬스 체크 결과를 확인하세요: skep why %@
-        find the cause in the logs: docker service logs %@
-            로그에서 원인을 찾으세요: docker service logs %@
-        see why each node is rejected: skep why %@
-            각 노드가 제외된 이유를 확인하세요: skep why %@
-        restore the node, or rerun the job: docker service update --force %@
-            노드를 복구하거나 잡을 다시 실행하세요: docker service update --force %@
         the last task exited with code 0
             마지막 태스크가 종료 코드 0으로 끝났습니다
         the last task exited with code 0, possibly after a failed health check
@@ -246,8 +232,6 @@ extension KoreanTexts {
             태스크가 종료 코드 0으로 끝났고 재시작 정책이 교체하지 않습니다
         waiting for the task to exit
             태스크가 끝나기를 기다리는 중
-        restart it after every exit: docker service update --restart-condition any %@
-            종료될 때마다 재시작: docker service update --restart-condition any %@
         the node
             노드
         """#

@@ -220,8 +220,6 @@ extension KoreanTexts {
             최신 변경이 빠져 있을 수 있습니다.
         Only if the other managers are permanently lost, run %@. %@
             다른 매니저를 영구히 잃은 경우에만 %@ 명령을 실행하세요. %@
-        If %@ is permanently lost, remove it: %@
-            %@ 노드를 영구히 잃었다면 삭제하세요: %@
         Return to three managers: skep promote %@
             매니저를 다시 세 대로 만드세요: skep promote %@
         Add nodes until you have three managers. To get the join command, run docker swarm join-token manager.

@@ -2,30 +2,16 @@ extension KoreanTexts {
     static let taskErrors = ##"""
         Cause
             원인
-        skep does not recognize this error; read Docker's log on %@: journalctl -u docker
-            skep이 알지 못하는 오류입니다. %@에서 Docker 로그를 확인하세요: journalctl -u docker
-        %@; then %@
-            %@. 그다음 %@
         %@ has been stuck in the state %@ for %@
             %@{이} %@ 상태에 %@ 동안 멈춰 있습니다
         %@ has been stuck in the state %@ on %@ for %@
             %1$@{이} %3$@에서 %2$@ 상태에 %4$@ 동안 멈춰 있습니다
-        read Docker's log on the leader: journalctl -u docker
-            리더에서 Docker 로그를 확인하세요: journalctl -u docker
-        read Docker's log on %@: journalctl -u docker
-            %@에서 Docker 로그를 확인하세요: journalctl -u docker
-        look for a slow pull or a hanging mount in Docker's log on %@: journalctl -u docker
-            %@의 Docker 로그에서 느린 풀이나 멈춘 마운트를 찾으세요: journalctl -u docker
-        check the task's health check with skep why %@, and Docker's log on %@ with journalctl -u docker
-            skep why %@ 명령으로 태스크의 헬스 체크를, %@에서 journalctl -u docker로 Docker 로그를 확인하세요
         check the last log lines, and whether %@ rebooted at that time
             마지막 로그 줄과 그때 %@{이} 재부팅되었는지 확인하세요
         the node could not pull the image
             노드가 이미지를 받지 못했습니다
         the node has no valid credentials for the registry, or the repository does not exist
             노드에 유효한 레지스트리 자격 증명이 없거나 저장소가 없습니다
-        check the image name, log in to the registry, and run docker service update --with-registry-auth %@
-            이미지 이름을 확인하고 레지스트리에 로그인한 후 실행: docker service update --with-registry-auth %@
         the registry does not have this tag or digest
             레지스트리에 이 태그나 다이제스트가 없습니다
         check the image name, or push the image
@@ -36,8 +22,6 @@ extension KoreanTexts {
             %@의 플랫폼용 이미지를 빌드하거나 node.platform.arch 제약 조건을 추가하세요
         the registry's pull rate limit was reached
             레지스트리의 풀 횟수 제한에 도달했습니다
-        wait, or log in to the registry and run docker service update --with-registry-auth %@
-            기다리거나 레지스트리에 로그인한 후 실행: docker service update --with-registry-auth %@
         the node does not trust the registry's certificate
             노드가 레지스트리의 인증서를 신뢰하지 않습니다
         copy the registry's CA certificate to /etc/docker/certs.d/REGISTRY/ca.crt on %@
@@ -56,12 +40,8 @@ extension KoreanTexts {
             레지스트리에 TLS를 켜거나, %@의 /etc/docker/daemon.json에서 insecure-registries에 추가하고 Docker를 다시 로드하세요
         the node cannot resolve the registry's host name
             노드가 레지스트리의 호스트 이름을 찾지 못합니다
-        check the image name and the DNS settings of %@, and then run skep restart %@
-            이미지 이름과 %@의 DNS 설정을 확인한 후 실행: skep restart %@
         the node cannot reach the registry
             노드가 레지스트리에 연결할 수 없습니다
-        check that the registry is running, check the proxy and firewall of %@, and then run skep restart %@
-            레지스트리가 실행 중인지, %@의 프록시와 방화벽이 맞는지 확인한 후 실행: skep restart %@
         the node's disk is full
             노드의 디스크가 가득 찼습니다
         check df -h and df -i on %@, and free disk space, for example with skep prune
@@ -140,8 +120,6 @@ extension KoreanTexts {
             %@에서 ss -tulpn으로 프로세스를 찾아 중지하거나 다른 포트를 공개하세요
         an IP address on one of the task's networks is still allocated on the node
             태스크 네트워크의 IP 주소가 노드에 아직 할당되어 있습니다
-        run skep restart %@; if the error returns, drain %@ and restart Docker on it
-            skep restart %@ 명령을 실행하세요. 오류가 다시 나면 %@{을} 드레인하고 Docker를 다시 시작하세요
         the node got no address on one of the task's overlay networks, which may be full
             노드가 태스크의 오버레이 네트워크에서 주소를 받지 못했습니다. 네트워크가 가득 찼을 수 있습니다
         if skep status --checks reports a full network, use a larger subnet; otherwise read journalctl -u docker on the leader
@@ -198,8 +176,6 @@ extension KoreanTexts {
             로깅 옵션이 맞는지, %@에 드라이버가 있는지, 노드가 로그 서버에 연결되는지 확인하세요
         a secret or config of the task is not available on the node
             태스크의 시크릿이나 컨피그를 노드에서 사용할 수 없습니다
-        check that the service's secrets and configs exist, and then run skep restart %@
-            서비스의 시크릿과 컨피그가 있는지 확인한 후 실행: skep restart %@
         the template in a config or secret is invalid
             컨피그나 시크릿의 템플릿이 잘못되었습니다
         correct the template, and give the service every secret and config that the template uses
@@ -216,12 +192,8 @@ extension KoreanTexts {
             헬스 체크가 실패했습니다
         a command in the container is not executable
             컨테이너의 명령을 실행할 수 없습니다
-        find the command with docker service logs %@, and make it executable with chmod +x
-            docker service logs %@ 명령으로 해당 명령을 찾아 chmod +x로 실행할 수 있게 하세요
         a command or shared library was not found in the container
             컨테이너에 명령이나 공유 라이브러리가 없습니다
-        find its name with docker service logs %@, and correct the command or the image
-            docker service logs %@ 명령으로 이름을 찾아 명령이나 이미지를 고치세요
         the program used an instruction that the node's CPU does not have
             프로그램이 노드의 CPU에 없는 명령어를 사용했습니다
         use an image that supports the CPU of %@, or enable CPU features such as AVX in its virtual machine
@@ -230,8 +202,6 @@ extension KoreanTexts {
             프로세스가 강제 종료되었습니다
         the process crashed with a segmentation fault
             프로세스가 세그멘테이션 오류로 종료되었습니다
-        find the crash with docker service logs %@ and with dmesg on %@, or use another version of the image
-            docker service logs %@ 명령과 %@의 dmesg로 충돌 원인을 찾거나 다른 버전의 이미지를 사용하세요
         the container's user has no permission for a file or directory
             컨테이너 사용자에게 파일이나 디렉터리에 대한 권한이 없습니다
         make the container's user the owner of that path; for a mount, change the owner on %@ or on the file server
@@ -274,8 +244,6 @@ extension KoreanTexts {
             %@의 Docker를 업그레이드하거나 이전 버전의 이미지를 사용하세요
         the program needs a manager's Docker API, but is connected to a worker
             프로그램에 매니저의 Docker API가 필요하지만 워커에 연결되어 있습니다
-        if the service mounts the Docker socket, run docker service update --constraint-add node.role==manager %@
-            서비스가 Docker 소켓을 마운트한다면 실행: docker service update --constraint-add node.role==manager %@
         nginx could not resolve the host name of an upstream server at startup
             nginx가 시작할 때 업스트림 서버의 호스트 이름을 찾지 못했습니다
         check the host name; if it names a service, check that this service has a healthy task and shares a network with %@
@@ -294,11 +262,31 @@ extension KoreanTexts {
             노드가 더 이상 태스크의 제약 조건이나 리소스 예약을 만족하지 않습니다
         compare the service's constraints and reservations with the labels, role and resources of %@
             서비스의 제약 조건과 예약을 %@의 레이블, 역할, 리소스와 비교하세요
-        check that the image was pushed under this name, and find the pull error on %@ with journalctl -u docker; for a private image, run docker service update --with-registry-auth %@
-            이미지를 이 이름으로 푸시했는지 확인하고 %@에서 journalctl -u docker로 풀 오류를 찾으세요. 비공개 이미지라면 docker service update --with-registry-auth %@ 명령을 실행하세요
         the node's kernel does not support the volume's file system type
             노드의 커널이 볼륨의 파일 시스템 유형을 지원하지 않습니다
         load the module for that type on %@, for example with modprobe nfs; if type is wrong, or a bind volume lacks o=bind, correct driver_opts and remove the old volume
             %@에서 modprobe nfs 등으로 해당 모듈을 로드하세요. type이 틀렸거나 바인드 볼륨에 o=bind가 없다면 driver_opts를 고치고 이전 볼륨을 삭제하세요
+        check that the image was pushed under this name, and find the pull error on %@ with journalctl -u docker; for a private image, send your registry login
+            이미지를 이 이름으로 푸시했는지 확인하고 %@에서 journalctl -u docker로 풀 오류를 찾으세요. 비공개 이미지라면 레지스트리 로그인 정보를 보내세요
+        check that the registry is running, check the proxy and firewall of %@, and then replace the tasks
+            레지스트리가 실행 중인지, %@의 프록시와 방화벽이 맞는지 확인한 후 태스크를 교체하세요
+        check that the service's secrets and configs exist, and then replace the tasks
+            서비스의 시크릿과 컨피그가 있는지 확인한 후 태스크를 교체하세요
+        check the image name and the DNS settings of %@, and then replace the tasks
+            이미지 이름과 %@의 DNS 설정을 확인한 후 태스크를 교체하세요
+        check the image name, log in to the registry, and send that login
+            이미지 이름을 확인하고 레지스트리에 로그인한 후 로그인 정보를 보내세요
+        correct the command or the image; the command's name is in the logs
+            명령이나 이미지를 고치세요. 명령 이름은 로그에 있습니다
+        drain %@ and restart Docker on it if the error keeps returning; otherwise replace the tasks
+            오류가 계속되면 %@{을} 드레인하고 Docker를 재시작하세요. 그렇지 않으면 태스크를 교체하세요
+        if the service mounts the Docker socket, run it on a manager
+            서비스가 Docker 소켓을 마운트한다면 매니저에서 실행하세요
+        make the command executable with chmod +x; its name is in the logs
+            chmod +x로 명령을 실행할 수 있게 하세요. 명령 이름은 로그에 있습니다
+        use another version of the image, or find the crash with dmesg on %@ and in the logs
+            다른 버전의 이미지를 사용하거나 %@의 dmesg와 로그에서 충돌 원인을 찾으세요
+        wait, or log in to the registry and send that login
+            기다리거나 레지스트리에 로그인한 후 로그인 정보를 보내세요
         """##
 }

@@ -14,8 +14,6 @@ extension KoreanTexts {
             %@의 주소를 기다립니다
         Swarm does not replace job tasks on a node that is down; restore the node or update the job
             다운된 노드에 있는 작업(job) 태스크는 Swarm이 교체하지 않습니다. 노드를 복구하거나 업데이트하세요
-        Swarm does not retry scheduling this job; force an update (r) to run it
-            Swarm은 노드를 다시 찾지 않습니다. 업데이트(r)해야 작업이 실행됩니다
         no tasks left to update, but Swarm keeps this status until the next update
             업데이트할 태스크가 없어 다음 업데이트까지 이 상태로 남습니다
         completed, and the restart policy does not require a restart
@@ -32,7 +30,5 @@ extension KoreanTexts {
             스웜의 태스크가 아님, 종료 코드 %@
         standalone container, started with docker run on this node
             스웜의 태스크가 아니라 이 노드에서 docker run으로 만든 컨테이너입니다
-        Swarm no longer schedules this task because the service has changed; force an update (r)
-            그 뒤 서비스가 변경되어 스웜이 배치하지 않습니다. 강제 업데이트(r)가 필요합니다
         """#
 }

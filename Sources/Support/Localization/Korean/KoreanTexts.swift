@@ -13,6 +13,7 @@ enum KoreanTexts {
         dialogs,
         drawing,
         errors,
+        fixes,
         forecast,
         forward,
         keys,

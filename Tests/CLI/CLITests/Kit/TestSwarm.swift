@@ -2,6 +2,7 @@ import Agents
 import Basics
 import ClusterSession
 import Forecasting
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -40,7 +41,7 @@ struct TestSwarm {
         return snapshot
     }
 
-    var findings: ClusterFindings { ClusterFindings(snapshot, at: now) }
+    var findings: Findings { Findings(snapshot, at: now) }
 
     mutating func run(_ time: Duration) { _ = world.apply(.timePassed, at: world.now + time) }
 
@@ -98,9 +99,9 @@ struct TestSwarm {
         try #require(world.store.nodes.first { $0.description.hostname == name })
     }
 
-    func risks(of name: String) throws -> [DrainRisk] {
-        let script = DrainRisk.dryRun(of: try node(name), parallelism: 1)
+    func risks(of name: String) throws -> [Risk] {
+        let script = Risk.dryRun(draining: try node(name), parallelism: 1)
         let forecast = Forecaster.play(script, in: world, at: world.now, basis: .rehearsal)
-        return DrainRisk.all(of: try node(name), in: snapshot, forecast: forecast)
+        return Risk.all(draining: try node(name), in: snapshot, forecast: forecast)
     }
 }

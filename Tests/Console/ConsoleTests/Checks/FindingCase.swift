@@ -5,6 +5,7 @@ import SwarmStore
 import Testing
 
 @testable import Operations
+@testable import Reports
 
 /// A way to produce one kind of finding in a simulated cluster.
 struct FindingCase: CustomTestStringConvertible, Sendable {
@@ -16,7 +17,7 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
     let cause: Change
     /// What the user does if the console cannot carry out the fix in a dialog.
     var repair: Change?
-    /// The result of asking the nodes about their networks, until the repair.
+    /// The result of asking the nodes about their networks, which no simulated fix changes.
     var network: (@Sendable (LiveCluster) throws -> NetworkReport)?
 
     var testDescription: String { variant.isEmpty ? kind : "\(kind), \(variant)" }
@@ -28,6 +29,10 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
         try cause(&live)
         live.run(.seconds(45))
         return live
+    }
+
+    func networkFindings(in live: LiveCluster) throws -> [Finding] {
+        try network.map { NetworkText(try $0(live), store: live.store).findings } ?? []
     }
 
     private static let swarm = [

@@ -16,21 +16,18 @@ struct FindingOutputTests {
     func `the JSON, the exit code and the alert match their recording`(row: FindingCase) throws {
         let live = try row.cluster()
         let cluster = try #require(live.driver.model.cluster)
-        let network = try row.network.map { NetworkText(try $0(live), store: live.store) }
-        let findings = ClusterFindings(cluster)
-        let checks = SwarmChecks(cluster, adding: network?.findings ?? [])
+        let network = try row.networkFindings(in: live)
+        let findings = Findings(cluster)
+        let checks = Findings(cluster, withRisks: true, adding: network)
         var tracker = AlertTracker()
         let timeout = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
-        let notice = tracker.read(
-            findings.all + (network?.alerts ?? []),
-            at: ClusterBuilder.epoch,
-            timeout
-        )
+        let watched = Findings(cluster, adding: network)
+        let notice = tracker.read(watched.all, at: ClusterBuilder.epoch, timeout)
         let end = tracker.read([], at: ClusterBuilder.epoch, timeout)
         let output: JSONValue = [
             "status": StatusCommand.response(findings).document,
             "status fails": .bool((findings.severity ?? .note) > .note),
-            "checks": StatusCommand.response(checks).document,
+            "checks": StatusCommand.checksResponse(checks).document,
             "checks fail": .bool((checks.severity ?? .note) > .note),
             "alert": notice?.json(cluster: "test") ?? .null,
             "resolution": end?.json(cluster: "test")["Text"] ?? .null,

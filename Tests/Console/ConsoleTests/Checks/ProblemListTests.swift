@@ -22,8 +22,7 @@ struct ProblemListTests {
         live.run(.seconds(30))
         live.type("6")
         #expect(
-            live.driver.model.selectedProblem?.command
-                == "docker node update --availability active node2"
+            live.driver.model.selectedProblem?.fix?.command == "skep activate node2"
         )
         live.type("j<enter>")
         #expect(live.driver.dialog?.contents.title == "Roll back service web")
@@ -115,11 +114,11 @@ struct ProblemListTests {
 
     @Test(
         arguments: [(22, .note), (2_377, .warning), (2_222, nil)]
-            as [(UInt32, ClusterFinding.Severity?)]
+            as [(UInt32, Finding.Severity?)]
     )
     func `reports a published port that the nodes need`(
         port: UInt32,
-        severity: ClusterFinding.Severity?
+        severity: Finding.Severity?
     ) throws {
         var live = try LiveCluster()
         try live.create("git") {

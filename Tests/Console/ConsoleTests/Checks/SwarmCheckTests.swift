@@ -27,14 +27,14 @@ struct SwarmCheckTests {
     /// Returns one line per object that a check found, such as `web: window 2.0 s, delay 5.0 s`.
     private func found(_ check: SwarmCheck, in builder: ClusterBuilder) -> [String] {
         let context = CheckContext(ClusterState(builder.snapshot, receivedAt: builder.wall))
-        return (check.look(context)?.subjects ?? []).map {
+        return check.look(context).flatMap(\.objects).map {
             $0.detail.isEmpty ? $0.name : "\($0.name): \($0.detail)"
         }
     }
 
     @Test func `a healthy swarm has no findings`() {
         let (builder, _, _) = swarm()
-        let checks = SwarmChecks(builder.snapshot, at: builder.wall)
+        let checks = Findings(builder.snapshot, at: builder.wall, withRisks: true)
         #expect(checks.all == [])
         #expect(checks.response == "No problems found")
     }
@@ -99,8 +99,8 @@ struct SwarmCheckTests {
         builder.pass(Self.day * 3)
         #expect(found(.forgottenNodes, in: builder) == ["node5: availability drain for 3d"])
         // A more specific finding suppresses the general finding for the same node.
-        let checks = SwarmChecks(builder.snapshot, at: builder.wall)
-        #expect(checks.all.map(\.check) == ["forgotten-nodes"])
+        let checks = Findings(builder.snapshot, at: builder.wall, withRisks: true)
+        #expect(checks.all.map(\.checkName) == ["forgotten-nodes"])
     }
 
     @Test func `flags services without a memory limit on a node with fully reserved memory`() {
@@ -219,10 +219,10 @@ struct SwarmCheckTests {
             }
             builder.task(service, slot: 1, on: nodes[0], .complete, desired: .shutdown)
         }
-        let findings = SwarmChecks(builder.snapshot, at: builder.wall).all
-            .filter { $0.check == "replicas" }
+        let findings = Findings(builder.snapshot, at: builder.wall, withRisks: true).all
+            .filter { $0.checkName == "replicas" }
         #expect(findings.map(\.severity) == [.warning])
-        #expect(findings.first?.reason.english.contains("health check") == true)
+        #expect(findings.first?.reason.contains("health check") == true)
     }
 
     @Test func `flags images that use the latest tag without a digest`() {
@@ -256,9 +256,9 @@ struct SwarmCheckTests {
         var (builder, nodes, web) = swarm(managers: 4)
         builder.change(web) { $0.spec.task.container.image = "nginx" }
         builder.change(nodes[5]) { $0.status.state = .down }
-        let checks = SwarmChecks(builder.snapshot, at: builder.wall)
-        #expect(checks.all.map(\.check) == ["node", "even-managers", "moving-tag"])
+        let checks = Findings(builder.snapshot, at: builder.wall, withRisks: true)
+        #expect(checks.all.map(\.checkName) == ["node", "even-managers", "moving-tag"])
         #expect(checks.response.english == "1 error, 1 warning; most severe: node6: down")
-        #expect(checks.all.allSatisfy { !$0.message.english.isEmpty })
+        #expect(checks.all.allSatisfy { !$0.message.isEmpty })
     }
 }

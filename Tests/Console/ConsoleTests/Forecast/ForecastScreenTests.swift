@@ -254,7 +254,7 @@ struct ForecastScreenTests {
             return
         }
         var forecast = demo.drain(.rehearsal)
-        forecast.obstacles = ["shop_db: no suitable node"]
+        forecast.obstacles = [Obstacle("no suitable node", service: "shop_db")]
         driver.send(.forecast(id, .success(forecast)))
         #expect(driver.text.contains("dry run: skep ran each of its steps"))
         #expect(driver.text.contains("✗ stops and needs your decision: shop_db: no suitable node"))

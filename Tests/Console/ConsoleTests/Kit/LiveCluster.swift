@@ -55,8 +55,8 @@ struct LiveCluster {
     var details: String { driver.details.split { " │\n".contains($0) }.joined(separator: " ") }
 
     /// The findings that `skep status` would report.
-    var findings: [ClusterFinding] {
-        ClusterFindings(snapshot, at: snapshot.wallTime(of: world.now)).all
+    var findings: [Finding] {
+        Findings(snapshot, at: snapshot.wallTime(of: world.now)).all
     }
 
     private var snapshot: ClusterSnapshot {

@@ -1,5 +1,6 @@
 import Foundation
 import Localization
+import Operations
 import Testing
 
 @testable import Reports
@@ -91,7 +92,9 @@ struct KnownTaskErrorTests {
                 lines += ["", "### \(group)", "", "| Error | Cause | Fix |", "|---|---|---|"]
             }
             let title = "`\(entry.title)`" + (entry.isInLog ? " (in the logs)" : "")
-            lines.append("| \(title) | \(sentence(entry.cause)) | \(sentence(entry.fix)) |")
+            let advice = TaskErrorAdvice(error: entry.example, service: "SERVICE", node: "NODE")
+            let fix = entry.fix + (advice.fix?.command.map { ": `\($0.text)`" } ?? "")
+            lines.append("| \(title) | \(sentence(entry.cause)) | \(sentence(fix)) |")
         }
         return lines.joined(separator: "\n") + "\n\n"
     }

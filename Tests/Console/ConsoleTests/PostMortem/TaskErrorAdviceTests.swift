@@ -50,7 +50,7 @@ struct TaskErrorAdviceTests {
 
         func fix() throws -> String {
             let diagnosis = try diagnosis()
-            return diagnosis.text(of: diagnosis.updateFix ?? diagnosis.taskFix).english
+            return diagnosis.fixes(for: diagnosis.updateRemedy ?? diagnosis.taskRemedy).text.english
         }
 
         func screen(_ command: String) -> String {
@@ -85,7 +85,7 @@ struct TaskErrorAdviceTests {
         var cluster = Cluster()
         cluster.add(.failed, error: "task: non-zero exit (1)", desired: .shutdown)
         cluster.add(.ready, desired: .ready, ago: .seconds(1))
-        #expect(try cluster.fix() == "find the cause in the logs: docker service logs web")
+        #expect(try cluster.fix() == "find the cause in the logs: skep logs web")
     }
 
     @Test func `a task that is not restarted needs its fix before a forced update`() throws {
@@ -110,7 +110,9 @@ struct TaskErrorAdviceTests {
             service: "web",
             node: "node1"
         )
-        #expect(advice.fix?.english.hasPrefix("build the image for the platform of node1") == true)
+        #expect(
+            advice.fix?.text.english.hasPrefix("build the image for the platform of node1") == true
+        )
     }
 
     @Test func `the last log line does not explain a kill`() {

@@ -63,7 +63,9 @@ struct RehearsalTests {
         try stage.create("web", replicas: 4)
         let forecast = try play(.safeDrain(stage.node("node3").id, parallelism: 1), stage)
         #expect(forecast.obstacles.count == 1)
-        #expect(forecast.obstacles[0].hasPrefix("db: no suitable node (scheduling constraints"))
+        #expect(
+            forecast.obstacles[0].message.hasPrefix("db: no suitable node (scheduling constraints")
+        )
         let db = try #require(forecast.services.first { $0.name == "db" })
         #expect((db.before, db.lowest, db.after) == (1, 1, 1))
         #expect(forecast.isSettled)
@@ -73,7 +75,9 @@ struct RehearsalTests {
         var stage = try Stage(workers: 0)
         try stage.create("web", replicas: 2)
         let forecast = try play(.safeDrain(stage.node("node1").id, parallelism: 2), stage)
-        #expect(forecast.obstacles.map { String($0.prefix(21)) } == ["web: no suitable node"])
+        #expect(
+            forecast.obstacles.map { String($0.message.prefix(21)) } == ["web: no suitable node"]
+        )
         #expect(forecast.services.map(\.lowest) == [2])
     }
 

@@ -234,7 +234,7 @@ struct SafeDrainTests {
         let drain = try #require(stage.drain)
         #expect(drain.blocked.map(\.name) == ["db"])
         #expect(
-            drain.obstacles[0].hasPrefix("db: no suitable node (scheduling constraints not")
+            drain.obstacles[0].message.hasPrefix("db: no suitable node (scheduling constraints not")
         )
         #expect(try stage.service("db").spec == spec)
         #expect(stage.lowest["db"] == 1)

@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+package import Operations
 package import SwarmModel
 
 /// The console's list of problems: first those that the header counts, then the risks and notes.
@@ -11,15 +12,16 @@ package struct ProblemList: Sendable {
         /// A name that stays the same while the problem lasts.
         package let key: String
         package let object: ObjectReference?
-        package let command: QuotedCommand?
+        /// The fix whose dialog Enter opens.
+        package let fix: Fix?
     }
 
     package private(set) var lines: [Line] = []
     package private(set) var rows: [Row] = []
 
-    package init(_ checks: SwarmChecks, width: Int) {
-        let problems = checks.all.filter(\.isProblem)
-        let others = checks.all.filter { !$0.isProblem }
+    package init(_ findings: Findings, width: Int) {
+        let problems = findings.problems
+        let others = FindingGroup.all(of: findings.listed.filter { !$0.isProblem })
         var text = Description()
         if let worst = problems.first {
             text.respond(
@@ -30,33 +32,24 @@ package struct ProblemList: Sendable {
             text.respond(others.isEmpty ? "No problems found" : "No current problems", .ok)
         }
         lines = text.lines
-        for finding in problems { add(finding, width: width) }
+        for group in FindingGroup.all(of: problems) { add(group, width: width) }
         if !others.isEmpty { lines += [Line(), Line("Risks and notes (\(others.count))", .title)] }
-        for finding in others { add(finding, width: width) }
+        for group in others { add(group, width: width) }
     }
 
-    private mutating func add(_ finding: CheckFinding, width: Int) {
+    private mutating func add(_ group: FindingGroup, width: Int) {
         var text = Description()
-        let starts = ChecksText.write(finding, into: &text)
+        let starts = group.write(into: &text)
         for (index, line) in text.lines.enumerated() {
-            if let number = starts.firstIndex(of: index) {
-                let subject = finding.subjects.dropFirst(number).first
-                var key = "\(finding.check)/\(subject?.id ?? "")"
-                while rows.contains(where: { $0.key == key }) { key += "+" }
-                rows.append(
-                    Row(
-                        line: lines.count,
-                        key: key,
-                        object: subject?.reference,
-                        command: finding.command(for: subject)
-                    )
-                )
-            }
+            if let number = starts.firstIndex(of: index) { addRow(for: group.findings[number]) }
             lines += Description.wrapped(line, toWidth: width)
         }
     }
-}
 
-extension CheckFinding {
-    fileprivate var isProblem: Bool { isCurrent && severity > .note }
+    private mutating func addRow(for finding: Finding) {
+        var key = "\(finding.kind.name)/\(finding.id)"
+        while rows.contains(where: { $0.key == key }) { key += "+" }
+        let object = finding.subject.reference ?? finding.objects.first?.reference
+        rows.append(Row(line: lines.count, key: key, object: object, fix: finding.dialogFix))
+    }
 }

@@ -1,6 +1,4 @@
 package import Basics
-import DockerCommands
-import Localization
 
 /// A command line that is safe to paste into a shell.
 ///
@@ -26,7 +24,7 @@ package struct QuotedCommand: Hashable, Sendable, ExpressibleByStringInterpolati
 
     package var isEmpty: Bool { code.isEmpty }
 
-    package var safe: SafeText { text.safe }
+    package var safe: SafeText { SafeText(sanitizing: text) }
 
     /// Adds a trailing comment.
     ///
@@ -59,7 +57,9 @@ package struct QuotedCommand: Hashable, Sendable, ExpressibleByStringInterpolati
     /// They are written as `$'\033'`. Quotes are escaped in octal too, so the word stays inert in
     /// a shell that lacks this syntax.
     package static func quoted(_ word: String) -> String {
-        if word.safe.string.utf8.elementsEqual(word.utf8) { return ShellQuoting.quoted(word) }
+        if SafeText(sanitizing: word).string.utf8.elementsEqual(word.utf8) {
+            return ShellQuoting.quoted(word)
+        }
         let escaped = word.utf8.map { byte in
             let isPlain = (0x20..<0x7F).contains(byte) && !#"'\!"#.utf8.contains(byte)
             return isPlain

@@ -1,6 +1,8 @@
 import Basics
 import Localization
+import Operations
 import SwarmModel
+import SwarmStore
 
 /// A published port that the nodes need for themselves.
 ///
@@ -27,23 +29,22 @@ struct ReservedPort: Hashable {
     static let effect: LocalizedText =
         "on every node, the routing mesh sends new connections to this service instead"
 
-    func finding(for service: Service) -> ClusterFinding {
-        let command: QuotedCommand =
-            "docker service update --publish-rm \("\(port.targetPort)/\(port.transport.rawValue)") \(service.name)"
-        let fix: LocalizedText = "remove the port, and publish another: \(command.text)"
+    func finding(for service: Service, in store: Store) -> Finding {
         // Git servers take port 22 on purpose, on nodes whose SSH server has moved.
         let mayBeIntended = name == Self.ssh
-        var finding = ClusterFinding(
+        let fix = Fix(
+            mayBeIntended
+                ? "if the nodes use this port, remove it and publish another"
+                : "remove the port, and publish another",
+            .change(service, .removePort("\(port.targetPort)/\(port.transport.rawValue)"))
+        )
+        return Finding(
             .port,
             mayBeIntended ? .note : .warning,
-            id: service.id.description,
-            name: service.name,
-            message: message,
-            reason: localized(
-                mayBeIntended ? "\(Self.effect); if the nodes use this port, \(fix)" : Self.effect
-            )
+            .of(service),
+            message,
+            cause: Self.effect,
+            fixes: [fix].withRisks(for: service, in: store)
         )
-        finding.fix = fix
-        return finding.offering(command)
     }
 }

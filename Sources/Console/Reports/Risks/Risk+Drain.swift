@@ -1,81 +1,64 @@
 package import Basics
 package import ClusterSession
-package import Localization
+import Localization
 package import Operations
 import Scheduling
 package import SwarmModel
 package import SwarmStore
 
-/// A risk of draining a node and then shutting it down.
-package struct DrainRisk: Hashable, Sendable {
-    package let kind: RiskKind
-    package let text: String
-    /// How to avoid the risk, if a command can.
-    package private(set) var fix: String?
-
-    package init(_ kind: RiskKind, _ message: String) {
-        self.kind = kind
-        self.text = message
-    }
-
-    /// The service that the message starts with.
-    ///
-    /// A service name contains no colon or space.
-    package var service: String? {
-        text.prefixMatch(of: #/([^\s:]+): /#).map { String($0.1) }
-    }
-
+// The risks of draining a node and then shutting it down.
+extension Risk {
     /// Returns the `--accept` options that allow a drain despite exactly these risks.
-    package static func acceptFlags(for risks: [DrainRisk], node: String) -> String {
-        risks.map { RiskAcceptance($0.kind, name: $0.service ?? node).description }.uniqued()
+    package static func acceptFlags(for risks: [Risk], node: String) -> String {
+        risks.map { $0.acceptance(on: node).description }.uniqued()
             .map { "--accept " + QuotedCommand.quoted($0) }.joined(separator: " ")
     }
 
     /// Returns the dry run of a safe drain that continues past its obstacles, as it does once the
     /// user has accepted them.
-    package static func dryRun(of node: Node, parallelism: UInt64) -> any ForecastScript {
+    package static func dryRun(draining node: Node, parallelism: UInt64) -> any ForecastScript {
         SafeDrain.dryRun(of: node.id, parallelism: parallelism, accepting: RiskKind.allCases)
     }
 
-    /// Returns the risks of a safe drain, given the forecast of ``dryRun(of:parallelism:)``.
+    /// Returns the risks of a safe drain, given the forecast of ``dryRun(draining:parallelism:)``.
     package static func all(
-        of node: Node,
+        draining node: Node,
         in snapshot: ClusterSnapshot,
         forecast: Forecast,
         inventories: NodeInventories = [:]
-    ) -> [DrainRisk] {
+    ) -> [Risk] {
         let store = snapshot.store
         let services = replicatedServices(on: node, in: store)
         // A forecast restarts paused updates, which can move the task that blocks the real drain.
         let paused = services.compactMap { service in
-            MoveObstacle(pausing: service).map { "\(service.name): \($0.message)" }
+            MoveObstacle(pausing: service).map { Obstacle($0, of: service.name) }
         }
-        let rejections = forecast.rejections.map { "rejected by the cluster: \($0)" }
-        let runs = runs(on: node, in: snapshot)
-        let blocking = (rejections + forecast.obstacles + paused).uniqued()
-            .filter { message in !runs.contains { $0.text == message } }
-        var risks = runs + blocking.map { DrainRisk(RiskKind(message: $0), $0) }
+        var risks = runs(on: node, in: snapshot)
+        risks += forecast.rejections.uniqued().map {
+            Risk(.rejected, "rejected by the cluster: \($0)")
+        }
+        let blocking = (forecast.obstacles + paused).uniqued().map { Risk($0) }
+        risks += blocking.filter { new in !risks.contains { $0.text == new.text } }
         let reduced = Set(forecast.services.filter { $0.lowest < $0.before }.map(\.service))
         for service in services {
             risks += [data(of: service, on: node, inventories, in: store)].compactMap(\.self)
             let data = DataUse(of: service, on: node.id, in: store)
             if !data.allowsOverlap, reduced.contains(service.id) {
-                risks.append(DrainRisk(.downtime, downtime(of: service, data)))
+                risks.append(Risk(.downtime, downtime(of: service, data), service: service.name))
             }
         }
         return risks + quorum(without: node, snapshot.managers)
     }
 
     /// Returns the risks of the one-shot services and cron jobs that are running on the node.
-    package static func runs(on node: Node, in snapshot: ClusterSnapshot) -> [DrainRisk] {
+    package static func runs(on node: Node, in snapshot: ClusterSnapshot) -> [Risk] {
         let store = snapshot.store
         let tasks = store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }
         return tasks.map(\.serviceID).uniqued().compactMap { store.service($0) }.compactMap {
             let workload = Workload(of: $0, in: store, now: snapshot.now)
             guard workload.isOrdinaryJob else { return nil }
-            var risk = DrainRisk(.job, "\($0.name): \(MoveObstacle.runInProgress.message)")
-            risk.fix = workload.adding(to: "Try again when \($0.name) has exited").english + "."
-            return risk
+            let fix = Fix("\(workload.adding(to: "Try again when \($0.name) has exited")).")
+            return Risk(Obstacle(.runInProgress, of: $0.name), fixes: [fix])
         }
     }
 
@@ -84,25 +67,16 @@ package struct DrainRisk: Hashable, Sendable {
         on node: Node,
         in snapshot: ClusterSnapshot,
         for requester: Claim.Kind = .drain
-    ) -> [DrainRisk] {
-        guard
-            let refusal = ChangePlan(
-                using: [.node(node.id)],
-                by: Requester(requester),
-                in: snapshot
-            ).refusals.first
-        else {
-            return []
-        }
-        var risk = DrainRisk(.operation, refusal.reason.english)
-        risk.fix = refusal.remedy.english
-        return [risk]
+    ) -> [Risk] {
+        ChangePlan(using: [.node(node.id)], by: Requester(requester), in: snapshot).refusals.map(
+            \.risk
+        )
     }
 
     /// Returns the risks of the services that can start on another node without their volumes.
     ///
     /// These come from the cluster's state, so that an incomplete forecast cannot hide them.
-    package static func abandonedData(on node: Node, in store: Store) -> [DrainRisk] {
+    package static func abandonedData(on node: Node, in store: Store) -> [Risk] {
         replicatedServices(on: node, in: store).filter { service in
             let fit = TaskFit(service, in: store)
             return store.nodes.contains { $0.id != node.id && fit.mismatch(with: $0) == nil }
@@ -120,53 +94,57 @@ package struct DrainRisk: Hashable, Sendable {
         on node: Node,
         _ inventories: NodeInventories,
         in store: Store
-    ) -> DrainRisk? {
+    ) -> Risk? {
         let anonymous = inventories[node.id]?.anonymousMounts[service.id] ?? []
         let volumes = DataUse(of: service, on: node.id, in: store, anonymous: anonymous)
             .localVolumes
         guard !volumes.isEmpty else { return nil }
         let names = Amount.list(volumes)
         let message = volumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
-        var risk = DrainRisk(.data, "\(service.name): \(message) behind on \(node.displayName)")
-        risk.fix = volumeMove(of: service, on: node.id, in: store)?.english
-        return risk
+        return Risk(
+            .data,
+            LocalizedText(named: "\(service.name): \(message) behind on \(node.displayName)"),
+            service: service.name,
+            fixes: [volumeMove(of: service, on: node.id, in: store)].compactMap(\.self)
+        )
     }
 
     /// Suggests the command that moves a service together with its volumes, if it can.
-    package static func volumeMove(of service: Service, on node: NodeID, in store: Store)
-        -> LocalizedText?
+    private static func volumeMove(of service: Service, on node: NodeID, in store: Store)
+        -> Fix?
     {
         guard let volume = DataUse(of: service, on: node, in: store).localVolumes.first,
             VolumeMovePlan.isPossible(for: volume, of: service, on: node, in: store)
         else { return nil }
-        return
-            "To keep the data, first run: skep volume move \(QuotedCommand.quoted(volume)) --to NODE"
+        let fit = TaskFit(service, in: store)
+        let targets = store.nodes { $0.id != node && $0.acceptsNewTasks }
+        let matching = targets.filter { fit.mismatch(with: $0) == nil }
+        let emptiest = (matching.isEmpty ? targets : matching).min {
+            (store.tally(on: $0.id).live, $0.displayName) < (
+                store.tally(on: $1.id).live, $1.displayName
+            )
+        }
+        return emptiest.map {
+            Fix(
+                "To keep the data, first run",
+                .run("skep volume move \(volume) --to \(store.argument(for: $0.id))")
+            )
+        }
     }
 
     /// Returns the risk to the quorum if the node is shut down after its drain.
-    package static func quorum(without node: Node, _ managers: ManagersSummary) -> [DrainRisk] {
+    package static func quorum(without node: Node, _ managers: ManagersSummary) -> [Risk] {
         guard node.manager?.reachability == .reachable, managers.hasQuorum, managers.tolerance == 0
         else { return [] }
         let message =
             "the swarm loses its quorum without manager \(node.displayName): "
             + "\(managers.reachable - 1) of \(managers.total) managers would remain, "
             + "\(managers.quorum) required"
-        return [DrainRisk(.quorum, message)]
+        return [Risk(.quorum, LocalizedText(named: message))]
     }
 
-    /// Classifies a warning from the forecast of a plain drain.
-    package init(_ warning: ForecastWarning) {
-        let kind: RiskKind =
-            switch warning.kind {
-            case .data: .data
-            case .downtime: .downtime
-            default: RiskKind(message: warning.reason ?? "")
-            }
-        self.init(kind, warning.message)
-    }
-
-    private static func downtime(of service: Service, _ data: DataUse) -> String {
-        let reason =
+    private static func downtime(of service: Service, _ data: DataUse) -> LocalizedText {
+        let reason: LocalizedText =
             service.spec.labels[DataUse.overlapLabel] == nil
             ? "it writes to \(Amount.list(data.writtenMounts))"
             : "its label \(DataUse.overlapLabel) forbids overlapping tasks"

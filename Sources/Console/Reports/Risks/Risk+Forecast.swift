@@ -5,27 +5,8 @@ package import Operations
 import SwarmModel
 package import SwarmStore
 
-/// A problem that a forecast shows.
-///
-/// Dialogs, `plan`, `what-if` and dry runs all take their predictions from this list.
-package struct ForecastWarning: Hashable, Sendable {
-    /// The raw values appear in JSON output.
-    package enum Kind: String, Hashable, Sendable {
-        case rejected, blocked, unknown
-        case quorum, leader, node
-        case data, writers, downtime, pending, failing, unreplaced, ineligible, update, job
-        case socket, port
-    }
-
-    package let kind: Kind
-    /// The affected service, or `nil` if the warning is about the cluster.
-    package let service: String?
-    package let text: LocalizedText
-    /// The error of the affected tasks, which screens show in their task list instead.
-    package let reason: String?
-    /// Whether the service has no running replicas at the end.
-    var staysDown = false
-
+// Dialogs, `plan`, `what-if` and dry runs all take their predictions from these risks.
+extension Risk {
     /// The outcomes for a service, the worst first.
     package enum Harm: Comparable, Sendable {
         case lastingOutage, dataLoss, failedUpdate, failingTasks, missingReplicas, shortOutage,
@@ -33,8 +14,9 @@ package struct ForecastWarning: Hashable, Sendable {
     }
 
     package var harm: Harm {
-        switch kind {
-        case .downtime: staysDown ? .lastingOutage : .shortOutage
+        switch cause {
+        case .outage: .lastingOutage
+        case .downtime: .shortOutage
         case .data: .dataLoss
         case .update: .failedUpdate
         case .failing: .failingTasks
@@ -43,30 +25,28 @@ package struct ForecastWarning: Hashable, Sendable {
         }
     }
 
-    init(_ kind: Kind, _ text: LocalizedText, service: String? = nil, reason: String? = nil) {
-        self.kind = kind
-        self.service = service
-        self.text = text
-        self.reason = reason
+    /// Whether the change does not get to its end.
+    package var stopsChange: Bool {
+        if case .blocked = cause { true } else { cause == .rejected }
     }
 
-    package var message: String { text.english + (reason.map { ": \($0)" } ?? "") }
-
-    /// Returns the warnings of a forecast, starting with the most serious.
+    /// Returns the risks of a forecast, starting with the most serious.
     ///
     /// - Parameters:
     ///   - forecast: The forecast.
     ///   - store: The cluster before the change.
     ///   - inventories: What the nodes have reported about their volumes.
-    /// - Returns: The warnings.
+    /// - Returns: The risks.
     package static func all(
         in forecast: Forecast,
         before store: Store,
         inventories: NodeInventories = [:]
-    ) -> [ForecastWarning] {
+    ) -> [Risk] {
         var warnings =
             forecast.rejections.uniqued().map { Self(.rejected, "rejected by the cluster: \($0)") }
-            + forecast.obstacles.map { Self(.blocked, "stops and needs your decision: \($0)") }
+            + forecast.obstacles.map {
+                Self(.blocked($0.kind), "stops and needs your decision: \($0.message)")
+            }
         if forecast.isCut { warnings.append(Self(.unknown, incomplete)) }
         warnings += managers(in: forecast, store)
         let replicas = Dictionary(grouping: forecast.replicas, by: \.service)
@@ -83,7 +63,9 @@ package struct ForecastWarning: Hashable, Sendable {
         }
         warnings += services.flatMap { $0.data + $0.others }.sorted { $0.harm < $1.harm }
         warnings += canaries(in: forecast, store)
-        warnings += forecast.skipped.map { skipped in
+        // An update that is still running replaces the tasks that it has not reached.
+        let updating = forecast.services.filter { $0.update?.isActive == true }.map(\.name)
+        warnings += forecast.skipped.filter { !updating.contains($0.service) }.map { skipped in
             Self(
                 .pending,
                 "\(skipped.service): Swarm no longer retries \(Amount.count(skipped.count, "pending task")) until you force an update",
@@ -97,7 +79,7 @@ package struct ForecastWarning: Hashable, Sendable {
         "The full result is unknown because the change is too large to simulate"
     }
 
-    private static func managers(in forecast: Forecast, _ store: Store) -> [ForecastWarning] {
+    private static func managers(in forecast: Forecast, _ store: Store) -> [Risk] {
         let (before, after) = (forecast.managersBefore, forecast.managersAfter)
         guard before.total > 0 else { return [] }
         guard after.hasQuorum else {
@@ -107,7 +89,7 @@ package struct ForecastWarning: Hashable, Sendable {
                 : "still no quorum: \(after.quorum) managers must be able to reach each other"
             return [Self(.quorum, text)]
         }
-        var warnings: [ForecastWarning] = []
+        var warnings: [Risk] = []
         if after.tolerance == 0, before.tolerance > 0 {
             warnings.append(
                 Self(.quorum, "after this change, the swarm loses its quorum if any manager fails")
@@ -133,11 +115,11 @@ package struct ForecastWarning: Hashable, Sendable {
         return warnings
     }
 
-    private static func nodes(in forecast: Forecast) -> [ForecastWarning] {
+    private static func nodes(in forecast: Forecast) -> [Risk] {
         forecast.nodes.filter { $0.before.status.state != .down && $0.after?.status.state == .down }
             .map { change in
                 let (name, time) = (change.before.displayName, Age.length(change.time))
-                return Self(.node, "\(name) is marked down after about \(time)")
+                return Self(.nodeDown, "\(name) is marked down after about \(time)")
             }
     }
 }

@@ -1,0 +1,160 @@
+import Basics
+package import Localization
+package import SwarmModel
+
+/// One way to remove a problem or to avoid a risk.
+///
+/// Its command line, its lines for the stack file and its dialog all derive from its steps.
+package struct Fix: Hashable, Sendable {
+    /// What to do, in the imperative.
+    package let title: LocalizedText
+    /// The steps in order, or none if only a person can carry out the fix.
+    package let steps: [Step]
+    /// Whether the user must first replace a placeholder, such as `SIZE`, or meet a condition in the title.
+    package private(set) var needsInput = false
+    /// The harm that the fix itself can do.
+    package internal(set) var risks: [Risk] = []
+
+    package init(_ title: LocalizedText, _ steps: Step...) { self.init(title, steps) }
+
+    package init(_ title: LocalizedText, _ steps: [Step]) {
+        self.title = title
+        self.steps = steps
+    }
+
+    package func needingInput(_ needsInput: Bool = true) -> Fix {
+        var fix = self
+        fix.needsInput = needsInput
+        return fix
+    }
+
+    /// The command to paste, with skep's own verb where it has one.
+    ///
+    /// Several steps use docker's verbs, because the console can preview only such a line as a whole.
+    package var command: QuotedCommand? {
+        let commands = steps.compactMap(\.command)
+        return commands.count > 1 ? dockerCommand : commands.first
+    }
+
+    /// The same command with docker's verb where it has one.
+    package var dockerCommand: QuotedCommand? {
+        let commands = steps.compactMap { $0.dockerCommand ?? $0.command }
+        return commands.isEmpty ? nil : .joining(commands, with: " && ")
+    }
+
+    /// Whether the console can open a dialog for the fix.
+    package var opensDialog: Bool { !needsInput && steps.contains(where: \.changesCluster) }
+
+    /// The same change for the file of the service's stack, whose next deployment would revert the fix.
+    package var stackFileLines: String? {
+        let lines = steps.flatMap { step -> [String] in
+            guard case .update(_, let edits, isInStack: true) = step else { return [] }
+            return edits.compactMap(\.stackFileLine)
+        }
+        return lines.isEmpty ? nil : lines.joined(separator: "; ")
+    }
+
+    /// The title with the risks.
+    package var summary: LocalizedText { risks.reduce(title) { "\($0) (\($1.text))" } }
+
+    /// The summary and the command.
+    package var text: LocalizedText { command.map { "\(summary): \($0.text)" } ?? summary }
+
+    /// The text, with the lines for the stack file as a shell comment.
+    package var completeText: LocalizedText {
+        stackFileLines.map { "\(text) # and in the stack file: \($0)" } ?? text
+    }
+}
+
+extension [Fix] {
+    /// All alternatives in one sentence, for output that has a single field for them.
+    package var text: LocalizedText {
+        guard let last else { return "" }
+        return dropLast().reversed().reduce(last.completeText) { "\($1.text); or \($0)" }
+    }
+}
+
+extension Fix {
+    package enum Step: Hashable, Sendable {
+        case update(service: String, [ServiceEdit], isInStack: Bool)
+        case restart(service: String)
+        case rollout(RolloutAction, of: String)
+        case activate(node: String)
+        case promote(nodes: [String])
+        case demote(node: String)
+        case remove(node: String)
+        case label(node: String, [KeyEdit])
+        case resume(operation: String)
+        case cancel(operation: String)
+        case cleanUp
+        /// Another command that changes the cluster, and that the console has.
+        case run(QuotedCommand)
+        /// A command that the user runs in a shell, because it only reads or belongs on a node.
+        case shell(QuotedCommand)
+        case readLogs(service: String)
+        case askWhy(service: String)
+        /// The user makes another node eligible for a service, for which there is no command.
+        case addNode
+
+        package static let readDockerLog = Step.shell("journalctl -u docker")
+
+        package static func change(_ service: Service, _ edits: ServiceEdit...) -> Step {
+            change(service, edits)
+        }
+
+        package static func change(_ service: Service, _ edits: [ServiceEdit]) -> Step {
+            .update(service: service.name, edits, isInStack: service.stack != nil)
+        }
+    }
+
+    /// The raw values are the subcommands of `skep rollout`.
+    package enum RolloutAction: String, Sendable {
+        case undo, resume, promote, abort
+    }
+}
+
+extension Fix.Step {
+    fileprivate var changesCluster: Bool {
+        switch self {
+        case .shell, .readLogs, .askWhy, .addNode: false
+        default: true
+        }
+    }
+
+    package var command: QuotedCommand? {
+        switch self {
+        case .update(let service, let edits, _):
+            edits.count == 1 ? edits[0].skepCommand(for: service) ?? dockerCommand : dockerCommand
+        case .restart(let service): "skep restart \(service)"
+        case .rollout(let action, let name): "skep rollout \(action.rawValue) \(name)"
+        case .activate(let node): "skep activate \(node)"
+        case .promote(let nodes): .joining(["skep promote"] + nodes.map { "\($0)" })
+        case .demote(let node): "skep demote \(node)"
+        case .remove: dockerCommand
+        case .label(let node, let edits):
+            .joining(["skep label node \(node)"] + edits.map { "\($0.argument)" })
+        case .resume(let operation): "skep operations resume \(operation)"
+        case .cancel(let operation): "skep operations cancel \(operation)"
+        case .cleanUp: "skep cleanup"
+        case .run(let command), .shell(let command): command
+        case .readLogs(let service): "skep logs \(service)"
+        case .askWhy(let service): "skep why \(service)"
+        case .addNode: nil
+        }
+    }
+
+    fileprivate var dockerCommand: QuotedCommand? {
+        switch self {
+        case .update(let service, let edits, _):
+            .joining(["docker service update"] + edits.map(\.option) + ["\(service)"])
+        case .restart(let service): "docker service update --force \(service)"
+        case .activate(let node): "docker node update --availability active \(node)"
+        case .promote(let nodes): .joining(["docker node promote"] + nodes.map { "\($0)" })
+        case .demote(let node): "docker node demote \(node)"
+        case .remove(let node): "docker node rm \(node)"
+        case .label(let node, let edits):
+            .joining(["docker node update"] + edits.map(\.labelOption) + ["\(node)"])
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,91 @@
+import Basics
+package import SwarmModel
+
+/// A change to one setting of a service that a ``Fix`` suggests.
+package enum ServiceEdit: Hashable, Sendable {
+    case addConstraint(String), removeConstraint(String)
+    case label(KeyEdit)
+    case image(String)
+    case addNetwork(String), removeNetwork(String)
+    /// The value is the target port with its protocol, such as `80/tcp`.
+    case removePort(String)
+    case healthCommand(String), healthStartPeriod(String)
+    case memoryLimit(String)
+    case restartAlways, unlimitedRestarts, restartWindow(String)
+    case updateOrder(UpdateConfig.Order)
+    case registryAuth
+
+    package static let toManager = addConstraint("node.role==manager")
+
+    /// The option of `docker service update`.
+    var option: QuotedCommand {
+        switch self {
+        case .addConstraint(let rule): "--constraint-add \(rule)"
+        case .removeConstraint(let rule): "--constraint-rm \(rule)"
+        case .label(let edit): edit.labelOption
+        case .image(let image): "--image \(image)"
+        case .addNetwork(let name): "--network-add \(name)"
+        case .removeNetwork(let name): "--network-rm \(name)"
+        case .removePort(let port): "--publish-rm \(port)"
+        case .healthCommand(let command): "--health-cmd \(command)"
+        case .healthStartPeriod(let time): "--health-start-period \(time)"
+        case .memoryLimit(let size): "--limit-memory \(size)"
+        case .restartAlways: "--restart-condition any"
+        case .unlimitedRestarts: "--restart-max-attempts 0"
+        case .restartWindow(let time): "--restart-window \(time)"
+        case .updateOrder(let order): "--update-order \(order.rawValue)"
+        case .registryAuth: "--with-registry-auth"
+        }
+    }
+
+    func skepCommand(for service: String) -> QuotedCommand? {
+        switch self {
+        case .image(let image): "skep set image \(service + "=" + image)"
+        case .label(let edit): "skep label service \(service) \(edit.argument)"
+        default: nil
+        }
+    }
+
+    /// The setting in Compose syntax, or `nil` if a stack file does not have it.
+    var stackFileLine: String? {
+        switch self {
+        case .addConstraint(let rule): #"deploy: {placement: {constraints: ["\#(rule)"]}}"#
+        case .removeConstraint(let rule): #"remove the constraint "\#(rule)""#
+        case .label(let edit):
+            edit.value == nil ? nil : #"deploy: {labels: ["\#(edit.argument)"]}"#
+        case .image(let image): "image: \(image)"
+        case .addNetwork(let name): "networks: [\(name)]"
+        case .removePort(let port): "remove the port with the target \(port)"
+        case .healthCommand(let command): "healthcheck: {test: \(command)}"
+        case .healthStartPeriod(let time): "healthcheck: {start_period: \(time)}"
+        case .memoryLimit(let size): "deploy: {resources: {limits: {memory: \(size)}}}"
+        case .restartAlways: "deploy: {restart_policy: {condition: any}}"
+        case .unlimitedRestarts: "deploy: {restart_policy: {max_attempts: 0}}"
+        case .restartWindow(let time): "deploy: {restart_policy: {window: \(time)}}"
+        case .updateOrder(let order): "deploy: {update_config: {order: \(order.rawValue)}}"
+        case .removeNetwork, .registryAuth: nil
+        }
+    }
+
+    /// Whether Swarm replaces the tasks even if they can stay on their nodes.
+    var replacesTasks: Bool {
+        switch self {
+        case .label, .updateOrder, .addConstraint, .removeConstraint: false
+        default: true
+        }
+    }
+
+    func apply(to constraints: inout [String]) {
+        if case .addConstraint(let rule) = self { constraints.append(rule) }
+        if case .removeConstraint(let rule) = self { constraints.removeAll { $0 == rule } }
+    }
+}
+
+extension KeyEdit {
+    /// The form that `skep label` takes.
+    package var argument: String { value.map { "\(name)=\($0)" } ?? "\(name)-" }
+
+    var labelOption: QuotedCommand {
+        value == nil ? "--label-rm \(name)" : "--label-add \(argument)"
+    }
+}

@@ -1,0 +1,30 @@
+package import ClusterSession
+
+/// An argument of `--accept`: `RISK`, or `RISK:NAME` for one service or node.
+package struct RiskAcceptance: Hashable, Sendable, CustomStringConvertible {
+    package let kind: RiskKind
+    package let name: String?
+
+    package init(_ kind: RiskKind, name: String? = nil) {
+        self.kind = kind
+        self.name = name
+    }
+
+    package init?(_ text: String) {
+        let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+        guard let kind = RiskKind(rawValue: String(parts[0])), parts.last != "" else { return nil }
+        self.init(kind, name: parts.dropFirst().first.map(String.init))
+    }
+
+    package var description: String { kind.rawValue + (name.map { ":\($0)" } ?? "") }
+}
+
+extension Sequence<RiskAcceptance> {
+    package func accepts(_ risk: Risk, on node: String) -> Bool {
+        accepts(risk.kind, service: risk.service, node: node)
+    }
+
+    package func accepts(_ kind: RiskKind, service: String?, node: String) -> Bool {
+        kind == .downtime || contains { $0.kind == kind && [nil, service, node].contains($0.name) }
+    }
+}

@@ -1,0 +1,108 @@
+import Basics
+import Cells
+import ClusterSession
+import Forecasting
+import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+import Testing
+
+@testable import CLI
+@testable import Console
+@testable import Reports
+
+/// Produces every kind of finding, checks that all readers agree, and applies the fix.
+struct FindingAgreementTests {
+    @Test func `every kind of finding has a case`() {
+        #expect(Set(FindingCase.all.map(\.kind)) == Set(Finding.Kind.all.map(\.name)))
+    }
+
+    @Test(arguments: FindingCase.all)
+    func `all readers report the finding, and its fix removes it`(row: FindingCase) throws {
+        var live = try row.cluster()
+        let others = try row.networkFindings(in: live)
+        let cluster = try #require(live.driver.model.cluster)
+        let checks = Findings(cluster, withRisks: true, adding: others)
+        let finding = try #require(checks.all.first { $0.kind.name == row.kind })
+        #expect(finding.severity == .note || !finding.fixes.isEmpty || finding.kind == .caution)
+        if others.isEmpty { try checkReaders(of: finding, in: &live) }
+        checkAlert(for: finding, in: Findings(cluster, adding: others))
+        guard others.isEmpty else { return }
+
+        if let repair = row.repair {
+            try repair(&live)
+        } else {
+            try live.confirmFix(of: finding)
+        }
+        live.run(.seconds(90))
+        let after = Findings(try #require(live.driver.model.cluster), withRisks: true)
+        let left = after.all.filter { $0.kind == finding.kind && $0.severity >= finding.severity }
+        #expect(left == [])
+        #expect(after.problems.allSatisfy { new in checks.all.contains { $0.kind == new.kind } })
+    }
+
+    private func checkReaders(of finding: Finding, in live: inout LiveCluster) throws {
+        let cluster = try #require(live.driver.model.cluster)
+        let findings = Findings(cluster)
+        let count = findings.problems.count
+        #expect(findings.all.contains(finding) == !finding.kind.isRisk)
+        #expect(live.driver.model.findings.problems.map(\.line) == findings.problems.map(\.line))
+
+        let status = try StatusCommand.response(findings).text(
+            .table,
+            ansi: ANSIColors(isColored: false),
+            isShown: false
+        ).string
+        #expect(status.contains("no problems found") == (count == 0))
+        #expect(
+            status.split(separator: "\n").count { $0.hasPrefix("✗") || $0.hasPrefix("▲") } == count
+        )
+
+        live.command("checks")
+        #expect(
+            live.text.contains(count == 0 ? "No current problems" : Amount.count(count, "problem"))
+        )
+        guard finding.isProblem else { return }
+        let whole = try #require(findings.problems.first { $0.id == finding.id })
+        #expect(finding.fixes.allSatisfy { status.contains($0.command?.text ?? $0.title.english) })
+        let report = IncidentReport(.init(about: nil, events: []), in: cluster).markdown
+        #expect(report.contains(whole.message))
+        guard let service = finding.service else { return }
+        let question = try WhyQuestion(finding.name, in: cluster.snapshot, at: cluster.receivedAt)
+        let why = question.page(
+            try live.world.placement(of: .next(service)),
+            findings: findings.listed.about(service),
+            width: 60
+        ).map(\.text.string)
+        for command in finding.fixes.filter({ !$0.asksWhy }).compactMap(\.command) {
+            #expect(why.contains { $0.hasSuffix(command.text) }, "\(why)")
+        }
+    }
+
+    private func checkAlert(for finding: Finding, in findings: Findings) {
+        var tracker = AlertTracker()
+        let timeout = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
+        let notice = tracker.read(findings.all, at: ClusterBuilder.epoch, timeout)
+        let item = notice?.begun.first { $0.kind == finding.kind.name }
+        if finding.severity == .failure { #expect(item != nil) }
+        guard let item else { return }
+        #expect(finding.isProblem && item.words == finding.explanation.english)
+        #expect(item.fix ?? "" == finding.fixes.text.english)
+        #expect(notice.map(\.open) ?? 0 <= findings.problems.count)
+    }
+}
+
+extension LiveCluster {
+    /// Selects a finding in the problems view, presses Enter and confirms the dialog.
+    fileprivate mutating func confirmFix(of finding: Finding) throws {
+        let fix = try #require(finding.dialogFix)
+        for _ in 0..<10 where driver.model.selectedProblem?.fix != fix { type("j") }
+        type("<enter>")
+        let dialog = try #require(driver.dialog, "\(driver.text)")
+        if let name = dialog.contents.confirmName { type(name) }
+        for _ in 0..<4 where ![.accept, .field].contains(driver.dialog?.focus) { type("<tab>") }
+        type("<enter>")
+        try #require(driver.dialog == nil, "\(driver.text)")
+    }
+}
