@@ -37,7 +37,7 @@ struct FailureDetails: Sendable {
                 details.append(FailureDetails(failure: failure, log: [], health: []))
                 continue
             }
-            let log = await within(timeout) { await Self.log(of: failure.task, in: session) }
+            let log = await within(timeout) { await session.lastLines(of: failure.task) }
             // The connected engine reports health only for its own containers, so try every task
             // with this error.
             let alike = failures.reversed().filter { $0.error == failure.error }.map(\.task)
@@ -65,13 +65,6 @@ struct FailureDetails: Sendable {
             if let output = await engine.healthOutput(of: task), !output.isEmpty { return output }
         }
         return []
-    }
-
-    private static func log(of task: TaskID, in session: any ClusterSession) async -> [String] {
-        let request = LogRequest(target: .task(task), follow: false, tail: LogExcerpt.searchedLines)
-        var found: [String] = []
-        for await batch in await session.logs(request) { found += batch.map(\.text) }
-        return found.suffix(LogExcerpt.searchedLines)
     }
 
     /// Runs `work`, and returns `nil` if it takes longer than `time`.

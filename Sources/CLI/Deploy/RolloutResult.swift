@@ -73,7 +73,7 @@ struct RolloutResult: Sendable {
             }
         }
         guard outcome == .done || outcome.end != .done else { return [] }
-        let problems = Findings(snapshot, at: .now).problems
+        let problems = FindingList(snapshot, at: .now).problems
         // Running tasks do not show that a service has left its data.
         let unseen = problems.filter { $0.kind == .volume || $0.kind == .socket }
         if outcome == .done {

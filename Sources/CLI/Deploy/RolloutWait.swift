@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Grammar
 import Operations
+import POSIX
 import Reports
 import Stacks
 import SwarmModel
@@ -99,6 +100,7 @@ struct RolloutWait: Sendable {
         // A rollback can remove the failed services, so their details are loaded first.
         var details: [ServiceID: [FailureDetails]]?
         var restored: [ServiceID: ServiceSpec] = [:]
+        var explained: Set<ServiceID> = []
         var loop = loop
         let sampler = ErrorSampler(session)
         let sampling = Task { [progress] in await sampler.run(warningTo: progress) }
@@ -126,6 +128,11 @@ struct RolloutWait: Sendable {
             sampler.include(runner.services.map(\.id), in: snapshot.store)
             isLost = snapshot.lostContact != nil
             latest = snapshot
+            let repeating = runner.services.filter { !$0.state.isOver && $0.hasRepeatedFailure }
+                .map(\.id)
+            if runner.failure == nil, !explained.isSuperset(of: repeating) {
+                await explain(repeating.filter { explained.insert($0).inserted }, in: snapshot)
+            }
             if details == nil, runner.failure != nil, !Task.isCancelled {
                 details = await self.details(of: runner.services)
             }
@@ -147,6 +154,17 @@ struct RolloutWait: Sendable {
         await probe?.finish()
         result.probe = probe?.json(in: result.snapshot)
         return result
+    }
+
+    /// Prints why services keep failing, because Swarm can retry them until the timeout.
+    private func explain(_ services: [ServiceID], in snapshot: ClusterSnapshot) async {
+        var cluster = ClusterState(snapshot, receivedAt: .now)
+        let problems = await session.findings(in: &cluster).problems
+        for problem in services.flatMap(problems.about)
+        where [.replicas, .rollout].contains(problem.kind) {
+            let lines = problem.evidenceLines(indent: "  ") + problem.fixes.lines(after: "  fix")
+            (["\(problem.name) keeps failing: \(problem.cause)"] + lines).forEach(progress.warn)
+        }
     }
 
     private func addConditions(to watch: inout RolloutWatch) {

@@ -77,6 +77,8 @@ extension Finding {
             "Severity": .string(severity.rawValue), "Kind": .string(kind.name),
             "ID": .string(id), "Name": .string(name), "Message": .string(message),
             "Reason": .string(reason), "Fix": .string(fixes.text.english),
+            "LikelyCause": .string(origin?.root.name ?? ""),
+            "Change": .string(change?.text.english ?? ""), "Log": .string(logLine ?? ""),
         ]
     }
 }

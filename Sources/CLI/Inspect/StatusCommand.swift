@@ -61,7 +61,11 @@ struct StatusCommand: ScriptCommand {
                 }
                 cluster.inventories = inventories
                 let others = network.map { NetworkText($0, store: snapshot.store).findings }
-                let checks = Findings(cluster, withRisks: true, adding: others ?? [])
+                let checks = await session.findings(
+                    in: &cluster,
+                    withRisks: true,
+                    adding: others ?? []
+                )
                 let printing = PagePrinting(output: output, progress: progress)
                 try printing.print(
                     checks.page(width: printing.width),
@@ -69,7 +73,7 @@ struct StatusCommand: ScriptCommand {
                 )
                 return end(checks.severity)
             }
-            let findings = Findings(cluster)
+            let findings = await session.findings(in: &cluster)
             var report = Self.response(findings)
             let copies = await Self.volumeCopies(for: findings.all, in: cluster, session)
             report.remarks.insert(contentsOf: copies.map { .init($0) }, at: 0)
@@ -99,7 +103,7 @@ struct StatusCommand: ScriptCommand {
         }
     }
 
-    static func checksResponse(_ checks: Findings) -> CommandReport {
+    static func checksResponse(_ checks: FindingList) -> CommandReport {
         var response = CommandReport(schema: "skep.checks/1", list: "Findings", titles: [])
         response.facts = [
             .init(key: "Status", value: .string(checks.severity?.rawValue ?? "well")),
@@ -143,7 +147,7 @@ struct StatusCommand: ScriptCommand {
         }
     }
 
-    static func response(_ findings: Findings) -> CommandReport {
+    static func response(_ findings: FindingList) -> CommandReport {
         response(findings.all, listed: findings.listed, summary: findings.summary)
     }
 
@@ -157,7 +161,10 @@ struct StatusCommand: ScriptCommand {
         ]
         response.rows = all.map(row)
         response.tableRows = listed.map(row)
-        let fixes = listed.map { $0.fixes.lines(after: "Fix for \($0.resource)") }
+        response.quietLines = response.rows.map(\.name).uniqued()
+        let fixes = listed.filter { $0.origin?.source == nil }.map {
+            $0.fixes.lines(after: "Fix for \($0.resource)")
+        }
         response.remarks = fixes.uniqued().joined().map { .init($0) }
         response.remarks += [.init(summary.joined(separator: " · "), .dim)]
         if !all.contains(where: \.isProblem) {
@@ -167,13 +174,23 @@ struct StatusCommand: ScriptCommand {
     }
 
     private static func row(_ finding: Finding) -> CommandReport.Row {
+        let depth = min(finding.origin?.depth ?? 0, 6)
+        let indent = depth == 0 ? "" : String(repeating: "  ", count: depth - 1) + "└ "
+        let link = finding.origin.flatMap { origin in
+            origin.source.map { "likely needs \(origin.through) (\($0))" }
+        }
+        let severity = finding.shownSeverity
         var row = CommandReport.Row(
             name: finding.name.isEmpty ? finding.kind.name : finding.name,
             json: [:],
             cells: [
-                .init(finding.severity.symbol, finding.severity.color), .init(finding.resource),
-                .init(finding.explanation.english), .init(finding.cause.english, .dim),
-            ]
+                .init(severity.symbol, severity.color), .init(indent + finding.resource),
+                .init(finding.explanation.english), .init(link ?? finding.cause.english, .dim),
+            ],
+            below: finding.evidenceLines(
+                indent: String(repeating: "  ", count: depth + 3),
+                namesCause: false
+            ).map { .init($0) }
         )
         if case .object(let members) = finding.json { row.json = members }
         return row

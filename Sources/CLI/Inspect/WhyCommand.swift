@@ -18,7 +18,11 @@ struct WhyCommand: ScriptCommand {
             and its meaning, memory usage, health checks and last log lines from the node's \
             engine.
 
-            For a service, it explains why the first pending task cannot be scheduled, or else \
+            For a failing service, it names the change before the failure, and a failing \
+            service or node that is the likely cause. For a running service, it follows the way \
+            of a request through its ports, its Traefik route, its networks and its names.
+
+            It also explains why the first pending task cannot be scheduled, or else \
             where the next replica would run. It shows the result of each scheduler filter for \
             every node.
 
@@ -42,7 +46,8 @@ struct WhyCommand: ScriptCommand {
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let question = try WhyQuestion(name, in: snapshot, at: .now)
-            let findings = Findings(snapshot, at: .now)
+            var cluster = ClusterState(snapshot, receivedAt: .now)
+            let findings = await session.findings(in: &cluster)
             let report = try await session.placement(of: question.question)
             var postMortem: PostMortem?
             if let task = question.deceased {

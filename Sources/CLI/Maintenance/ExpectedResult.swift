@@ -88,7 +88,7 @@ struct ExpectedResult {
         case .blocked: "blocked"
         case .nodeDown: "node"
         case .secondWriter: "writers"
-        case .downtime, .outage, .scaledToZero: "downtime"
+        case .downtime, .outage, .scaledToZero, .removed: "downtime"
         case .rejected: "rejected"
         case .unknown, .image: "unknown"
         case .quorum: "quorum"
@@ -102,6 +102,7 @@ struct ExpectedResult {
         case .job, .rerun: "job"
         case .socket: "socket"
         case .port: "port"
+        case .unreachable: "unreachable"
         }
     }
 

@@ -45,12 +45,13 @@ struct AlertTracker: Hashable, Codable, Sendable {
         var fix: String?
         /// Set if another problem already counts for this one.
         var isPart: Bool?
+        var evidence: HealthNotice.Evidence?
 
         private enum CodingKeys: String, CodingKey {
             case kind, id, name, words, reason, since
             case isReported = "isTold"
             case resolvedAt = "goneSince"
-            case end, rolledBackUpdate, fix, isPart
+            case end, rolledBackUpdate, fix, isPart, evidence
         }
     }
 
@@ -185,6 +186,7 @@ extension AlertTracker.Problem {
         words = finding.explanation.english
         reason = finding.cause.english
         fix = finding.fixes.isEmpty ? nil : finding.fixes.text.english
+        evidence = HealthNotice.Evidence(of: finding)
         isPart = finding.isPart ? true : nil
     }
 
@@ -209,5 +211,9 @@ extension Finding {
     /// Whether the finding starts an alert.
     ///
     /// An existing alert is tracked until it is resolved, even if its severity changes.
-    fileprivate var startsAlert: Bool { !isPlanned && severity >= kind.alertsFrom }
+    fileprivate var startsAlert: Bool {
+        // The alert for the service's replicas already has the result of a check.
+        let isRepeated = isPart && kind.title != nil
+        return !isPlanned && !isRepeated && severity >= kind.alertsFrom
+    }
 }

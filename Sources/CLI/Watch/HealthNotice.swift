@@ -1,9 +1,31 @@
 import Basics
+import Localization
 import Reports
 import SwarmModel
 
 /// A notification that lists a cluster's new problems and resolved problems.
 struct HealthNotice: Hashable, Codable, Sendable {
+    struct Evidence: Hashable, Codable, Sendable {
+        var likelyCause: String?
+        var change: String?
+        var log: String?
+
+        init?(of finding: Finding) {
+            // A symptom is of little use without the change that has broken its cause.
+            let root = finding.origin?.root
+            likelyCause = finding.origin?.text.english
+            change = (finding.change ?? root?.change)?.text.english
+            log = finding.logLine
+            if [likelyCause, change, log] == [nil, nil, nil] { return nil }
+            if finding.change == nil, let root { change = change.map { "\(root.name), \($0)" } }
+        }
+
+        var text: String {
+            [("Likely cause", likelyCause), ("Changed", change), ("Log", log)]
+                .compactMap { label, value in value.map { ". \(label): \($0)" } }.joined()
+        }
+    }
+
     struct Item: Hashable, Codable, Sendable {
         var kind: String
         var id: String
@@ -14,6 +36,7 @@ struct HealthNotice: Hashable, Codable, Sendable {
         /// The resolution message, or an empty string for a new problem.
         var end: String
         var fix: String?
+        var evidence: Evidence?
 
         init(_ problem: AlertTracker.Problem) {
             kind = problem.kind
@@ -22,6 +45,7 @@ struct HealthNotice: Hashable, Codable, Sendable {
             words = problem.words
             reason = problem.reason
             fix = problem.fix
+            evidence = problem.evidence
             since = problem.since
             end = problem.resolvedAt == nil ? "" : problem.end
         }
@@ -63,7 +87,7 @@ struct HealthNotice: Hashable, Codable, Sendable {
         return begun.map { item in
             let reason = item.reason.isEmpty ? "" : ": \(item.reason)"
             let fix = item.fix.map { ". Fix: \($0)" } ?? ""
-            return "\(item.subject)\(item.words)\(reason)\(fix)"
+            return "\(item.subject)\(item.words)\(reason)\(item.evidence?.text ?? "")\(fix)"
         }.map(escaped) + ended.map { escaped("\($0.subject)\($0.end)") } + rest
     }
 
@@ -94,6 +118,7 @@ extension HealthNotice.Item {
         let limit = 400
         var item = self
         item.fix = nil
+        item.evidence = nil
         if reason.count > limit { item.reason = reason.prefix(limit) + "…" }
         return item
     }
@@ -105,6 +130,9 @@ extension HealthNotice.Item {
             "Reason": .string(escaped(reason.isEmpty ? fix ?? "" : reason)),
             "Since": .string(since.rfc3339),
             "End": .string(escaped(end)), "Fix": .string(escaped(fix ?? "")),
+            "LikelyCause": .string(escaped(evidence?.likelyCause ?? "")),
+            "Change": .string(escaped(evidence?.change ?? "")),
+            "Log": .string(escaped(evidence?.log ?? "")),
         ]
     }
 }

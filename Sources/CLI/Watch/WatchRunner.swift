@@ -34,7 +34,7 @@ struct WatchRunner {
             if notices.isDue(at: now) || isKnown != true {
                 seen = (snapshot, now)
                 _ = cluster.advance(to: snapshot, receivedAt: now)
-                let findings = Findings(cluster, adding: network.findings)
+                let findings = await session.findings(in: &cluster, adding: network.findings)
                 try notices.read(findings.all, at: now, exists: findings.knows)
             }
             let cost = ContinuousClock.now - start

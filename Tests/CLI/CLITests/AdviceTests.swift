@@ -35,7 +35,7 @@ struct AdviceTests {
         )
         #expect(
             Line(fix).wrapped(toWidth: 30).map(\.text.string) == [
-                "pin it:", "docker service update \\", "--constraint-add \\",
+                "pin it: ", "docker service update \\", "--constraint-add \\",
                 "'node.hostname == a' web",
             ]
         )

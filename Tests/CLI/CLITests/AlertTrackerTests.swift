@@ -184,7 +184,12 @@ struct AlertTrackerTests {
         #expect(reported == [])
         try swarm.power(false, "node5")
         pass(120, &swarm)
-        #expect(reported == ["node node5: down: heartbeat failure"])
+        #expect(
+            reported.count == 1
+                && reported[0].hasPrefix(
+                    "node node5: down: heartbeat failure. Fix: check the machine"
+                )
+        )
         try swarm.power(true, "node5")
         pass(120, &swarm)
         #expect(reported.dropFirst() == ["node node5: ready again"])
@@ -203,7 +208,8 @@ struct AlertTrackerTests {
             try OrderedJSON.compact(json) == """
                 {"Schema":"skep.watch/1","Time":"1970-01-01T00:00:09Z","Cluster":"shop",\
                 "Status":"trouble","Open":1,"Text":"node node3: down","Begun":[{"Kind":"node","ID":"n",\
-                "Name":"node3","Message":"down","Reason":"","Since":"1970-01-01T00:00:00Z","End":"","Fix":""}],\
+                "Name":"node3","Message":"down","Reason":"","Since":"1970-01-01T00:00:00Z","End":"","Fix":"",\
+                "LikelyCause":"","Change":"","Log":""}],\
                 "Ended":[]}
                 """
         )

@@ -52,7 +52,10 @@ struct CommandFormTests {
         #expect(report["Schema"] == "skep.status/1" && report["Status"] == "note")
         #expect(
             keys(first(report["Findings"]))
-                == ["Severity", "Kind", "ID", "Name", "Message", "Reason", "Fix"]
+                == [
+                    "Severity", "Kind", "ID", "Name", "Message", "Reason", "Fix", "LikelyCause",
+                    "Change", "Log",
+                ]
         )
 
         let forecast = try await swarm.skep("what-if", "node2 fails", "--format", "json")

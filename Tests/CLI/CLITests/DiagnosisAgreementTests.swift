@@ -104,7 +104,9 @@ struct DiagnosisAgreementTests {
         let diagnosis = ServiceDiagnosis(of: service, in: snapshot)
         guard diagnosis.taskHealth >= .degraded else { return }
         #expect(
-            page.contains { $0.text.string.hasSuffix(diagnosis.reasonText) },
+            page.contains { $0.text.string.hasSuffix(diagnosis.reasonText) }
+                || diagnosis.updateHealth >= .degraded
+                    && page.contains { $0.text.string.contains(diagnosis.counts.presentText) },
             "\(page.map(\.text))"
         )
     }
@@ -148,7 +150,9 @@ struct DiagnosisAgreementTests {
             }
 
             let alerts = notice?.begun.filter { $0.name == service.name }.map(\.words) ?? []
-            #expect(problems.allSatisfy { alerts.contains($0.message) }, context)
+            // The alert about the missing replicas already has the tasks that Swarm passes over.
+            let alerting = problems.filter { !($0.isPart && $0.kind == SwarmCheck.passedOver.kind) }
+            #expect(alerting.allSatisfy { alerts.contains($0.message) }, context)
             #expect(alerts.allSatisfy { status.map(\.message).contains($0) }, context)
 
             switch wait.state {

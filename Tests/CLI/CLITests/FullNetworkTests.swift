@@ -14,7 +14,7 @@ struct FullNetworkTests {
     private static let create = "docker service create -d --name web"
 
     private func finding(_ swarm: TestSwarm) -> Finding? {
-        Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+        FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
             $0.checkName == "full-networks"
         }
     }
@@ -42,7 +42,8 @@ struct FullNetworkTests {
         var swarm = try TestSwarm()
         try swarm.docker("\(Self.create) -p 8080:80 --replicas 255 plain:1.0")
         let fix = try #require(finding(swarm)).fixes
-        let problem = try #require(swarm.findings.all.first)
+        let problem = try #require(swarm.findings.all.first { $0.kind == .replicas })
+        #expect(problem.origin?.root.name == "ingress")
         #expect(problem.reason.hasSuffix("network ingress has no free addresses"))
         #expect(problem.fixes == fix)
         // Replace all tasks at once, so that the test need not wait for a rolling update.

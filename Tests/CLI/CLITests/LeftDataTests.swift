@@ -47,7 +47,9 @@ struct LeftDataTests {
         let moved = nodes
         let found = try #require(finding)
         #expect(found.message.hasSuffix("which is in volume data on \(failed)"))
-        let checks = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.map(\.checkName)
+        let checks = FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.map(
+            \.checkName
+        )
         #expect(!checks.contains("unpinned-volume"))
 
         let fix = found.fixes[returns ? 0 : 1]

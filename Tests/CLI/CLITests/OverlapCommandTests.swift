@@ -105,7 +105,8 @@ struct OverlapCommandTests {
         let status = try await swarm.skep("status", "--exit-code")
         #expect(status.code == 1 && status.output.contains("stale copy of volume s_data"))
 
-        let fix = try #require(status.output.firstMatch(of: #/run docker (service update .*?);/#)).1
+        let fix = try #require(status.output.firstMatch(of: #/: docker (service update .*?) [#]/#))
+            .1
         let line = "docker --host \(swarm.address) \(fix) --detach"
         #expect(try await Command(["sh", "-c", line]).run().code == 0)
         try await swarm.wait(for: "the task on node3") { try await home() == "node3" }

@@ -64,7 +64,7 @@ struct RepairCommandTests {
         )
         #expect(
             try await swarm.skep("drain", "node2", "--safe").errors.contains(
-                "skep volume move s_data --to NODE"
+                "skep volume move s_data --to node"
             )
         )
         let move = try await swarm.skep("volume", "move", "s_data", "--to", "node3", "--force")

@@ -34,7 +34,7 @@ struct ServiceDiagnosisTests {
         #expect(try wait(swarm) == .failed("no eligible node: \(finding.reason)"))
         #expect(try wait(swarm, allowsNoEligibleNode: true) == .done)
         #expect(
-            Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.contains {
+            FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.contains {
                 $0.text == finding.text
             }
         )

@@ -19,7 +19,7 @@ struct ShortHistoryTests {
         return swarm
     }
 
-    private func isRestarting(_ findings: Findings) -> Bool {
+    private func isRestarting(_ findings: FindingList) -> Bool {
         findings.all.contains { $0.kind == .replicas && $0.message.contains("restarting") }
     }
 
@@ -30,11 +30,11 @@ struct ShortHistoryTests {
         for round in 0..<50 {
             swarm.run(.seconds(2))
             _ = cluster.advance(to: swarm.snapshot, receivedAt: swarm.now)
-            if round > 15 { #expect(isRestarting(Findings(cluster))) }
+            if round > 15 { #expect(isRestarting(FindingList(cluster))) }
         }
         try swarm.docker("docker service update -d --args 'sleep 9999' web")
         _ = cluster.advance(to: swarm.snapshot, receivedAt: swarm.now)
-        #expect(Findings(cluster).all.isEmpty)
+        #expect(FindingList(cluster).all.isEmpty)
     }
 
     @Test func `one snapshot shows the loop if one failed task is kept`() throws {
@@ -59,7 +59,7 @@ struct ShortHistoryTests {
         ] {
             try swarm.docker("docker \(command)")
             _ = cluster.advance(to: swarm.snapshot, receivedAt: swarm.now)
-            #expect(Findings(cluster).all.allSatisfy { $0.severity == .note }, "\(command)")
+            #expect(FindingList(cluster).all.allSatisfy { $0.severity == .note }, "\(command)")
         }
     }
 }

@@ -138,7 +138,7 @@ struct SuggestedFixTests {
         try problem.then(&swarm)
         swarm.run(.seconds(60))
         func finding(in swarm: TestSwarm) -> Finding? {
-            Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+            FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
                 $0.checkName == problem.check
             }
         }
@@ -181,7 +181,7 @@ struct SuggestedFixTests {
             SwarmCheck.services.map(\.kind.name), ["plain:VERSION": "plain:1.0", "COMMAND": "true"]
         )
         var fixed: Set<String> = []
-        while let finding = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first(
+        while let finding = FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.first(
             where: {
                 checks.contains($0.checkName)
             })
@@ -210,7 +210,9 @@ struct SuggestedFixTests {
         var swarm = try TestSwarm(managers: 1)
         try swarm.docker("\(Self.create) \(flags)")
         swarm.run(.seconds(60))
-        let checks = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.map(\.checkName)
+        let checks = FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.map(
+            \.checkName
+        )
         #expect(!checks.contains("single-replica-stop-first"))
     }
 
@@ -266,7 +268,7 @@ struct SuggestedFixTests {
         try swarm.docker(
             "\(Self.create) -l traefik.http.services.web.loadbalancer.server.port=80 \(flags) plain:1.0"
         )
-        let finding = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+        let finding = FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
             $0.checkName == "traefik-bypasses-vip"
         }
         #expect(
@@ -285,7 +287,7 @@ struct SuggestedFixTests {
         try swarm.docker(
             "\(Self.create) -l traefik.http.services.web.loadbalancer.server.port=80 plain:1.0"
         )
-        let finding = Findings(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
+        let finding = FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.first {
             $0.checkName == "traefik-bypasses-vip"
         }
         #expect(

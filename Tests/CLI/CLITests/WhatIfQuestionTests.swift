@@ -46,7 +46,7 @@ struct WhatIfQuestionTests {
     }
 
     @Test(arguments: [
-        ("scale web 0", "web will have no running replicas"),
+        ("scale web 0", "web stops, because it is scaled to 0"),
         (
             "scale once 2",
             "once: 1 task will exit with code 0, possibly after a failed health check"
@@ -131,7 +131,7 @@ struct WhatIfQuestionTests {
         let question = try WhyQuestion("big", in: swarm.snapshot, at: swarm.now)
         let report = try swarm.world.placement(of: question.question)
         let page = question.page(report, findings: [], width: 120).map(\.text.string)
-        #expect(page.contains("to fix: lower the reservations, or add a node"))
+        #expect(page.contains(["to fix: lower the reservations", "or add a node"]))
         #expect(
             page.contains(
                 "  Error             no suitable node (insufficient resources on 4 nodes)"

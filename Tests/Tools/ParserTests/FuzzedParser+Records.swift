@@ -53,7 +53,7 @@ extension FuzzedParser {
         _ = (Claim.all(in: store, now: now), VolumeRecord.all(in: store))
         _ = DataRecord(of: service.name, in: store)
         _ = UnfinishedDeployment.all(in: store, now: store.now + Lease.timeout).map(\.plan)
-        _ = Findings(snapshot, at: epoch, withRisks: true).page(width: 80)
+        _ = FindingList(snapshot, at: epoch, withRisks: true).page(width: 80)
         _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)
         _ = try? SwarmBackup(store, now: now, time: epoch)
         let log = StackLog(of: "shop", in: store, now: now)

@@ -70,6 +70,7 @@ package struct ConsoleModel: Sendable {
     var drains = DrainFeature()
     var emptying = EmptyingFeature()
     var findings = FindingsFeature()
+    var crashes = CrashFeature()
     var fireDrill = FireDrillFeature()
     var forecasts = ForecastFeature()
     var forwards = ForwardFeature()

@@ -47,6 +47,29 @@ enum CheckActions {
             },
             perform: { $0.openSelectedProblem() }
         ),
+        Action(
+            "problem.logs",
+            "Show the merged logs of all affected services, from the first failure",
+            hint: "logs",
+            keys: [.character("l")],
+            in: [.problems],
+            rejection: {
+                $0.problem?.chain.services.isEmpty == false
+                    ? nil : "this problem affects no service"
+            },
+            perform: { $0.openLogsOfChain() }
+        ),
+        Action(
+            "problem.why",
+            "Explain the state of the service",
+            hint: "why",
+            keys: [.character("w")],
+            in: [.problems],
+            rejection: {
+                $0.problem?.object?.service == nil ? "this problem is not about a service" : nil
+            },
+            perform: { $0.openDetailsOfProblem() }
+        ),
     ]
 }
 
@@ -66,6 +89,7 @@ struct CheckCache: Sendable {
         let caution: String?
         let unreadable: [UnreadableObject]
         let outages: NodeOutages
+        let crashes: [ServiceID: Crash]
 
         init(_ cluster: ClusterState) {
             let snapshot = cluster.snapshot
@@ -76,18 +100,21 @@ struct CheckCache: Sendable {
             caution = snapshot.storageFailure ?? snapshot.caution
             unreadable = snapshot.unreadable
             outages = cluster.outages
+            crashes = cluster.crashes
         }
     }
 
-    private var last: (checks: Findings, context: Context, at: WallTime)?
+    private var last: (checks: FindingList, context: Context, at: WallTime)?
 
     /// Returns check results that are at most two seconds out of date.
-    mutating func look(at cluster: ClusterState, now: WallTime) -> Findings {
-        if let last, last.context.era == cluster.snapshot.era, now - last.at < Self.rest {
+    mutating func look(at cluster: ClusterState, now: WallTime) -> FindingList {
+        if let last, last.context.era == cluster.snapshot.era,
+            last.context.crashes == cluster.crashes, now - last.at < Self.rest
+        {
             return last.checks
         }
         if let last, !isOld(in: cluster) { return last.checks }
-        let checks = Findings(cluster, withRisks: true)
+        let checks = FindingList(cluster, withRisks: true)
         last = (checks, Context(cluster), now)
         return checks
     }
@@ -109,10 +136,22 @@ extension ConsoleModel {
     }
 
     fileprivate mutating func openSelectedProblem() -> [ConsoleEffect] {
-        guard let problem = selectedProblem, let cluster else { return [] }
-        if let command = problem.fix?.command, situation.stallReason == nil {
-            return runOrWarn(String(command.text.trimmingPrefix("skep ")))
+        guard let command = selectedProblem?.fix?.command, situation.stallReason == nil else {
+            return openDetailsOfProblem()
         }
+        return runOrWarn(String(command.text.trimmingPrefix("skep ")))
+    }
+
+    fileprivate mutating func openLogsOfChain() -> [ConsoleEffect] {
+        guard let chain = selectedProblem?.chain,
+            let target = LogTarget(chain.services.map { .service($0) })
+        else { return [] }
+        // The last lines before the first failure often explain it.
+        return openLogs(target, since: chain.start.map { $0 + .seconds(-10) })
+    }
+
+    fileprivate mutating func openDetailsOfProblem() -> [ConsoleEffect] {
+        guard let problem = selectedProblem, let cluster else { return [] }
         if let service = problem.object?.service {
             return openWhy(cluster.openQuestion(about: service))
         }
@@ -121,9 +160,15 @@ extension ConsoleModel {
 
     /// The time of the next refresh of the checks page, or `nil` if the page is not visible.
     var nextCheck: WallTime? {
-        guard case .text(let page) = pages.top.body, page.content == .checks, let cluster else {
-            return nil
-        }
+        guard surface == .checks, let cluster else { return nil }
         return checks.next(in: cluster)
+    }
+}
+
+extension ConsoleModel {
+    /// The findings with their causes and fixes, which cost nothing more while the cluster is healthy.
+    mutating func explainedFindings(in cluster: ClusterState) -> [Finding] {
+        if findings.all.isEmpty { return [] }
+        return checks.look(at: cluster.at(clusterNow), now: now).listed.filter { !$0.kind.isRisk }
     }
 }

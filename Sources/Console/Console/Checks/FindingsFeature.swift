@@ -13,7 +13,7 @@ struct FindingsFeature: ConsoleFeature {
     private static let smallCluster = 500
     private static let interval = Duration.seconds(2)
 
-    /// The findings, most severe first.
+    /// The findings, each likely cause before the problems that follow from it.
     private(set) var all: [Finding] = []
     /// How often the findings have been computed.
     private(set) var readings = 0
@@ -22,11 +22,12 @@ struct FindingsFeature: ConsoleFeature {
     private var due: WallTime?
 
     /// The errors and warnings.
-    var problems: ArraySlice<Finding> { all.prefix { $0.severity > .note } }
+    var problems: [Finding] { all.filter(\.isProblem) }
 
-    /// The worst problem of a service, or else any other problem, or else an operation in progress.
+    /// A likely cause, or else the worst problem of a service, or else any other problem, or else an operation in progress.
     var headline: Finding? {
-        problems.first { $0.kind.scope == .service } ?? problems.first
+        all.first { $0.followers > 0 } ?? problems.first { $0.kind.scope == .service } ?? problems
+            .first
             ?? all.first { $0.operation != nil }
     }
 
@@ -40,7 +41,7 @@ struct FindingsFeature: ConsoleFeature {
         }
         guard let due = model.findings.due, due <= model.now else { return [] }
         let rollouts = model.shownRollouts
-        let findings = Findings(cluster.at(model.clusterNow), trackers: rollouts)
+        let findings = FindingList(cluster.at(model.clusterNow), trackers: rollouts)
         let all = findings.listed
         // A lease, a restart loop and the wait for a task all end without a change to any object.
         // The second test reads every task of a service, which is too slow during a large update.
@@ -55,7 +56,7 @@ struct FindingsFeature: ConsoleFeature {
             readAt: model.now,
             due: canExpire && isTimePassing ? model.now + interval * 2 : nil
         )
-        guard all != before.all else { return [] }
+        guard all != before.all || context.crashes != before.context?.crashes else { return [] }
         if context == before.context || model.findings.problems.count != before.problems.count {
             model.checks = CheckCache()
         }

@@ -5,8 +5,8 @@ import SwarmModel
 import SwarmStore
 
 /// Why a service comes first on the dashboard, the most urgent reason first.
-enum Urgency: Comparable, Sendable {
-    case failing, degraded, updating
+enum Urgency: CaseIterable, Comparable, Sendable {
+    case likelyCause, failing, degraded, updating
 }
 
 /// Orders the dashboard's services by urgency.
@@ -24,7 +24,10 @@ struct UrgencyFeature: ConsoleFeature {
         let now = model.now
         if model.urgency.reading != model.findings.readings {
             model.urgency.reading = model.findings.readings
-            model.urgency.current = urgencies(in: cluster, problems: model.findings.problems)
+            model.urgency.current = urgencies(
+                in: cluster,
+                problems: model.findings.all.filter(\.needsAttention)
+            )
             model.urgency.advance(to: now)
         } else if nextWake(in: model).map({ $0 <= now }) == true {
             model.urgency.advance(to: now)
@@ -35,6 +38,8 @@ struct UrgencyFeature: ConsoleFeature {
             dashboard.services.urgencies != shown
         else { return [] }
         let isFirstFrame = model.urgency.reading == 1
+        let causes = [shown, dashboard.services.urgencies].map { $0.filter { $1 == .likelyCause } }
+        let hasNewCause = !causes[0].isEmpty && causes[0] != causes[1]
         model.changeDashboard { dashboard in
             dashboard.services.urgencies = shown
             dashboard.services.isStale = true
@@ -43,14 +48,16 @@ struct UrgencyFeature: ConsoleFeature {
         model.refreshLists()
         model.forEachVisibleTable { table, height in
             // A selection that the user never made must not scroll the urgent rows out of view.
-            if !table.hasChosenRow, isFirstFrame || table.index >= height { table.resetSelection() }
+            if !table.hasChosenRow, isFirstFrame || hasNewCause || table.index >= height {
+                table.resetSelection()
+            }
         }
         return []
     }
 
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.urgency.holds.values.min() }
 
-    private static func urgencies(in cluster: ClusterState, problems: ArraySlice<Finding>)
+    private static func urgencies(in cluster: ClusterState, problems: [Finding])
         -> [ServiceID: Urgency]
     {
         var urgencies: [ServiceID: Urgency] = [:]
@@ -60,16 +67,19 @@ struct UrgencyFeature: ConsoleFeature {
         }
         for problem in problems.reversed() {
             guard let id = ServiceID(problem.id), cluster.store.service(id) != nil else { continue }
-            urgencies[id] = problem.severity == .failure ? .failing : .degraded
+            let urgency: Urgency = problem.severity == .failure ? .failing : .degraded
+            urgencies[id] = problem.followers > 0 ? .likelyCause : urgency
         }
         return urgencies
     }
 
     private mutating func advance(to now: WallTime) {
+        let hasCause = current.values.contains(.likelyCause)
         for id in Set(shown.keys).union(current.keys) {
             let hasImproved = shown[id].map { old in current[id].map { $0 > old } ?? true } ?? false
             let end = holds[id] ?? now + Self.holdTime
-            if hasImproved, now < end {
+            let isReplacedCause = shown[id] == .likelyCause && hasCause
+            if hasImproved, now < end, !isReplacedCause {
                 holds[id] = end
             } else {
                 holds[id] = nil

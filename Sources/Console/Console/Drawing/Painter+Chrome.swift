@@ -161,7 +161,7 @@ extension Painter {
     /// The number of problems in the color of the worst, and the key that lists them.
     private var problems: Line {
         let problems = model.findings.problems
-        guard let worst = problems.first?.severity, known != nil else { return Line() }
+        guard let worst = problems.map(\.severity).max(), known != nil else { return Line() }
         let key = model.settings.keymap.text(for: "checks.anywhere")
         return [
             Span(
@@ -202,7 +202,8 @@ extension Painter {
         guard cluster.runningReplicas < cluster.store.taskTally.desired else { return Line() }
         // Use only the precomputed task counts, because there may be thousands of services.
         var updating = Line()
-        for id in cluster.serviceOrder {
+        let cause = model.findings.all.first { $0.followers > 0 }?.service
+        for id in [cause].compactMap(\.self) + cluster.serviceOrder {
             let tally = cluster.store.tally(of: id)
             guard tally.running < tally.desired, let service = cluster.store.service(id) else {
                 continue

@@ -132,26 +132,6 @@ extension ConsoleModel {
     }
 }
 
-extension Line {
-    /// Returns the line truncated to a width, with an ellipsis.
-    func truncated(toWidth width: Int) -> Line {
-        guard self.width > width else { return self }
-        var left = width
-        var kept: [Span] = []
-        for var span in spans {
-            guard span.text.width < left else {
-                // A wide character may leave one column free. The next span must not fill it.
-                span.text = (span.text + "…").truncated(toWidth: left)
-                kept.append(span)
-                break
-            }
-            left -= span.text.width
-            kept.append(span)
-        }
-        return Line(kept)
-    }
-}
-
 extension Painter {
     /// Marks the UTF-8 ranges that a search has found in a drawn text.
     mutating func highlight(

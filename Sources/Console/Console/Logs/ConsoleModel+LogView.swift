@@ -134,8 +134,11 @@ extension ConsoleModel {
 
     /// Reloads the log with a different time range.
     mutating func openLogs(from span: LogSpan) -> [ConsoleEffect] {
-        guard case .logs(var page) = pages.top.body, page.span != span else { return [] }
+        guard case .logs(var page) = pages.top.body, page.span != span || page.since != nil else {
+            return []
+        }
         page.span = span
+        page.since = nil
         page.stream = nil
         page.view.follows = true
         page.view.pausedAt = nil

@@ -10,7 +10,6 @@ struct LogEntry: Sendable {
     /// The level of the line's record.
     let level: LogLevel?
     /// Whether the line starts a record, as opposed to continuing a stack trace.
-    let startsRecord: Bool
 }
 
 /// A bounded buffer of a stream's newest lines in time order.
@@ -73,8 +72,7 @@ struct LogBuffer: Sendable {
         LogEntry(
             line: lines[start + number - dropped],
             isLate: late.contains(number),
-            level: records.level(of: number),
-            startsRecord: records.startsRecord(number)
+            level: records.level(of: number)
         )
     }
 

@@ -78,10 +78,10 @@ extension ConsoleModel {
             guard case .logs(var page) = pages.path[index].body else { continue }
             if let stream = page.stream, logs.buffers[stream] != nil {
                 desired.insert(stream)
-                effects += follow(page.target, into: stream, page.span)
+                effects += follow(page.target, into: stream, page.span, since: page.since)
                 continue
             }
-            let (stream, opened) = openStream(page.target, page.span)
+            let (stream, opened) = openStream(page.target, page.span, since: page.since)
             let names = logNames
             if !page.filter.isEmpty { logs.buffers[stream]?.keep(page.filter, names: names) }
             if !page.view.search.isEmpty {
@@ -106,33 +106,35 @@ extension ConsoleModel {
     private mutating func openStream(
         _ target: LogTarget,
         _ span: LogSpan,
+        since: Moment? = nil,
         tail: Int? = nil
     ) -> (LogStreamID, [ConsoleEffect]) {
         let id = takeStreamID()
         switch target {
         case .task(let task):
             logs.buffers[id] = LogBuffer(merges: false)
-            return (id, [.openLogs(request(.task(task), span, tail: tail), id)])
+            return (id, [.openLogs(request(.task(task), span, since: since, tail: tail), id)])
         case .service(let service):
             logs.buffers[id] = LogBuffer(merges: true)
-            return (id, [.openLogs(request(.service(service), span, tail: tail), id)])
+            return (id, [.openLogs(request(.service(service), span, since: since, tail: tail), id)])
         case .node, .merged:
             logs.buffers[id] = LogBuffer(merges: true)
             logs.merged.begin(id)
-            return (id, follow(target, into: id, span, tail: tail))
+            return (id, follow(target, into: id, span, since: since, tail: tail))
         }
     }
 
     private func request(
         _ target: LogRequest.Target,
         _ span: LogSpan,
+        since: Moment? = nil,
         tail: Int? = nil
     ) -> LogRequest {
         LogRequest(
             target: target,
             follow: true,
             tail: tail ?? (span == .tail ? LogSpan.tailLines : nil),
-            since: span.duration.map { clusterNow - $0 }
+            since: span.duration.map { clusterNow - $0 } ?? since
         )
     }
 
@@ -149,6 +151,7 @@ extension ConsoleModel {
         _ target: LogTarget,
         into buffer: LogStreamID,
         _ span: LogSpan,
+        since: Moment? = nil,
         tail: Int? = nil
     ) -> [ConsoleEffect] {
         guard let present = history.past?.present ?? cluster else { return [] }
@@ -157,7 +160,7 @@ extension ConsoleModel {
         {
             let stream = takeStreamID()
             logs.merged.add(stream, of: source, to: buffer)
-            effects.append(.openLogs(request(source, span, tail: tail), stream))
+            effects.append(.openLogs(request(source, span, since: since, tail: tail), stream))
         }
         return effects
     }
@@ -314,8 +317,9 @@ extension ConsoleModel {
         return []
     }
 
-    mutating func openLogs(_ target: LogTarget) -> [ConsoleEffect] {
+    mutating func openLogs(_ target: LogTarget, since: Moment? = nil) -> [ConsoleEffect] {
         var page = LogsPage(target: target)
+        page.since = since
         page.view.until = history.past?.moment
         return open(.logs(page))
     }

@@ -96,7 +96,7 @@ struct LogMarks: Sendable {
         let created = task.meta.createdAt
         let line = firstLine.flatMap { $0 - created < longestStart ? $0 : nil }
         let running = task.state == .running ? task.startTime : task.milestones.running
-        let hasRun = task.isDead && task.status.container != nil && task.state != .rejected
+        let hasRun = task.isDead && task.status.container != nil && task.wasStarted
         return [line, running].compactMap(\.self).min() ?? (hasRun ? created : nil)
     }
 

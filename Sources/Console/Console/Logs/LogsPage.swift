@@ -10,6 +10,8 @@ struct LogsPage: Sendable {
     let target: LogTarget
     var view = LogView()
     var span = LogSpan.tail
+    /// The time of the first line to load, until the user chooses a range.
+    var since: Moment?
     var filter = LogFilter.none
     /// The log stream that feeds this page, or `nil` until it is opened.
     var stream: LogStreamID?

@@ -11,7 +11,7 @@ import SwarmStore
 struct MaintenanceText {
     let maintenanceStatus: MaintenanceStatus
     let cluster: ClusterState
-    let problems: ArraySlice<Finding>
+    let problems: [Finding]
     let size: Size
 
     private var store: Store { cluster.store }

@@ -58,14 +58,3 @@ extension ClusterState {
         return ImageSummary(reference: reference, services: services, in: store)
     }
 }
-
-extension ImageMessages {
-    /// Returns an image as it was written, without its tag and digest.
-    static func repository(_ image: String) -> String {
-        let name = image.prefix { $0 != "@" }
-        guard let colon = name.lastIndex(of: ":"), !name[colon...].contains("/") else {
-            return String(name)
-        }
-        return String(name[..<colon])
-    }
-}

@@ -52,6 +52,14 @@ struct RolloutVerdict {
 
     private var errors: ReleaseErrors? { model.errorSample.errors[diagnosis.service.id] }
 
+    /// The change before the failure, unless the headline already has all of it.
+    private var change: RecentChange? {
+        guard diagnosis.hasProblem || failure != nil, diagnosis.isSmallEnoughToExplain,
+            let change = model.shownCluster.flatMap({ RecentChange(of: diagnosis.service, in: $0) })
+        else { return nil }
+        return change.isOnlyImage ? nil : change
+    }
+
     private var showsFailedTask: Bool {
         failure != nil && diagnosis.updateHealth >= diagnosis.taskHealth
     }
@@ -72,6 +80,7 @@ struct RolloutVerdict {
         let log = showsFailedTask ? failure?.logLines(limit: min(3, area.rows / 8)) ?? [] : []
         var lines = headline.wrapped(toWidth: area.columns, indent: 2)
         lines += field("Cause", cause.map { Line($0, status.role == .bad ? .bad : .warn) })
+        lines += field("Change", change.map { Line($0.summary) })
         lines += field("Fix", fix.map { Line($0, .accent) })
         if log.isEmpty { lines += errorLines(limit: area.rows / 5) }
         lines += field("Next", keys)

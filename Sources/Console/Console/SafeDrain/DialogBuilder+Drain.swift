@@ -106,6 +106,14 @@ extension DialogBuilder {
         guard let first = bound.first else { return }
         let name = node.displayName
         for service in bound { contents.awaitedNodes[service.name] = name }
+        defer {
+            let users = ServiceUsers(in: store)
+            for service in bound {
+                if let text = users.text(for: service.name) {
+                    contents.warn("\(service.name) is \(text).")
+                }
+            }
+        }
         if bound.count > 1 {
             contents.warn(
                 "\(Amount.list(bound.map(\.name), limit: bound.count)) can run only on \(name), so they will be down until the node returns."

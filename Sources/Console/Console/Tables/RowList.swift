@@ -29,7 +29,7 @@ struct RowList: Sendable {
         let groups = Dictionary(grouping: entries) {
             $0.reference.service.flatMap { urgencies[$0] }
         }
-        entries = [.failing, .degraded, .updating, nil].flatMap { groups[$0] ?? [] }
+        entries = (Urgency.allCases + [nil]).flatMap { groups[$0] ?? [] }
     }
 
     func index(of reference: ObjectReference) -> Int? {

@@ -218,7 +218,7 @@ extension ConsoleModel {
                 postMortem: postMortem.inquiry?.response,
                 placement: forecasts.placements[question]?.result,
                 unavailableReason: unavailableReason,
-                findings: findings.all,
+                findings: explainedFindings(in: cluster),
                 width: layout.logArea.columns
             ).lines()
         case .safeDrain(let id):
@@ -238,11 +238,18 @@ extension ConsoleModel {
                 checks.look(at: cluster.at(clusterNow), now: now),
                 width: layout.logArea.columns
             )
+            let cursor = page.cursor
+            let wasCalm = page.problems.first?.isUrgent != true
             page.problems = list.rows
             page.show(
                 list.lines,
                 rows: .init(lines: list.rows.map(\.line), keys: list.rows.map(\.key))
             )
+            // Enter must never act on a row that new problems have pushed out of view.
+            if let moved = page.cursor, moved != cursor {
+                let isFirstProblem = wasCalm && list.rows.first?.isUrgent == true
+                page.moveCursor(to: isFirstProblem ? 0 : moved, height: layout.textHeight)
+            }
         case .diagnostics(let topic):
             guard let cluster,
                 let lines = diagnostics.lines(about: topic, cluster, width: layout.logArea.columns)

@@ -107,8 +107,7 @@ extension SwarmCheck {
                 image.digest == nil, (image.tag ?? "latest") == "latest"
             else { return nil }
             let name = image.familiar
-            let versioned =
-                (image.tag == nil ? name : String(name.dropLast(":latest".count))) + ":VERSION"
+            let versioned = ImageMessages.repository(name) + ":VERSION"
             let fix = Fix("pin a version or digest", .change(service, .image(versioned)))
                 .needingInput()
             return context.match(service, LocalizedText(named: name), fix)

@@ -25,7 +25,7 @@ struct SwarmCheck: Sendable {
     ///   - severity: An error means that something is broken now. Anything less is a risk.
     ///   - title: A heading that covers all affected objects.
     ///   - message: The status of one object in `skep status`, for an error.
-    ///   - cause: Why the finding matters.
+    ///   - cause: Why the finding matters, or an empty text if the detail of each object explains it.
     ///   - matches: Returns one match for each finding.
     init(
         _ name: String,
@@ -53,7 +53,7 @@ struct SwarmCheck: Sendable {
                     severity,
                     subject,
                     message ?? title,
-                    cause: cause,
+                    cause: cause.isEmpty ? subject.detail : cause,
                     fixes: match.fixes
                 )
                 finding.objects = match.objects
@@ -62,7 +62,7 @@ struct SwarmCheck: Sendable {
         }
     }
 
-    static let all: [SwarmCheck] = managers + nodes + networks + services + tasks
+    static let all: [SwarmCheck] = managers + nodes + networks + reach + services + tasks
 }
 
 /// The cluster state that every ``SwarmCheck`` inspects.

@@ -32,6 +32,8 @@ package struct ClusterState: Sendable {
     package var held = NodeStorageReports()
     /// The volumes and standalone containers of the nodes whose own engines have responded.
     package var inventories: [NodeID: NodeInventory] = [:]
+    /// What the log of each failing service has shown, as far as a reader has loaded it.
+    package var crashes: [ServiceID: Crash] = [:]
     /// The user of the console, who owns the pauses and canaries that its dialogs start.
     package var author: String?
 
@@ -73,6 +75,9 @@ package struct ClusterState: Sendable {
         if differences.services.contains(where: { $0.changesUsage }) { rebuildUsage() }
         if differences.changesStacks { stacks = StackIndex(store: next.store) }
         restarts.record(differences, in: next.store)
+        for change in differences.services where change.after == nil {
+            if let id = change.before?.id { crashes[id] = nil }
+        }
         outages.record(differences.nodes, at: next.now)
         for case let task? in differences.tasks.lazy.map(\.after) { clocks.record(task) }
         return differences

@@ -34,6 +34,7 @@ package struct IncidentReport: Sendable {
     private let events: [ClusterEvent]
     private let services: [Service]
     private let histories: [ServiceReleases]
+    private let problems: [Finding]
 
     package init(_ request: Request, in cluster: ClusterState) {
         let store = cluster.store
@@ -47,10 +48,11 @@ package struct IncidentReport: Sendable {
             request.subject == nil || event.subject.node != nil || event.subject == request.subject
                 || service(of: event).map(ids.contains) == true
         }
+        problems = FindingList(cluster).problems
+        let troubled = Set(problems.compactMap(\.service))
         let involved = Set(events.compactMap(service))
         services = scope.filter {
-            request.subject != nil || involved.contains($0.id)
-                || cluster.diagnosis(of: $0).hasProblem
+            request.subject != nil || involved.contains($0.id) || troubled.contains($0.id)
         }
         histories = services.map { ServiceReleases(of: $0, in: cluster.snapshot) }
         let failed = services.flatMap { service in
@@ -108,7 +110,7 @@ package struct IncidentReport: Sendable {
     }
 
     private var causes: [String] {
-        let findings = Findings(cluster).problems.filter { finding in
+        let findings = problems.filter { finding in
             finding.service == nil || services.contains { $0.id == finding.service }
         }
         let releases = services.compactMap { FailedRelease(of: $0, in: cluster) }.map { failed in
@@ -120,7 +122,10 @@ package struct IncidentReport: Sendable {
         }
         return releases
             + findings.map {
-                [$0.name, $0.explanation.english, $0.reason].filter { !$0.isEmpty }.joined(
+                [
+                    $0.name, $0.explanation.english, $0.reason,
+                    $0.origin.map { "likely cause: \($0.text)" } ?? "",
+                ].filter { !$0.isEmpty }.joined(
                     separator: ": "
                 )
             }

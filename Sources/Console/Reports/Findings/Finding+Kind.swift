@@ -35,7 +35,8 @@ extension Finding.Kind {
     package static let all =
         [
             contact, quorum, managers, caution, node, heartbeat, clock, availability, drain,
-            maintenance, replicas, rollout, rebalance, marker, volume, socket, port, deployment,
+            maintenance, replicas, stopped, rollout, rebalance, marker, volume, socket, port,
+            deployment,
             network, subnet, virtualIPs, ingressPorts, unchecked, unprobed,
         ] + SwarmCheck.all.map(\.kind).uniqued()
 
@@ -88,6 +89,8 @@ extension Finding.Kind {
         mustLast: true,
         resolution: "all replicas are running again"
     )
+    /// A service is scaled to 0, and a service that uses it is failing.
+    static let stopped = Self(name: "stopped", scope: .service)
     /// An update is paused or stalled, or was rolled back.
     package static let rollout = Self(
         name: "rollout",

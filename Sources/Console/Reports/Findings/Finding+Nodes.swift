@@ -74,8 +74,14 @@ extension Finding {
         guard node.status.state == .down, cluster.snapshot.managers.hasQuorum else {
             return [check]
         }
-        return [
-            check, Fix("if it is permanently lost, remove it", .removing(node, in: cluster.store)),
-        ]
+        let removal = Fix(
+            "if it is permanently lost, remove it",
+            .removing(node, in: cluster.store)
+        )
+        // Enter must not lead to the removal of a node that may have the only copy of some data.
+        let hasData = cluster.store.tasks(on: node.id).contains {
+            cluster.store.service($0.serviceID)?.spec.hasVolumes == true
+        }
+        return [check, removal.needingInput(hasData)]
     }
 }

@@ -41,8 +41,15 @@ extension Finding {
     fileprivate mutating func join(_ part: Finding) {
         severity = max(severity, part.severity)
         // The count of replicas already has the stuck tasks.
-        if part.kind != SwarmCheck.passedOver.kind { text = "\(text); \(part.text)" }
+        if part.kind != SwarmCheck.passedOver.kind {
+            text = "\(text); \(part.textAsPart ?? part.text)"
+        }
         if cause.isEmpty { cause = part.cause }
+        // Swarm removes the task that has stopped an update after a few restarts.
+        failedTask = part.failedTask ?? failedTask
+        logLine = part.logLine ?? logLine
+        change = change ?? part.change
+        since = since ?? part.since
         // A restart would give a failed release to more tasks.
         let restart = Fix.Step.restart(service: name)
         let others = part.fixes.filter { kind != .rollout || !$0.steps.contains(restart) }

@@ -41,6 +41,9 @@ extension Finding {
             finding.cause = LocalizedText(named: diagnosis.updateCause)
         }
         if !isBrief { finding.fixes = diagnosis.fixes(for: diagnosis.updateRemedy) }
+        if diagnosis.hasFailedUpdate || finding.severity == .failure {
+            finding.addEvidence(diagnosis, in: cluster, isBrief: isBrief)
+        }
         return finding
     }
 
@@ -78,13 +81,18 @@ extension Finding {
             .of(diagnosis.service),
             "\(counts.presentText) running, \(word)"
         )
-        if isBrief { return finding }
+        if showsUpdate { finding.textAsPart = "\(counts.presentText) running" }
+        if isBrief {
+            if needsFix { finding.addEvidence(diagnosis, in: cluster, isBrief: true) }
+            return finding
+        }
         finding.cause = LocalizedText(named: diagnosis.reasonText)
         // A service that is changing as requested needs no advice, unless its tasks have failed.
         if needsFix || diagnosis.hasFailedTask {
             finding.fixes = diagnosis.fixes(for: diagnosis.taskRemedy)
         }
         finding.explainMissingAddress(diagnosis, in: cluster)
+        if needsFix { finding.addEvidence(diagnosis, in: cluster, isBrief: false) }
         return finding
     }
 }

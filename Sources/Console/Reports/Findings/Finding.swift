@@ -61,6 +61,8 @@ package struct Finding: Hashable, Sendable {
     package internal(set) var checkName: String
     /// Whether another finding reports the same problem, so that this one is not counted again.
     package internal(set) var isPart = false
+    /// The condition without what the finding of the update already says.
+    var textAsPart: LocalizedText?
     /// Whether a running `skep maintenance` causes the condition on purpose.
     package private(set) var isPlanned = false
     /// The start time of the update that Swarm rolled back, which identifies the rollback.
@@ -69,6 +71,18 @@ package struct Finding: Hashable, Sendable {
     var rowStatus = ""
     /// The unfinished operation that explains the finding.
     package internal(set) var operation: Claim?
+    package internal(set) var origin: Origin?
+    /// The number of problems that likely follow from this finding, if it starts a chain.
+    package internal(set) var followers = 0
+    package internal(set) var change: RecentChange?
+    /// The last error in the log of the ``failedTask``.
+    package internal(set) var logLine: String?
+    /// The newest task that has run and then failed, whose log can show the cause.
+    var failedTask: TaskID?
+    /// Whether the cause is a missing network between this service and one that it uses.
+    var explainsLink = false
+    /// The time of the first failure that Swarm still lists.
+    package internal(set) var since: Moment?
 
     package init(
         _ kind: Kind,
@@ -93,11 +107,19 @@ package struct Finding: Hashable, Sendable {
     package var name: String { subject.name }
     package var service: ServiceID? { subject.reference?.service }
     package var message: String { text.english }
-    /// The released field `Reason`, which has the fix if no cause is known.
-    package var reason: String { (cause.isEmpty ? fixes.text : cause).english }
+    /// The released field `Reason`, which has the fix for a state that explains itself.
+    package var reason: String {
+        (cause.isEmpty && kind != .node && kind.title == nil ? fixes.text : cause).english
+    }
 
     /// Whether something is wrong now, which the header counts and which fails `status --exit-code`.
     package var isProblem: Bool { !kind.isRisk && severity > .note }
+
+    /// Whether the finding is a problem, or the intended state that problems follow from.
+    package var needsAttention: Bool { isProblem || followers > 0 }
+
+    /// A likely cause is shown as a problem even if it is intended.
+    package var shownSeverity: Severity { followers > 0 ? max(severity, .warning) : severity }
 
     /// The message, followed by the operation and its owner.
     package var explanation: LocalizedText { operation.map { "\(text) (\($0.signature))" } ?? text }
@@ -112,8 +134,8 @@ package struct Finding: Hashable, Sendable {
     /// The finding on one line, without its cause.
     package var line: Line {
         Line(
-            "\(severity.symbol) \(name.isEmpty ? "" : name + ": ")".safe + explanation.safe,
-            severity.role
+            "\(shownSeverity.symbol) \(name.isEmpty ? "" : name + ": ")".safe + explanation.safe,
+            shownSeverity.role
         )
     }
 

@@ -8,6 +8,7 @@ import SwarmModel
 package struct FindingGroup: Sendable {
     private struct Key: Hashable {
         let kind: Finding.Kind
+        let cause: LocalizedText
         let fixes: [LocalizedText]
     }
 
@@ -22,12 +23,16 @@ package struct FindingGroup: Sendable {
         var groups: [FindingGroup] = []
         var positions: [Key: Int] = [:]
         for finding in findings {
-            let key = Key(kind: finding.kind, fixes: finding.fixes.map(\.title))
-            if let position = positions[key] {
+            let key = Key(
+                kind: finding.kind,
+                cause: finding.cause,
+                fixes: finding.fixes.map(\.title)
+            )
+            if finding.followers == 0, let position = positions[key] {
                 groups[position].findings.append(finding)
                 continue
             }
-            if finding.kind.title != nil { positions[key] = groups.count }
+            if finding.kind.title != nil, finding.followers == 0 { positions[key] = groups.count }
             groups.append(FindingGroup(first: finding, findings: [finding]))
         }
         return groups
@@ -43,7 +48,8 @@ package struct FindingGroup: Sendable {
 
     /// The name in front of the message, if nothing else needs to be listed.
     private var onlyName: String? {
-        findings.count == 1 && first.objects.count == 1 && first.objects[0].detail.isEmpty
+        findings.count == 1 && first.objects.count == 1
+            && ["", first.cause].contains(first.objects[0].detail)
             ? first.objects[0].name : nil
     }
 
@@ -51,11 +57,13 @@ package struct FindingGroup: Sendable {
     @discardableResult
     func write(into text: inout Description) -> [Int] {
         text.line(Line())
-        var head: Line = [Span(first.severity.symbol.safe + " ", first.severity.role)]
+        var head: Line = [Span(first.shownSeverity.symbol.safe + " ", first.shownSeverity.role)]
         if let onlyName { head += Span(onlyName.safe + ": ", .accent) }
         head += Span(message, .heading)
         var starts = findings.count > 1 ? [] : [text.lines.count]
         text.line(head)
+        text.field("Likely cause", first.origin?.text ?? "", .warn)
+        for (label, fact) in first.evidence { text.field(label, fact) }
         text.field("Reason", first.cause)
         text.field(fixes: fixes)
         if onlyName != nil { return starts }
@@ -75,7 +83,7 @@ package struct FindingGroup: Sendable {
     }
 }
 
-extension Findings {
+extension FindingList {
     /// A one-sentence summary that counts the findings and names the most severe one.
     package var response: LocalizedText {
         let groups = FindingGroup.all(of: listed)

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 import Cells
 import Localization
 package import Operations
@@ -12,44 +12,91 @@ package struct ProblemList: Sendable {
         /// A name that stays the same while the problem lasts.
         package let key: String
         package let object: ObjectReference?
+        /// Whether the row is above the risks and notes.
+        package let isUrgent: Bool
         /// The fix whose dialog Enter opens.
         package let fix: Fix?
+        /// The services of the finding's whole chain, and the time of its first failure.
+        package let chain: (services: [ServiceID], start: Moment?)
     }
 
     package private(set) var lines: [Line] = []
     package private(set) var rows: [Row] = []
+    private var keys: Set<String> = []
 
-    package init(_ findings: Findings, width: Int) {
+    package init(_ findings: FindingList, width: Int) {
         let problems = findings.problems
-        let others = FindingGroup.all(of: findings.listed.filter { !$0.isProblem })
+        let others = FindingGroup.all(of: findings.listed.filter { !$0.needsAttention })
         var text = Description()
-        if let worst = problems.first {
+        let urgent = findings.listed.filter(\.needsAttention)
+        if let worst = problems.map(\.severity).max() {
+            let count = Amount.count(problems.count, "problem")
+            let causes = urgent.count { $0.origin == nil }
+            let hasChain = causes < urgent.count
             text.respond(
-                LocalizedText(named: Amount.count(problems.count, "problem")),
-                worst.severity.role
+                hasChain
+                    ? "\(count), \(Amount.count(causes, "likely cause"))"
+                    : LocalizedText(named: count),
+                worst.role
             )
         } else {
             text.respond(others.isEmpty ? "No problems found" : "No current problems", .ok)
         }
         lines = text.lines
-        for group in FindingGroup.all(of: problems) { add(group, width: width) }
+        for group in FindingGroup.all(of: urgent.filter { $0.origin == nil }) {
+            let start =
+                group.first.followers > 0 ? (urgent.firstIndex(of: group.first) ?? 0) + 1 : 0
+            add(
+                group,
+                followers: Array(urgent[start...].prefix(group.first.followers)),
+                width: width
+            )
+        }
         if !others.isEmpty { lines += [Line(), Line("Risks and notes (\(others.count))", .title)] }
         for group in others { add(group, width: width) }
     }
 
-    private mutating func add(_ group: FindingGroup, width: Int) {
+    private mutating func add(_ group: FindingGroup, followers: [Finding] = [], width: Int) {
         var text = Description()
         let starts = group.write(into: &text)
         for (index, line) in text.lines.enumerated() {
-            if let number = starts.firstIndex(of: index) { addRow(for: group.findings[number]) }
+            if let number = starts.firstIndex(of: index) {
+                addRow(for: group.findings[number], in: [group.findings[number]] + followers)
+            }
             lines += Description.wrapped(line, toWidth: width)
+        }
+        let chain = [group.first] + followers
+        for follower in followers {
+            addRow(for: follower, in: chain)
+            lines.append(Self.line(of: follower).truncated(toWidth: width))
         }
     }
 
-    private mutating func addRow(for finding: Finding) {
+    private static func line(of follower: Finding) -> Line {
+        let indent = SafeText.space.repeated(2 * min(follower.origin?.depth ?? 1, 6))
+        let details = [follower.origin?.source, follower.logLine].compactMap(\.self)
+        return Line(indent + "└ ".safe, .dim) + follower.line
+            + Line(details.map { "  " + $0 }.joined(), .dim)
+    }
+
+    private mutating func addRow(for finding: Finding, in chain: [Finding]) {
         var key = "\(finding.kind.name)/\(finding.id)"
-        while rows.contains(where: { $0.key == key }) { key += "+" }
-        let object = finding.subject.reference ?? finding.objects.first?.reference
-        rows.append(Row(line: lines.count, key: key, object: object, fix: finding.dialogFix))
+        while !keys.insert(key).inserted { key += "+" }
+        let isNext = finding.origin != nil
+        rows.append(
+            Row(
+                line: lines.count,
+                key: key,
+                object: finding.subject.reference ?? finding.objects.first?.reference,
+                isUrgent: finding.needsAttention,
+                fix: finding.dialogFix,
+                chain: isNext
+                    ? rows[rows.count - 1].chain
+                    : (
+                        chain.compactMap(\.service),
+                        chain.compactMap { $0.change?.start ?? $0.since }.min()
+                    )
+            )
+        )
     }
 }

@@ -78,7 +78,7 @@ package struct LogFeed: Sendable {
     /// Returns the engine's reports that it cannot deliver a log, and the lines of the tasks.
     package func separateErrors(_ lines: [LogLine]) -> (errors: [String], lines: [LogLine]) {
         func isError(_ line: LogLine) -> Bool {
-            line.node == nil && cluster.store.service(ServiceID(digits: line.task.digits)) != nil
+            line.isEngineReport && cluster.store.service(ServiceID(digits: line.task.digits)) != nil
         }
         let errors = lines.filter(isError).map(\.text)
         return (errors, errors.isEmpty ? lines : lines.filter { !isError($0) })
@@ -94,7 +94,7 @@ package struct LogFeed: Sendable {
             if let lowest = options.level {
                 level = classifier.read(line).level
                 // A line without a node is the engine's report that it cannot read a task's log.
-                guard level.isAtLeast(lowest) || line.node == nil else { return nil }
+                guard level.isAtLeast(lowest) || line.isEngineReport else { return nil }
             }
             let text = line.plainText
             guard search?.isFound(in: text) ?? true else { return nil }
@@ -125,7 +125,7 @@ package struct LogFeed: Sendable {
             source: source.safe
         )
         // A later snapshot can still have the task.
-        if task != nil, line.node != nil { names[line.task] = found }
+        if task != nil, !line.isEngineReport { names[line.task] = found }
         return found
     }
 }

@@ -58,6 +58,9 @@ package enum LogTarget: Hashable, Sendable {
 }
 
 extension LogLine {
+    /// Whether the engine wrote the line about a log that it cannot read, so that no node is known.
+    var isEngineReport: Bool { node == nil }
+
     /// The text without color codes.
     package var plainText: String {
         let hasEscape = text.utf8.withContiguousStorageIfAvailable { $0.contains(0x1B) }

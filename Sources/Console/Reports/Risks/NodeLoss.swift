@@ -43,7 +43,9 @@ package struct NodeLoss: Hashable, Sendable {
             let text: LocalizedText = "\(service.name) moves to a worker, but needs a manager"
             found.append(Risk(.socket, text, service: service.name, fixes: [fix]))
         }
-        weaknesses = Self.order.flatMap { cause in found.filter { $0.cause == cause } }
+        weaknesses = Self.order.flatMap { cause in found.filter { $0.cause == cause } }.namingUsers(
+            in: store
+        )
     }
 
     private static func aboutSwarm(_ forecast: Forecast, lostNodes: Int, in store: Store) -> Risk? {

@@ -47,7 +47,7 @@ extension Risk {
                 risks.append(Risk(.downtime, downtime(of: service, data), service: service.name))
             }
         }
-        return risks + quorum(without: node, snapshot.managers)
+        return risks.namingUsers(in: store) + quorum(without: node, snapshot.managers)
     }
 
     /// Returns the risks of the one-shot services and cron jobs that are running on the node.

@@ -15,7 +15,8 @@ extension Risk {
 
     package var harm: Harm {
         switch cause {
-        case .outage: .lastingOutage
+        case .outage, .removed: .lastingOutage
+        case .scaledToZero where needsWarning: .lastingOutage
         case .downtime: .shortOutage
         case .data: .dataLoss
         case .update: .failedUpdate
@@ -61,7 +62,11 @@ extension Risk {
                 inventories: inventories
             )
         }
+        let ending = forecast.services.filter { $0.spec == nil || $0.spec?.mode.replicas == 0 }
         warnings += services.flatMap { $0.data + $0.others }.sorted { $0.harm < $1.harm }
+            .namingUsers(in: store, besides: Set(ending.map(\.name)))
+            .filter { $0.cause != .removed || $0.needsWarning }
+        warnings += reach(in: forecast, before: store)
         warnings += canaries(in: forecast, store)
         // An update that is still running replaces the tasks that it has not reached.
         let updating = forecast.services.filter { $0.update?.isActive == true }.map(\.name)

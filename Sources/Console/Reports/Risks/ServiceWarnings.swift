@@ -25,7 +25,20 @@ struct ServiceWarnings {
         Risk(cause, text, service: name, error: reason)
     }
 
-    var data: [Risk] { leftVolumes + [discardedDatabase].compactMap(\.self) }
+    var data: [Risk] { leftVolumes + [emptyStart, discardedDatabase].compactMap(\.self) }
+
+    /// Warns if a service that waits for a node would start on one that lacks its volumes.
+    private var emptyStart: Risk? {
+        guard let service = store.service(outlook.service), service.spec.mode.replicas == 1,
+            leftVolumes.isEmpty, replicas.count == 1, replicas[0].from == nil,
+            let node = replicas[0].to.flatMap({ store.node($0) })
+        else { return nil }
+        let data = DataLocation(of: service, inventories: inventories, in: store, now: store.now)
+        // A machine that has rejoined has a new ID, and still has its volumes.
+        let isHome = data.nodes?.contains { store.node($0)?.displayName == node.displayName }
+        guard !data.volumes.isEmpty, data.nodes != [], isHome != true else { return nil }
+        return warning(.data, "\(name) can then start with an empty volume")
+    }
 
     private var discardedDatabase: Risk? {
         guard let service = store.service(outlook.service),
@@ -72,7 +85,9 @@ struct ServiceWarnings {
 
     /// The warnings other than those about data, which a removed service never has.
     var others: [Risk] {
-        guard let spec = outlook.spec else { return [] }
+        guard let spec = outlook.spec else {
+            return outlook.before > 0 ? [warning(.removed, "\(name) is removed")] : []
+        }
         if Workload(of: spec, in: store, now: forecast.start).isOrdinaryJob {
             let stops = stoppedRun.map { [$0, unreplaced(spec)] } ?? []
             return (stops + [exited(spec), ineligible(spec), pending, failing]).compactMap(\.self)

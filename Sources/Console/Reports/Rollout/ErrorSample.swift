@@ -22,8 +22,7 @@ package struct SampledTasks: Sendable {
         let isNew = { RolloutTracker.isClean($0, for: service) }
         // An engine does not respond for a node that is down.
         func hasLog(_ task: SwarmTask) -> Bool {
-            task.state >= .running && task.state != .rejected
-                && task.nodeID.flatMap(store.node)?.status.state == .ready
+            task.wasStarted && task.nodeID.flatMap(store.node)?.status.state == .ready
         }
         func chosen(_ tasks: [SwarmTask], prefersOldest: Bool) -> [SwarmTask] {
             func rank(_ task: SwarmTask) -> (Int, Int64, TaskID) {
@@ -76,7 +75,7 @@ package struct ErrorSample: Sendable {
     /// Stores a task's last lines, or `nil` if they could not be read in time.
     package mutating func store(_ lines: [LogLine]?, of task: SwarmTask, at now: Moment) {
         // A line without a node is the engine's report that it cannot read the log.
-        let lines = lines.flatMap { $0.contains { $0.node == nil } ? nil : $0 }
+        let lines = lines.flatMap { $0.contains(where: \.isEngineReport) ? nil : $0 }
         reads[task.id] = (now, task.isDead && lines != nil)
         if let lines { logs[task.id] = TaskErrors(lines, of: task, now: now) }
     }

@@ -32,6 +32,24 @@ extension Line {
         return lines
     }
 
+    /// Returns the line truncated to a width, with an ellipsis.
+    package func truncated(toWidth width: Int) -> Line {
+        guard self.width > width else { return self }
+        var left = width
+        var kept: [Span] = []
+        for var span in spans {
+            guard span.text.width < left else {
+                // A wide character may leave one column free. The next span must not fill it.
+                span.text = (span.text + "…").truncated(toWidth: left)
+                kept.append(span)
+                break
+            }
+            left -= span.text.width
+            kept.append(span)
+        }
+        return Line(kept)
+    }
+
     /// Appends part of a word, and breaks it if it is too wide for a line.
     private mutating func append(
         _ span: Span,

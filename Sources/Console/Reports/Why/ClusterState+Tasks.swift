@@ -26,7 +26,12 @@ extension ClusterState {
         case .task(let id): return deceased(of: id)
         case .next(let id):
             let tasks = store.tasks(of: id)
-            let ended = tasks.filter(\.mayHaveFailed)
+            // The failures of an earlier release do not explain a problem of this one.
+            let service = store.service(id)
+            let ended = tasks.filter { task in
+                task.mayHaveFailed
+                    && service.map { $0.spec.task.runsSameContainers(as: task.spec.value) } != false
+            }
             // Prefer a slot that has had no running task since a failure.
             let unreplaced = ended.last { task in
                 !store.tasks(of: id, in: task.slotKey).contains { $0.state == .running }
@@ -45,7 +50,11 @@ extension ClusterState {
     private func deceased(of id: TaskID) -> SwarmTask? {
         guard let task = store.task(id) else { return nil }
         if task.isDead { return task }
-        if let before = predecessor(of: task), before.mayHaveFailed { return before }
+        if let before = predecessor(of: task), before.mayHaveFailed,
+            task.state == .running || before.spec.value.runsSameContainers(as: task.spec.value)
+        {
+            return before
+        }
         return task.state == .starting ? task : nil
     }
 }

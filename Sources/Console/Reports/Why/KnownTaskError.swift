@@ -46,12 +46,12 @@ package struct KnownTaskError: Sendable {
 
     /// Returns the entry for a container's last log lines.
     ///
-    /// Earlier lines are ignored, because the process survived whatever they report. A stack trace
-    /// counts as one line.
+    /// Only the last error and the last few records count, because the process survived the others.
     static func matching(log: [String]) -> KnownTaskError? {
         let readings = LogClassifier.readings(of: log)
         let start = readings.suffix(4).map(\.first).min() ?? 0
-        return log[start...].reversed().compactMap(matching).first(where: \.isInLog)
+        let lines = Crash.lastError(in: readings).map { log[$0] } + log[start...].reversed()
+        return lines.compactMap(matching).first(where: \.isInLog)
     }
 
     func matches(_ error: String) -> Bool {

@@ -31,10 +31,7 @@ struct PlacementAdvice {
         let available = nodes.filter(\.acceptsNewTasks)
         let rules = service.parsedConstraints
         let allowed = available.filter { rules.allMatch($0) }
-        // A node that only needs to come back may hold the service's data, so it goes first.
-        if let node = matching.first(where: { $0.status.state == .ready })
-            ?? matching.first(where: { StaleNode($0, in: store) == nil })
-        {
+        if let node = Self.awaited(among: matching, in: store) {
             (reason, fixes) = Self.unavailable(node, in: store)
             unavailableNode = node
         } else if service.spec.marker?.kind.isPin == true,
@@ -61,6 +58,20 @@ struct PlacementAdvice {
             fixes = advice.fixes
         }
         fixes = fixes.withRisks(for: service, in: store)
+    }
+
+    /// Returns the node that a service waits for, because no available node matches it.
+    static func unavailableNode(for service: Service, in store: Store) -> Node? {
+        let fit = TaskFit(service, in: store)
+        let matching = store.nodes { fit.mismatch(with: $0) == nil }
+        return matching.contains(where: \.acceptsNewTasks)
+            ? nil : awaited(among: matching, in: store)
+    }
+
+    /// A node that only needs to come back may hold the service's data, so it goes before other advice.
+    private static func awaited(among matching: [Node], in store: Store) -> Node? {
+        matching.first { $0.status.state == .ready }
+            ?? matching.first { StaleNode($0, in: store) == nil }
     }
 
     private static func text(_ platform: Platform) -> String {

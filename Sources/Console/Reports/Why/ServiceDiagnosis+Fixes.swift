@@ -21,14 +21,18 @@ extension ServiceDiagnosis {
                 Fix("continue it", .rollout(.promote, of: name)),
                 Fix("roll it back", .rollout(.abort, of: name)),
             ]
+        case .forceUpdate where tasks == .notRestarted && service.hasJustChanged(\.forceUpdate):
+            // The tasks of the last restart have failed too.
+            return [engineErrorFix ?? logs]
         case .forceUpdate:
             // New tasks would fail in the same way, so the fix for a node's problem comes first.
             let title: LocalizedText =
                 startProblem.map { "\($0.fix.text); then replace the tasks" } ?? "replace the tasks"
             return [Fix(title, .restart(service: name))]
-        case .readLogs: return [engineErrorFix ?? logs]
+        case .readLogs: return [engineErrorFix ?? (hasOnlyCleanExits ? .keepRunning : logs)]
         case .readHealthCheck:
-            return [Fix("see the result of the health check", .askWhy(service: name))]
+            let fix = Fix("see the result of the health check", .askWhy(service: name))
+            return [service.spec.healthCheckFix ?? fix]
         case .checkPlacement:
             return PlacementAdvice(service, in: store)?.fixes
                 ?? [Fix("see why each node is rejected", .askWhy(service: name))]
@@ -41,8 +45,15 @@ extension ServiceDiagnosis {
         }
     }
 
+    /// Whether the command keeps finishing without an error.
+    private var hasOnlyCleanExits: Bool {
+        let failures = runtimeFailures
+        return !failures.isEmpty
+            && failures.allSatisfy { $0.state == .complete && !$0.mayHaveFailedHealthCheck }
+    }
+
     /// The rollback, if its dry run passes.
-    private var rollback: [Fix] {
+    var rollback: [Fix] {
         let plan = ServiceRequest(.rollback(to: nil), of: service.id).plan(
             in: ClusterSnapshot(of: store, now: now)
         )

@@ -7,12 +7,13 @@ import SwarmStore
 /// The cause and the fix of a task's error, from the catalog of known errors.
 package struct TaskErrorAdvice {
     private let error: String
-    private let known: KnownTaskError?
+    private var known: KnownTaskError?
     private let service: String
     /// The name of the task's node, or an empty string if it is unknown.
     private let node: String
     private let memoryLimit: Int64
-    var isInStack = false
+    /// The service as it is now, if the caller knows it.
+    var current: Service?
 
     /// Looks up the error, and then the container's last log lines.
     ///
@@ -25,14 +26,16 @@ package struct TaskErrorAdvice {
         known = KnownTaskError.matching(error) ?? KnownTaskError.matching(log: log)
     }
 
-    init(_ task: SwarmTask, in store: Store) {
+    /// `known` is the entry for the task's log.
+    init(_ task: SwarmTask, known: KnownTaskError? = nil, in store: Store) {
         self.init(
             error: task.shownError,
             service: task.serviceName,
             node: task.nodeID.map { store.node($0)?.displayName ?? $0.short } ?? "",
             memoryLimit: task.spec.value.resources.limits.memoryBytes
         )
-        isInStack = store.service(task.serviceID)?.stack != nil
+        current = store.service(task.serviceID)
+        self.known = self.known ?? known
     }
 
     package init(_ failure: TaskFailure, log: [String] = [], service: String) {
@@ -59,6 +62,13 @@ package struct TaskErrorAdvice {
     /// The fix or where to look, or `nil` if only the task's logs can show the cause.
     package var fix: Fix? {
         if memoryLimit > 0, let fix = known?.fixWithMemoryLimit { return Fix(text(of: fix)) }
+        if known?.action == .why, let fix = current?.spec.healthCheckFix { return fix }
+        if known?.action == .restart, current?.hasJustChanged(\.forceUpdate) == true {
+            return Fix(
+                "a restart has not helped, so read Docker's log on \(nodeName)",
+                .readDockerLog
+            )
+        }
         if let known { return Fix(text(of: known.fix), known.action.map { [step(for: $0)] } ?? []) }
         guard isEngineError else { return nil }
         return Fix(
@@ -71,7 +81,7 @@ package struct TaskErrorAdvice {
         switch action {
         case .restart: .restart(service: service)
         case .registryAuth: .update(service: service, [.registryAuth], isInStack: false)
-        case .manager: .update(service: service, [.toManager], isInStack: isInStack)
+        case .manager: .update(service: service, [.toManager], isInStack: current?.stack != nil)
         case .why: .askWhy(service: service)
         case .logs: .readLogs(service: service)
         }
@@ -91,4 +101,21 @@ package struct TaskErrorAdvice {
         let names = template.split { !$0.isLetter }.compactMap { values[String($0)] }
         return LocalizedText(text: Self.translationKey(of: template), word: nil, names: names)
     }
+}
+
+extension ServiceSpec {
+    /// The fix for a health check that can never pass.
+    var healthCheckFix: Fix? {
+        ownNameInHealthCheck.map {
+            Fix(
+                "use 127.0.0.1 in the health check, because the service's own name \($0) leads only to healthy tasks"
+            )
+        }
+    }
+}
+
+extension Fix {
+    static let keepRunning = Fix(
+        "run a command that stays in the foreground, or make the service a job if it is meant to finish"
+    )
 }

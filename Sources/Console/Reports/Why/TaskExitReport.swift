@@ -179,7 +179,7 @@ extension TaskExitReport {
 
     /// The suggested fix, or `nil` if no action is needed.
     package var fix: Fix? {
-        guard let plainFix, let service = cluster.store.service(task.serviceID) else {
+        guard let plainFix, let service else {
             return plainFix
         }
         return [plainFix].withRisks(for: service, in: cluster.store).first
@@ -193,6 +193,10 @@ extension TaskExitReport {
             return Fix(ServiceDiagnosis.Reason.healthCheck(startPeriod: period).text)
         case .lost:
             return Fix("Swarm replaces the task on another node; use :node to check the lost node")
+        case .killedForMemory where hasJustRaised(\.resources.limits.memoryBytes):
+            return Fix(
+                "a higher limit has not helped, so look for a memory leak, or limit the program's own heap"
+            )
         case .killedForMemory:
             let more = Amount.bytes(min(max(memoryLimit, 32 << 20), Int64.max / 2) * 2)
             return Fix(
@@ -205,6 +209,12 @@ extension TaskExitReport {
             if exitState?.probes.contains(where: { $0.exitCode == 0 }) == true {
                 return Fix("the task was healthy at first; see the health check output below")
             }
+            if let fix = service?.spec.healthCheckFix { return fix }
+            if hasJustRaised({ $0.container.healthCheck?.startPeriod.components.seconds ?? 0 }) {
+                return Fix(
+                    "a longer start period has not helped; see the health check output below"
+                )
+            }
             let current = task.spec.value.container.healthCheck?.startPeriod ?? .zero
             return Fix(
                 "see the health check output below; if the task starts slowly, give it more time",
@@ -216,10 +226,18 @@ extension TaskExitReport {
         }
     }
 
-    private var isInStack: Bool { cluster.store.service(task.serviceID)?.stack != nil }
+    private var service: Service? { cluster.store.service(task.serviceID) }
+
+    /// Whether this task has failed although the last update gave it more than the one before had.
+    private func hasJustRaised(_ setting: (TaskSpec) -> Int64) -> Bool {
+        guard let service, let previous = service.previousSpec?.task, task.spec == service.taskSpec
+        else { return false }
+        let hadLimit = setting(previous) > 0 || cause == .unhealthy
+        return hadLimit && setting(previous) < setting(service.spec.task)
+    }
 
     private func change(_ edit: ServiceEdit) -> Fix.Step {
-        .update(service: task.serviceName, [edit], isInStack: isInStack)
+        .update(service: task.serviceName, [edit], isInStack: service?.stack != nil)
     }
 
     /// The catalog's advice for the task's error, its container's error or its last log lines.
@@ -234,7 +252,7 @@ extension TaskExitReport {
             service: task.serviceName,
             node: nodeName.string
         )
-        advice.isInStack = isInStack
+        advice.current = service
         return advice
     }
 

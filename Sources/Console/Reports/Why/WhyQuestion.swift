@@ -68,6 +68,7 @@ package struct WhyQuestion: Sendable {
                 LocalizedText(named: "\(finding.name): \(finding.explanation)\(cause)"),
                 role
             )
+            text.add(evidenceOf: finding)
             text.add(finding.fixes.filter { !$0.asksWhy && placement?.fixes.contains($0) != true })
         }
         let why = WhyText(

@@ -48,7 +48,16 @@ package struct WhyText {
             .map { TaskExitReport(task: $0, cluster: cluster, postMortem: postMortem) }
     }
 
-    package func lines() -> [Line] { status + explanation }
+    package func lines() -> [Line] { status + reach + explanation }
+
+    private var reach: [Line] {
+        guard let service, question == .next(service.id), deceased == nil else { return [] }
+        let diagnosis = cluster.diagnosis(of: service)
+        guard diagnosis.tasks == .running, !diagnosis.workload.exits else { return [] }
+        var text = Description()
+        ReachText(service: service, cluster: cluster).write(into: &text)
+        return text.lines(width: width)
+    }
 
     private var failedRelease: FailedRelease? {
         guard case .next(let id) = question else { return nil }
@@ -73,7 +82,7 @@ package struct WhyText {
             let isBelow =
                 finding.kind == .replicas
                 || finding.kind == .rollout && (failedRelease != nil || isWaiting)
-            guard finding.operation != nil || finding.severity > .note && !isBelow else { continue }
+            guard finding.operation != nil || finding.needsAttention && !isBelow else { continue }
             text.line(finding.line)
             if !finding.cause.isEmpty { text.line(Line(finding.cause)) }
             text.add(finding.fixes)
@@ -85,6 +94,7 @@ package struct WhyText {
             let status = "\(service.name): \(diagnosis.counts.presentText), \(diagnosis.statusWord)"
             text.respond(LocalizedText(named: status), diagnosis.role)
         }
+        for finding in findings.about(service.id) { text.add(evidenceOf: finding) }
         return text.lines(width: width)
     }
 
@@ -120,5 +130,16 @@ package struct WhyText {
             case .next(let id): cluster.store.tasks(of: id)
             }
         return tasks.contains { $0.isRefused && $0.isDesired }
+    }
+}
+
+extension Description {
+    /// Adds the change before a failure, and the likely cause with its own evidence and fixes.
+    mutating func add(evidenceOf finding: Finding) {
+        if let change = finding.change { field("Changed", change.text) }
+        guard let origin = finding.origin else { return }
+        field("Likely cause", origin.text, .warn)
+        for (label, fact) in origin.root.evidence { field("  \(label)", fact) }
+        field(fixes: origin.root.fixes)
     }
 }

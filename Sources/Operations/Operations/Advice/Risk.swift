@@ -22,8 +22,8 @@ package struct Risk: Hashable, Sendable {
         case downtime
         /// A service has no running replicas at the end.
         case outage
-        /// The user has asked for no replicas, which is the result and needs no warning.
-        case scaledToZero
+        /// The user has asked for this end of a service, which needs a warning only if others use it.
+        case scaledToZero, removed
         case pending, failing, unreplaced, ineligible
         /// An update does not complete, or does something else than the user may expect.
         case update
@@ -32,6 +32,8 @@ package struct Risk: Hashable, Sendable {
         /// The change runs a job again.
         case rerun
         case socket, port, image
+        /// Requests do not reach a running service.
+        case unreachable
         /// The change can disrupt another skep operation.
         case operation
         /// A failed, paused or unpromoted release would reach more tasks.
@@ -41,7 +43,9 @@ package struct Risk: Hashable, Sendable {
     package let cause: Cause
     /// The affected service, or `nil` if the risk is about the cluster.
     package let service: String?
-    package let text: LocalizedText
+    private let description: LocalizedText
+    /// The other services that depend on the affected one.
+    package var users: LocalizedText?
     /// The error of the affected tasks, which screens show in their task list instead.
     package let error: String?
     package let fixes: [Fix]
@@ -57,7 +61,7 @@ package struct Risk: Hashable, Sendable {
     ) {
         self.cause = cause
         self.service = service
-        self.text = text
+        description = text
         self.error = error
         self.fixes = fixes
     }
@@ -72,12 +76,14 @@ package struct Risk: Hashable, Sendable {
         self.init(.blocked(obstacle.kind), text, service: obstacle.service, fixes: fixes)
     }
 
+    package var text: LocalizedText { users.map { "\(description) (\($0))" } ?? description }
+
     /// The complete text for a subcommand.
     package var message: String {
         [subject, text.english, error].compactMap(\.self).joined(separator: ": ")
     }
 
-    package var needsWarning: Bool { cause != .scaledToZero }
+    package var needsWarning: Bool { users != nil || ![.scaledToZero, .removed].contains(cause) }
 
     /// The word for this risk in `--accept`.
     package var kind: RiskKind {
@@ -85,14 +91,14 @@ package struct Risk: Hashable, Sendable {
         case .blocked(let kind): kind
         case .quorum: .quorum
         case .data: .data
-        case .downtime, .outage, .scaledToZero: .downtime
+        case .downtime, .outage, .scaledToZero, .removed: .downtime
         case .pending: RiskKind(error.flatMap { FilterRejection(schedulerMessage: $0) })
         case .rerun: .job
         case .image: .image
         case .operation: .operation
         case .release: .release
         case .rejected, .unknown, .leader, .nodeDown, .secondWriter, .failing, .unreplaced,
-            .ineligible, .update, .job, .socket, .port:
+            .ineligible, .update, .job, .socket, .port, .unreachable:
             .service
         }
     }

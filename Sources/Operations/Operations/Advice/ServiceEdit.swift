@@ -41,7 +41,9 @@ package enum ServiceEdit: Hashable, Sendable {
     func skepCommand(for service: String) -> QuotedCommand? {
         switch self {
         case .image(let image): "skep set image \(service + "=" + image)"
-        case .label(let edit): "skep label service \(service) \(edit.argument)"
+        // skep's own label command does not show the labels with its state.
+        case .label(let edit) where !InternalLabel.contains(edit.name):
+            "skep label service \(service) \(edit.argument)"
         default: nil
         }
     }
@@ -54,7 +56,7 @@ package enum ServiceEdit: Hashable, Sendable {
         case .label(let edit):
             edit.value == nil ? nil : #"deploy: {labels: ["\#(edit.argument)"]}"#
         case .image(let image): "image: \(image)"
-        case .addNetwork(let name): "networks: [\(name)]"
+        case .addNetwork(let name): "add the network \(name) to the service's networks"
         case .removePort(let port): "remove the port with the target \(port)"
         case .healthCommand(let command): "healthcheck: {test: \(command)}"
         case .healthStartPeriod(let time): "healthcheck: {start_period: \(time)}"

@@ -161,7 +161,7 @@ extension TaskSpec {
     ///
     /// Placement is ignored, because a task that was moved by a drain or rebalance keeps the
     /// temporary constraint.
-    func runsSameContainers(as other: TaskSpec) -> Bool {
+    package func runsSameContainers(as other: TaskSpec) -> Bool {
         var own = self
         own.forceUpdate = other.forceUpdate
         own.placement = other.placement

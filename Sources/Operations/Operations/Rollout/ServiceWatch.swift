@@ -158,6 +158,11 @@ package struct ServiceWatch: Sendable {
         occasion != .lastUpdate && replicas == nil && service.userSpec.task.equals(userTask)
     }
 
+    /// Whether a slot has failed twice with the same error.
+    package var hasRepeatedFailure: Bool {
+        Set(failures.map { [$0.location, $0.error] }).count < failures.count
+    }
+
     package var hasFailed: Bool { if case .failed = state { true } else { false } }
     var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
 

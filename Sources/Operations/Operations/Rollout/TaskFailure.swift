@@ -37,6 +37,13 @@ package struct TaskFailure: Hashable, Sendable {
 }
 
 extension SwarmTask {
+    /// Whether a node has started the task.
+    ///
+    /// Swarm also rejects a running task when its node changes.
+    package var wasStarted: Bool {
+        state >= .running && (state != .rejected || (isEvicted && status.container != nil))
+    }
+
     /// Whether the task's node has been unable to start it for 30 seconds, and reports an error.
     ///
     /// After a pull timeout, Docker 29 leaves a task in `preparing` permanently, and Swarm keeps waiting.

@@ -135,7 +135,7 @@ extension DataLocation {
     private func writtenNodes(of slot: [SwarmTask], _ volumes: [String]) -> [NodeID] {
         let isOnlyFailure = slot.count(where: \.hasFailed) == 1
         let writers = slot.filter { task in
-            guard task.state >= .running, task.state != .rejected, task.status.container != nil,
+            guard task.wasStarted, task.status.container != nil,
                 task.spec.value.container.mounts.contains(where: { volumes.contains($0.source) })
             else { return false }
             // An engine reports 255 for a container that its node's restart ended, and 137 after a kill.

@@ -14,6 +14,7 @@ enum KoreanTexts {
         drawing,
         errors,
         fixes,
+        causes,
         forecast,
         forward,
         keys,

@@ -41,7 +41,7 @@ struct TestSwarm {
         return snapshot
     }
 
-    var findings: Findings { Findings(snapshot, at: now) }
+    var findings: FindingList { FindingList(snapshot, at: now) }
 
     mutating func run(_ time: Duration) { _ = world.apply(.timePassed, at: world.now + time) }
 

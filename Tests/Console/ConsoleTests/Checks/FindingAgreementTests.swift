@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Forecasting
+import DockerCommands
 import Localization
 import Operations
 import SwarmModel
@@ -23,28 +24,39 @@ struct FindingAgreementTests {
         var live = try row.cluster()
         let others = try row.networkFindings(in: live)
         let cluster = try #require(live.driver.model.cluster)
-        let checks = Findings(cluster, withRisks: true, adding: others)
+        let checks = FindingList(cluster, withRisks: true, adding: others)
         let finding = try #require(checks.all.first { $0.kind.name == row.kind })
         #expect(finding.severity == .note || !finding.fixes.isEmpty || finding.kind == .caution)
         if others.isEmpty { try checkReaders(of: finding, in: &live) }
-        checkAlert(for: finding, in: Findings(cluster, adding: others))
-        guard others.isEmpty else { return }
+        checkAlert(for: finding, in: FindingList(cluster, adding: others))
+        if others.isEmpty { try checkFix(of: finding, among: checks, row, in: &live) }
+    }
 
+    private func checkFix(
+        of finding: Finding,
+        among before: FindingList,
+        _ row: FindingCase,
+        in live: inout LiveCluster
+    ) throws {
         if let repair = row.repair {
             try repair(&live)
         } else {
             try live.confirmFix(of: finding)
         }
         live.run(.seconds(90))
-        let after = Findings(try #require(live.driver.model.cluster), withRisks: true)
+        let after = FindingList(try #require(live.driver.model.cluster), withRisks: true)
         let left = after.all.filter { $0.kind == finding.kind && $0.severity >= finding.severity }
-        #expect(left == [])
-        #expect(after.problems.allSatisfy { new in checks.all.contains { $0.kind == new.kind } })
+        #expect(left.map(\.message) == [])
+        let known = before.all.map(\.kind)
+        #expect(
+            after.all.filter { $0.severity == .failure && !known.contains($0.kind) }.map(\.message)
+                == []
+        )
     }
 
     private func checkReaders(of finding: Finding, in live: inout LiveCluster) throws {
         let cluster = try #require(live.driver.model.cluster)
-        let findings = Findings(cluster)
+        let findings = FindingList(cluster)
         let count = findings.problems.count
         #expect(findings.all.contains(finding) == !finding.kind.isRisk)
         #expect(live.driver.model.findings.problems.map(\.line) == findings.problems.map(\.line))
@@ -56,7 +68,8 @@ struct FindingAgreementTests {
         ).string
         #expect(status.contains("no problems found") == (count == 0))
         #expect(
-            status.split(separator: "\n").count { $0.hasPrefix("✗") || $0.hasPrefix("▲") } == count
+            status.split(separator: "\n").count { $0.hasPrefix("✗") || $0.hasPrefix("▲") }
+                == findings.listed.count(where: \.needsAttention)
         )
 
         live.command("checks")
@@ -80,12 +93,12 @@ struct FindingAgreementTests {
         }
     }
 
-    private func checkAlert(for finding: Finding, in findings: Findings) {
+    private func checkAlert(for finding: Finding, in findings: FindingList) {
         var tracker = AlertTracker()
         let timeout = AlertTracker.Timeout(shortage: .zero, gathering: .zero)
         let notice = tracker.read(findings.all, at: ClusterBuilder.epoch, timeout)
         let item = notice?.begun.first { $0.kind == finding.kind.name }
-        if finding.severity == .failure { #expect(item != nil) }
+        if finding.severity == .failure, !finding.isPart { #expect(item != nil) }
         guard let item else { return }
         #expect(finding.isProblem && item.words == finding.explanation.english)
         #expect(item.fix ?? "" == finding.fixes.text.english)
@@ -99,10 +112,28 @@ extension LiveCluster {
         let fix = try #require(finding.dialogFix)
         for _ in 0..<10 where driver.model.selectedProblem?.fix != fix { type("j") }
         type("<enter>")
-        let dialog = try #require(driver.dialog, "\(driver.text)")
-        if let name = dialog.contents.confirmName { type(name) }
+        if let command = fix.command, command.text.hasPrefix("docker ") {
+            // The console runs docker's commands outside its model, with the same dialogs.
+            try #require(driver.model.surface == .docker, "\(driver.text)")
+            return try docker(command.text)
+        }
+        let name = try #require(driver.dialog.map(\.contents.confirmName), "\(driver.text)")
+        if let name { type(name) }
         for _ in 0..<4 where ![.accept, .field].contains(driver.dialog?.focus) { type("<tab>") }
         type("<enter>")
-        try #require(driver.dialog == nil, "\(driver.text)")
+        let isClosed = driver.dialog == nil
+        try #require(isClosed, "\(driver.text)")
+    }
+
+    private mutating func docker(_ line: String) throws {
+        var shell = ShellRun(try ShellScript.read(line))
+        while case .run(let call) = shell.next(),
+            case .call(let invocation) = try DockerGrammar.read(call.arguments)
+        {
+            let caller = CallerEnvironment(store: store, volumeNode: try node("node1").id)
+            for command in try CommandPlan(invocation, in: caller).commands { try perform(command) }
+            run(.seconds(5))
+            shell.respond(ShellRun.Outcome())
+        }
     }
 }

@@ -22,7 +22,7 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
 
     var testDescription: String { variant.isEmpty ? kind : "\(kind), \(variant)" }
 
-    static let all = swarm + nodes + services + operations + networks + risks
+    static let all = swarm + nodes + services + operations + networks + reach + risks
 
     func cluster() throws -> LiveCluster {
         var live = try LiveCluster(managers: managers, workers: 3)
@@ -157,6 +157,9 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
     private static let operations = [
         Self(kind: "drain") { live in
             try live.perform(try live.node("node2").pausing(for: .drain, nil))
+        } repair: { live in
+            live.command("activate node2")
+            live.type("<enter>")
         },
         Self(kind: "rebalance") { live in
             try live.createPair()
@@ -276,6 +279,29 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
         return row
     }
 
+    private static let reach = [
+        Self(kind: "stopped") { live in
+            try live.createShop()
+            try live.update("db") { $0.mode = .replicated(replicas: 0) }
+        },
+        Self(kind: "broken-route") { try $0.createRoute(over: ["back"]) },
+        Self(kind: "uncertain-route") { try $0.createRoute(over: ["front", "back"]) },
+        Self(kind: "no-shared-network") { live in
+            try live.createRoute(over: ["front"])
+            try live.create("api") { $0.task.container.environment = ["WEB_HOST=web"] }
+        },
+        Self(kind: "ambiguous-name") {
+            try $0.createTwoStacks()
+        } repair: { live in
+            try live.update("api") { $0.task.container.environment = ["DB_HOST=prod_db"] }
+        },
+        Self(kind: "shared-name") {
+            try $0.createTwoStacks()
+        } repair: { live in
+            try live.update("test_db") { $0.task.networks = [] }
+        },
+    ]
+
     private static let risks = [
         Self(kind: "even-managers", managers: 4) { _ in },
         Self(kind: "managers-in-one-zone", managers: 3) { live in
@@ -381,6 +407,45 @@ extension LiveCluster {
         try create("web", replicas: replicas) { spec in
             spec.task.networks = [NetworkAttachmentSpec(target: network)]
             spec.task.placement.constraints = ["node.role==manager"]
+        }
+    }
+
+    private mutating func attachment(to name: String) throws -> NetworkAttachmentSpec {
+        if store.network(named: name) == nil {
+            var spec = NetworkSpec(name: name)
+            spec.driver.name = "overlay"
+            try perform(.createNetwork(spec))
+        }
+        return NetworkAttachmentSpec(target: try #require(store.network(named: name)).id)
+    }
+
+    /// Creates a Traefik on the network `front`, and a service with a route.
+    fileprivate mutating func createRoute(over networks: [String]) throws {
+        let front = try attachment(to: "front")
+        let own = try networks.map { try attachment(to: $0) }
+        try create("proxy", replicas: 2, image: "traefik:v3.6") { spec in
+            spec.task.networks = [front]
+            spec.task.container.environment = ["TRAEFIK_PROVIDERS_SWARM=true"]
+        }
+        try createPair { spec in
+            spec.task.networks = own
+            spec.labels["traefik.http.routers.web.rule"] = "Host(`web`)"
+            spec.labels["traefik.http.services.web.loadbalancer.server.port"] = "80"
+        }
+    }
+
+    fileprivate mutating func createTwoStacks() throws {
+        let common = try attachment(to: "common")
+        for stack in ["prod", "test"] {
+            try create(stack + "_db", replicas: 2) { spec in
+                spec.labels[StackLabel.namespace] = stack
+                spec.task.networks = [common]
+                spec.task.networks[0].aliases = ["db"]
+            }
+        }
+        try create("api", replicas: 2) { spec in
+            spec.task.networks = [common]
+            spec.task.container.environment = ["DB_HOST=db"]
         }
     }
 

@@ -63,7 +63,8 @@ struct FindingsOnScreenTests {
         }
         live.run(.seconds(20))
         live.command("why db")
-        #expect(live.text.contains("✓ db: 1/1, running One more replica would not fit"))
+        #expect(live.text.contains("✓ db: 1/1, running It has no published port and no network"))
+        #expect(live.text.contains("One more replica would not fit"))
     }
 
     @Test mutating func `a finished rollout shows the task that runs now`() throws {

@@ -34,7 +34,7 @@ struct SwarmCheckTests {
 
     @Test func `a healthy swarm has no findings`() {
         let (builder, _, _) = swarm()
-        let checks = Findings(builder.snapshot, at: builder.wall, withRisks: true)
+        let checks = FindingList(builder.snapshot, at: builder.wall, withRisks: true)
         #expect(checks.all == [])
         #expect(checks.response == "No problems found")
     }
@@ -99,7 +99,7 @@ struct SwarmCheckTests {
         builder.pass(Self.day * 3)
         #expect(found(.forgottenNodes, in: builder) == ["node5: availability drain for 3d"])
         // A more specific finding suppresses the general finding for the same node.
-        let checks = Findings(builder.snapshot, at: builder.wall, withRisks: true)
+        let checks = FindingList(builder.snapshot, at: builder.wall, withRisks: true)
         #expect(checks.all.map(\.checkName) == ["forgotten-nodes"])
     }
 
@@ -219,7 +219,7 @@ struct SwarmCheckTests {
             }
             builder.task(service, slot: 1, on: nodes[0], .complete, desired: .shutdown)
         }
-        let findings = Findings(builder.snapshot, at: builder.wall, withRisks: true).all
+        let findings = FindingList(builder.snapshot, at: builder.wall, withRisks: true).all
             .filter { $0.checkName == "replicas" }
         #expect(findings.map(\.severity) == [.warning])
         #expect(findings.first?.reason.contains("health check") == true)
@@ -256,7 +256,7 @@ struct SwarmCheckTests {
         var (builder, nodes, web) = swarm(managers: 4)
         builder.change(web) { $0.spec.task.container.image = "nginx" }
         builder.change(nodes[5]) { $0.status.state = .down }
-        let checks = Findings(builder.snapshot, at: builder.wall, withRisks: true)
+        let checks = FindingList(builder.snapshot, at: builder.wall, withRisks: true)
         #expect(checks.all.map(\.checkName) == ["node", "even-managers", "moving-tag"])
         #expect(checks.response.english == "1 error, 1 warning; most severe: node6: down")
         #expect(checks.all.allSatisfy { !$0.message.isEmpty })

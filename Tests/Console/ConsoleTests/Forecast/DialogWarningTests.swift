@@ -86,7 +86,7 @@ struct DialogWarningTests {
         live.type("^u2")
         #expect(!live.text.contains("▲ web"))
         live.type("^u0")
-        #expect(live.text.contains("▲ web will have no running replicas"))
+        #expect(live.text.contains("web stops, because it is scaled to 0"))
     }
 
     @Test func `removing a label warns about the services that need it`() throws {

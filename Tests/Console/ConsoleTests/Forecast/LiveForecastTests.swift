@@ -97,7 +97,7 @@ struct LiveForecastTests {
         live.run(.seconds(5))
         live.command("why far")
         #expect(live.text.contains("✗ No suitable node: constraints not satisfied on 3 nodes"))
-        #expect(live.text.contains("label a node: docker node update --label-add disk=ssd NODE"))
+        #expect(live.text.contains("label a node: skep label node NODE disk=ssd"))
         try live.update("far") { $0.task.placement.constraints = [] }
         live.run(.seconds(20))
         live.command("why far.1")

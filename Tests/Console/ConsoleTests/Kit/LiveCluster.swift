@@ -56,7 +56,7 @@ struct LiveCluster {
 
     /// The findings that `skep status` would report.
     var findings: [Finding] {
-        Findings(snapshot, at: snapshot.wallTime(of: world.now)).all
+        FindingList(snapshot, at: snapshot.wallTime(of: world.now)).all
     }
 
     private var snapshot: ClusterSnapshot {

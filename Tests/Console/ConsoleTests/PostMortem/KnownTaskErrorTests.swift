@@ -63,10 +63,14 @@ struct KnownTaskErrorTests {
         #expect(KnownTaskError.matching(error)?.title == nil)
     }
 
-    @Test func `only the last log lines count, and only for entries about logs`() {
+    @Test func `only the last error and the last lines count, and only for entries about logs`() {
         let line = "exec /app: exec format error"
         #expect(KnownTaskError.matching(log: [line])?.title == "exec format error")
-        #expect(KnownTaskError.matching(log: [line, "a", "b", "c", "d"])?.title == nil)
+        let later = (1...10).map { "request \($0)" }
+        #expect(
+            KnownTaskError.matching(log: [line] + later.prefix(4))?.title == "exec format error"
+        )
+        #expect(KnownTaskError.matching(log: [line] + later)?.title == nil)
         #expect(KnownTaskError.matching(log: ["bind: address already in use"])?.title == nil)
     }
 

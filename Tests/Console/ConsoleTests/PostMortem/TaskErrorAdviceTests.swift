@@ -92,7 +92,7 @@ struct TaskErrorAdviceTests {
         var cluster = Cluster { $0.task.restart = RestartPolicy(condition: .none) }
         cluster.add(.rejected, error: Self.fullDisk, desired: .shutdown)
         let fix = try cluster.fix()
-        #expect(fix.hasPrefix("check df -h") && fix.hasSuffix("update --force web"))
+        #expect(fix.hasPrefix("check df -h") && fix.hasSuffix("skep restart web"))
     }
 
     @Test func `a container that failed to start is not reported as an exit`() throws {

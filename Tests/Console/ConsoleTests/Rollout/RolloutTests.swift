@@ -28,7 +28,7 @@ struct RolloutTests {
         #expect(driver.text.contains("update stalled 6/6"))
         driver.command("describe service shop_web")
         #expect(driver.text.contains("all slots are updated, but Swarm waits"))
-        let findings = Findings(demo.snapshot, at: demo.builder.wall).all.about(demo.web)
+        let findings = FindingList(demo.snapshot, at: demo.builder.wall).all.about(demo.web)
         #expect(
             findings.contains {
                 $0.severity == .warning && $0.reason.hasPrefix("all slots are updated")

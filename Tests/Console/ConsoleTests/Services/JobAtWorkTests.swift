@@ -91,7 +91,7 @@ struct JobAtWorkTests {
         try live.perform(.updateNode(node.id, version: node.meta.version, spec: spec))
         live.run(.seconds(60))
         live.command("why job")
-        #expect(live.text.contains("force an update (r) to run it"))
+        #expect(live.text.contains("force an update to run it"))
         #expect(live.findings.contains { $0.message.hasSuffix("never scheduled") })
         try live.update("job") { $0.task.forceUpdate += 1 }
         live.run(.seconds(10))

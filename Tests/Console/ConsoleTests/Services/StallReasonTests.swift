@@ -46,11 +46,11 @@ struct StallReasonTests {
         live.run(.seconds(30))
         live.command("services")
         #expect(live.text.contains("2 missing, 2 stuck"))
-        #expect(live.findings.first?.reason.ranges(of: "no longer schedules this task").count == 1)
+        #expect(live.findings.last?.reason.ranges(of: "no longer schedules this task").count == 1)
         live.command("why a.1")
         #expect(
             live.text.contains(
-                "Swarm no longer schedules this task because the service has changed; force an update (r)"
+                "Swarm no longer schedules this task because the service has changed; force an update"
             )
         )
         #expect(!live.text.contains("The task would run on"))
@@ -109,7 +109,7 @@ struct StallReasonTests {
         live.type("<esc>")
         live.command("why a.1")
         #expect(live.text.contains("No suitable node"))
-        #expect(live.text.contains("the service has changed; force an update (r)"))
+        #expect(live.text.contains("the service has changed; force an update"))
     }
 
     @Test func `NSN-3 does not predict pending tasks that the change removes`() throws {

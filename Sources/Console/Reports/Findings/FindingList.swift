@@ -10,10 +10,12 @@ import SwarmStore
 ///
 /// The header, the problems view, `status`, `why`, `watch`, incident reports and the end of a wait
 /// only filter and format this list.
-package struct Findings: Sendable {
+package struct FindingList: Sendable {
     /// One finding for each condition, as JSON output and alerts list them.
     package let all: [Finding]
     /// The same findings for a person, in which each problem appears once with all of its parts.
+    ///
+    /// The problems that likely follow from a finding come directly after it.
     package let listed: [Finding]
     /// The overall status, such as `3 of 3 nodes ready` and `3 managers, 3 reachable, tolerates 1
     /// failure`.
@@ -52,8 +54,8 @@ package struct Findings: Sendable {
         var found = Self.observed(context, trackers) + others + checks.flatMap { $0.look(context) }
         let forgotten = Set(found.filter { $0.kind == SwarmCheck.forgottenNodes.kind }.map(\.id))
         found.removeAll { $0.kind == .availability && forgotten.contains($0.id) }
-        listed = found.joinParts(in: store).bySeverity
-        all = found.bySeverity
+        listed = CauseChain.ordered(found.joinParts(in: store).bySeverity, in: cluster)
+        all = Self.sharingCauses(of: listed, with: found).bySeverity
     }
 
     private static func observed(_ context: CheckContext, _ trackers: RolloutTrackers?) -> [Finding]
@@ -71,6 +73,28 @@ package struct Findings: Sendable {
         found.addMaintenance(in: cluster.store, now: context.now)
         found.addOperations(in: cluster.store, now: context.now)
         return found
+    }
+
+    /// Gives the separate findings the order and the origins of the joined ones.
+    private static func sharingCauses(of listed: [Finding], with found: [Finding]) -> [Finding] {
+        let chained = listed.filter { $0.origin != nil || $0.followers > 0 || $0.explainsLink }
+        guard !chained.isEmpty else { return found }
+        var all = found + listed.filter { $0.kind == .stopped }
+        var ranks: [Int: Int] = [:]
+        let positions = Dictionary(grouping: all.indices) { all[$0].id }
+        for (rank, whole) in chained.enumerated() {
+            for index in positions[whole.id] ?? []
+            where all[index].kind == whole.kind || all[index].isPart {
+                ranks[index] = rank
+                all[index].follow(whole.origin)
+                guard whole.explainsLink, all[index].kind == whole.kind else { continue }
+                all[index].cause = whole.cause
+                all[index].fixes = whole.fixes
+            }
+        }
+        return all.indices.sorted { (ranks[$0] ?? .max, $0) < (ranks[$1] ?? .max, $1) }.map {
+            all[$0]
+        }
     }
 
     package var problems: [Finding] { listed.filter(\.isProblem) }

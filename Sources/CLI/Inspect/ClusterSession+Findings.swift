@@ -1,0 +1,49 @@
+import Basics
+import ClusterSession
+import Localization
+import POSIX
+import Reports
+import SwarmModel
+
+extension ClusterSession {
+    /// Returns the findings with the last errors of the failed tasks, which `cluster` remembers.
+    func findings(
+        in cluster: inout ClusterState,
+        withRisks: Bool = false,
+        adding others: [Finding] = []
+    )
+        async -> FindingList
+    {
+        let findings = FindingList(cluster, withRisks: withRisks, adding: others)
+        let tasks = cluster.unreadCrashes(of: findings.listed, at: .now)
+        guard !tasks.isEmpty, cluster.snapshot.lostContact == nil else { return findings }
+        await withTaskGroup { group in
+            for task in tasks {
+                group.addTask {
+                    let log = await FailureDetails.within(Crash.timeout) {
+                        await self.lastLines(of: task.id)
+                    }
+                    return (task.serviceID, Crash(of: task, log: log ?? [], at: .now))
+                }
+            }
+            for await (service, crash) in group { cluster.crashes[service] = crash }
+        }
+        return FindingList(cluster, withRisks: withRisks, adding: others)
+    }
+
+    func lastLines(of task: TaskID) async -> [String] {
+        let request = LogRequest(target: .task(task), follow: false, tail: LogExcerpt.searchedLines)
+        var found: [String] = []
+        for await batch in await logs(request) { found += batch.map(\.text) }
+        return found.suffix(LogExcerpt.searchedLines)
+    }
+}
+
+extension Finding {
+    /// The likely cause, the change and the last error, each on a line.
+    func evidenceLines(indent: String, namesCause: Bool = true) -> [String] {
+        let cause = namesCause ? origin.map { ["likely cause: \($0.text.english)"] } ?? [] : []
+        return (cause + evidence.map { "\($0.label.english.lowercased()): \($0.text.english)" }).map
+        { indent + $0 }
+    }
+}

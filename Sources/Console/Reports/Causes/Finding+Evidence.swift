@@ -1,0 +1,113 @@
+import Basics
+import ClusterSession
+package import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+extension Finding {
+    /// The problem that a finding likely follows from.
+    package struct Origin: Hashable, Sendable {
+        /// The start of the chain.
+        ///
+        /// The array only breaks the recursion of the type.
+        private let first: [Finding]
+        /// The name of the next service or node in the chain.
+        package let through: String
+        /// Where the service names the next one, or `nil` if that is a node or a network.
+        package let source: String?
+        /// The number of links to the start.
+        package let depth: Int
+
+        init(_ parent: Finding, source: String?) {
+            first = parent.origin?.first ?? [parent]
+            through = parent.name
+            self.source = source
+            depth = (parent.origin?.depth ?? 0) + 1
+        }
+
+        package var root: Finding { first[0] }
+
+        /// The cause in a few words, such as `shop_db (DATABASE_URL): 0/1 running, down`.
+        package var text: LocalizedText {
+            let link =
+                source.map { depth == 1 ? $0 : "\($0) → \(through)" }
+                ?? (depth == 1 ? nil : through)
+            return link.map { "\(root.name) (\($0)): \(root.text)" } ?? "\(root.name): \(root.text)"
+        }
+    }
+
+    /// The facts behind the finding, each with its label.
+    package var evidence: [(label: LocalizedText, text: LocalizedText)] {
+        let facts: [(LocalizedText, LocalizedText?)] = [
+            ("Changed", change?.text), ("Log", logLine.map { LocalizedText(named: $0) }),
+        ]
+        return facts.compactMap { label, text in text.map { (label, $0) } }
+    }
+
+    /// Adds the failed task, its last error and the change before it.
+    mutating func addEvidence(
+        _ diagnosis: ServiceDiagnosis,
+        in cluster: ClusterState,
+        isBrief: Bool
+    ) {
+        guard diagnosis.isSmallEnoughToExplain else { return }
+        let service = diagnosis.service
+        let failures = diagnosis.runtimeFailures
+        let task =
+            kind == .rollout
+            ? ServiceDiagnosis.failedTask(ofUpdate: service, in: cluster.store) : failures.last
+        failedTask = task.flatMap { $0.hasRun ? $0.id : nil }
+        since = failures.first.map { cluster.store.endTime(of: $0) }
+        let crash = task.flatMap { task in
+            cluster.crashes[service.id].flatMap { task.hasRun && $0.explains(task) ? $0 : nil }
+        }
+        // The log of an unhealthy or killed task ends with whatever it was doing.
+        if let task, task.hasExitedByItself || crash?.known != nil { logLine = crash?.line }
+        if isBrief { return }
+        change = RecentChange(of: service, in: cluster).flatMap { $0.affectsTasks ? $0 : nil }
+        let logs = [Fix.Step.readLogs(service: service.name)]
+        if let task, let known = crash?.known,
+            let fix = TaskErrorAdvice(task, known: known, in: cluster.store).fix
+        {
+            fixes = fixes.map { $0.steps == logs ? fix : $0 }.withRisks(
+                for: service,
+                in: cluster.store
+            )
+        } else if logLine != nil {
+            fixes.removeAll { $0.steps == logs }
+        }
+        if kind == .replicas, change != nil, task != nil, diagnosis.update == nil {
+            fixes = diagnosis.rollback + fixes
+        }
+    }
+}
+
+extension ServiceDiagnosis {
+    /// The tasks of the current spec that have run and then failed, oldest first, while that is the service's problem.
+    var runtimeFailures: [SwarmTask] {
+        guard [.restarting, .notRestarted, .jobFailing, .missing, .starting].contains(tasks) else {
+            return []
+        }
+        let current = store.tasks(of: service.id).filter { $0.spec == service.taskSpec }
+        guard !current.contains(where: { $0.isRefused && $0.isDesired }) else { return [] }
+        let failed = current.filter(\.hasFailed).sorted { $0.meta.createdAt < $1.meta.createdAt }
+        // A slot that runs again has recovered, unless it is in a restart loop.
+        let open = failed.filter { task in
+            tasks == .restarting || !current.contains { $0.slotKey == task.slotKey && $0.isServing }
+        }
+        return open.last?.hasRun == true ? open.filter(\.hasRun) : []
+    }
+}
+
+extension SwarmTask {
+    fileprivate var hasRun: Bool {
+        state != .rejected && !status.error.hasPrefix("starting container failed")
+    }
+
+    fileprivate var hasExitedByItself: Bool {
+        status.error.hasPrefix("task: non-zero exit")
+            && !status.error.hasSuffix("unhealthy container")
+            && status.container?.exitCode != 137
+    }
+}

@@ -1,0 +1,86 @@
+import Basics
+import Cells
+import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+/// The part of the `why` page that follows the way of a request to a running service.
+struct ReachText {
+    let service: Service
+    let cluster: ClusterState
+
+    private var store: Store { cluster.store }
+
+    func write(into text: inout Description) {
+        let specs = store.services.map(\.spec)
+        let problems = ReachProblem.all(in: specs, store: store).filter {
+            $0.service == service.name || $0.affected.contains(service.name)
+        }
+        if let broken = problems.min(by: { $0.step < $1.step }) {
+            // The finding at the top of the page already has a route that is certainly broken.
+            guard broken.step != .route else { return }
+            text.respond("\(broken.service): \(broken.text)", .warn)
+            let owner = store.service(named: broken.service) ?? service
+            return text.add(broken.fixes.withRisks(for: owner, in: store))
+        }
+        let proxy = TraefikRoutes(specs, store: store).proxy(of: service.spec)
+        guard proxy != nil || !ports.isEmpty || !networks.isEmpty else {
+            return text.line(
+                Line(
+                    "It has no published port and no network, so no client can connect to it.",
+                    .dim
+                )
+            )
+        }
+        text.section("How to reach it")
+        text.field(
+            "Published ports",
+            ports.isEmpty
+                ? "none, so no client outside the swarm connects directly"
+                : LocalizedText(named: ports.joined(separator: ", "))
+        )
+        if let proxy { text.field("Route", "through Traefik (\(proxy))") }
+        text.field("Names", names.joined(separator: "; "))
+        let counts = cluster.diagnosis(of: service).counts
+        text.field(
+            "Tasks",
+            service.spec.task.container.hasHealthCheck
+                ? "\(counts.presentText) healthy"
+                : "\(counts.presentText) running; check that they listen on 0.0.0.0"
+        )
+        text.add([
+            Fix(
+                "The specs show no broken step. Test the connections",
+                .shell("skep network check --probe")
+            )
+        ])
+        text.line(Line())
+    }
+
+    private var ports: [String] {
+        let hosts = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID).uniqued()
+        let nodes = Amount.list(hosts.map { cluster.nodeName($0).string }.sorted(), limit: 3)
+        return (service.endpoint?.ports ?? service.spec.endpoint?.ports ?? []).map { port in
+            let mapping = "\(port.publishedPort) → \(port.targetPort)/\(port.transport.rawValue)"
+            return localized(
+                port.publishMode == .host
+                    ? "\(mapping) only on \(nodes)" : "\(mapping) on every node"
+            )
+        }
+    }
+
+    private var networks: [(network: Network, aliases: [String])] {
+        service.spec.task.networks.compactMap { attachment in
+            store.network(attachment.target).map { ($0, attachment.aliases) }
+        }
+    }
+
+    private var names: [String] {
+        networks.map { network, aliases in
+            localized(
+                "\((aliases + [service.name]).uniqued().joined(separator: ", ")) on network \(network.name)"
+            )
+        }
+    }
+}
