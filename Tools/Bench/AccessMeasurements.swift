@@ -25,7 +25,7 @@ extension Measurement {
         session.resize(columns: 200, rows: 60)
         try session.see("tasks \(tasks)/\(tasks) running", within: .seconds(300))
         try session.type(":tasks<enter>g")
-        try session.see("┌─ tasks")
+        try session.see("┌─ replicas")
         try session.see(" row 1 of ")
         // The engine's containerd shims are never fully idle, so alternate between measuring with
         // and without the usage columns.
@@ -48,7 +48,7 @@ extension Measurement {
             }
             shells.append(Double(cpt_now() - pressed) / 1e6)
             try session.type("exit<enter>")
-            try session.see("┌─ tasks")
+            try session.see("┌─ replicas")
         }
         try fixture.leave()
         return [

@@ -18,7 +18,7 @@ extension Measurement {
         let client = try RawClient(path)
         try client.send("POST", "/services/create", Crowd.many)
         try session.type(":tasks<enter>g")
-        try session.see("┌─ tasks")
+        try session.see("┌─ replicas")
         try session.see(" row 1 of ")
         session.settle(quiet: .seconds(2), within: Extent.time(.seconds(20)))
         let process = session.terminal.processID

@@ -11,7 +11,7 @@ extension Measurement {
     /// The row number in the title shows that the frame arrived.
     static func keyFigures(_ name: String, _ session: TerminalSession) throws -> [Figure] {
         try session.type(":tasks<enter>g")
-        try session.see("┌─ tasks")
+        try session.see("┌─ replicas")
         // During an update, a new task can push the cursor off the first row before it is drawn.
         try session.wait(for: "the cursor in row 1") { screen in
             guard let row = cursorRow(on: screen) else { return false }

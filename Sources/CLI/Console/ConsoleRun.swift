@@ -92,16 +92,16 @@ struct ConsoleRun {
     }
 
     /// Opens a new demo, or resumes a demo that was killed.
-    func openDemo() async throws {
-        if options.view.isPlain { return try await reportDemo() }
+    func openDemo(of own: DemoStack?) async throws {
+        if options.view.isPlain { return try await reportDemo(of: own) }
         let theme = try loadTheme(for: "demo")
         let directory = try options.cluster.stateDirectory(below: "demo")
         let isDiscarded = options.cluster.statePath == nil
-        let actions = ExternalOperationFile(directory).read()
+        let actions = isDiscarded && own != nil ? [] : ExternalOperationFile(directory).read()
         // Open the screen first, so that no state is written if the terminal is unusable.
         let screen = try openScreen(theme: theme)
         do {
-            let script = try await DemoScript(options.cluster, in: directory)
+            let script = try await DemoScript(options.cluster, in: directory, own: own)
             let host = script.host
             try await run(
                 host,
@@ -229,7 +229,7 @@ struct ConsoleRun {
         let session = HostSession(host)
         let serving = try await serve(session)
         let scenario = Task { await demo?.play() }
-        let notes = host.notes + (serving?.notes ?? [])
+        let notes = host.notes + (serving?.notes ?? []) + (demo?.own?.notes ?? [])
         var start = await start(
             session,
             on: screen,
@@ -406,9 +406,9 @@ extension ConsoleRun {
         try await announce(try await options.cluster.openHost(in: directory, name: "local"))
     }
 
-    private func reportDemo() async throws {
+    private func reportDemo(of own: DemoStack?) async throws {
         let directory = try options.cluster.stateDirectory(below: "demo")
-        let script = try await DemoScript(options.cluster, in: directory)
+        let script = try await DemoScript(options.cluster, in: directory, own: own)
         let host = script.host
         let scenario = Task { await script.play() }
         defer {

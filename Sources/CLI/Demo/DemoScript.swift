@@ -12,7 +12,8 @@ import UncheckedWrites
 
 /// The demo's scripted actions.
 ///
-/// It creates five nodes, deploys four stacks and then starts an update.
+/// It creates five nodes, deploys four stacks and then starts an update. The user's own stack
+/// replaces those stacks and the update.
 struct DemoScript: Sendable {
     /// The age of the demo cluster when the console opens.
     static let age = Duration.seconds(900)
@@ -20,6 +21,7 @@ struct DemoScript: Sendable {
     private static let updateDelay = Duration.seconds(6)
 
     let host: ClusterHost
+    private(set) var own: DemoStack?
     private let actions: ExternalOperationFile
     /// A stream of the operations that the demo performs.
     let operations: AsyncStream<ExternalOperation>
@@ -33,10 +35,26 @@ struct DemoScript: Sendable {
     }
 
     /// Opens the demo's cluster, and builds it if it is new.
-    init(_ options: ClusterOptions, in directory: StateDirectory) async throws {
+    init(_ options: ClusterOptions, in directory: StateDirectory, own: DemoStack? = nil)
+        async throws
+    {
+        let isTemporary = own != nil && options.statePath == nil
+        // A demo that was killed has other stacks.
+        if isTemporary { directory.discard() }
         let host = try await options.openHost(in: directory, name: "demo", age: Self.age)
         self.init(host: host, in: directory)
-        if host.isNew { try await prepare() }
+        self.own = own
+        do {
+            if host.isNew {
+                try await prepare()
+            } else if let own {
+                try await deploy(own)
+            }
+        } catch {
+            await session.close()
+            if isTemporary { directory.discard() }
+            throw CLIError(error)
+        }
     }
 
     /// Builds the cluster and lets it converge.
@@ -44,29 +62,49 @@ struct DemoScript: Sendable {
         let setup = ClusterSetup(session: session)
         try await noting(.beginSwarm(nodes: 5)) { try await setup.addNodes(5) }
         await host.skip(.seconds(20))
+        if let own { try await deploy(own) } else { try await deployExamples() }
+        let rest = Self.age - (await host.now - .zero)
+        if rest > .zero { await host.skip(rest) }
+    }
+
+    private func deployExamples() async throws {
         try await noting(.labelNode("node2", label: "storage=raid")) {
-            try await setup.label("node2", "storage", "raid")
+            try await ClusterSetup(session: session).label("node2", "storage", "raid")
         }
         for stack in DemoFiles.stacks {
             try await deploy(stack.name, stack.files)
             await host.skip(.seconds(45))
         }
-        let rest = Self.age - (await host.now - .zero)
-        if rest > .zero { await host.skip(rest) }
+    }
+
+    private func deploy(_ own: DemoStack) async throws {
+        for command in await own.standIns(in: session.snapshot().store) {
+            _ = try await session.perform(command)
+        }
+        for constraints in own.placements {
+            let store = await session.snapshot().store
+            guard let command = DemoStack.standIn(for: constraints, in: store) else { continue }
+            _ = try await session.perform(command)
+            await host.skip(.seconds(5))
+        }
+        try await deploy(own.request, from: own.files)
     }
 
     /// Starts the update after a short delay, unless it has already been started.
     func play() async {
-        guard (try? await Task.sleep(for: Self.updateDelay)) != nil else { return }
+        guard own == nil, (try? await Task.sleep(for: Self.updateDelay)) != nil else { return }
         let api = await session.snapshot().store.service(named: "numbers_numbers-api")
         guard let api, api.previousSpec == nil, api.updateStatus == nil else { return }
         try? await deploy(DemoFiles.update.0, DemoFiles.update.1)
     }
 
     private func deploy(_ name: String, _ files: [String]) async throws {
-        let stack = try DemoFiles.stack(of: files)
-        try await noting(.deployStack(name, files: files)) {
-            let request = try await StackRequest(stack, as: name).lookedUp(in: session)
+        try await deploy(StackRequest(DemoFiles.stack(of: files), as: name), from: files)
+    }
+
+    private func deploy(_ request: StackRequest, from files: [String]) async throws {
+        try await noting(.deployStack(request.name.text, files: files)) {
+            let request = try await request.lookedUp(in: session)
             var deployment = try await StackDeployment(
                 request,
                 in: session.snapshot(),

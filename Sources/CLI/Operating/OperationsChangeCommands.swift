@@ -78,14 +78,14 @@ struct OperationSelection: ParsableArguments {
         _ body: @escaping @Sendable (ClaimRunner) async throws -> SkepExitCode
     ) async throws {
         var script = change.script(in: console)
-        if name.hasPrefix(Claim.Kind.volumeMove.rawValue) {
+        if Claim.Kind(ofOperation: name) == .volumeMove {
             script.shutdownTime = VolumeRunner.abortTime
         }
         try await script.run { [progress = script.progress] session in
             if !change.isDryRun { try await session.writeGate.check() }
             let snapshot = await session.snapshot()
             let claims = Claim.all(in: snapshot.store, now: snapshot.now)
-            guard let claim = claims.first(where: { $0.name == name }) else {
+            guard let claim = claims.first(where: { $0.isNamed(name) }) else {
                 try snapshot.requireAccess(to: ["config"])
                 let names = claims.map(\.name).joined(separator: ", ")
                 throw CLIError(

@@ -70,9 +70,9 @@ struct OperationsListCommand: ScriptCommand {
         let author = claim.owner?.author
         let time = claim.owner?.startedAt.toTheSecond.rfc3339
         return CommandReport.Row(
-            name: claim.name,
+            name: claim.jsonName,
             json: [
-                "Name": .string(claim.name), "Kind": .string(claim.kind.rawValue),
+                "Name": .string(claim.jsonName), "Kind": .string(claim.kind.rawValue),
                 "State": .string(claim.state.rawValue),
                 "Owner": author.map { .string($0) } ?? .null,
                 "StartedAt": time.map { .string($0) } ?? .null, "Progress": .string(claim.progress),
@@ -116,7 +116,7 @@ struct OperationsWaitCommand: ScriptCommand {
     @OptionGroup var target: TargetOptions
 
     func validate() throws {
-        guard let name, Claim.Kind(rawValue: String(name.prefix { $0 != "/" })) == nil else {
+        guard let name, Claim.Kind(ofOperation: name) == nil else {
             return
         }
         throw ValidationError("invalid operation \(name): use a name from skep operations")
@@ -130,7 +130,7 @@ struct OperationsWaitCommand: ScriptCommand {
             try await NodeRunner(session: session, progress: progress).wait { snapshot in
                 guard snapshot.lostContact == nil else { return false }
                 let claims = Claim.all(in: snapshot.store, now: snapshot.now)
-                    .filter { $0.name == (name ?? $0.name) }
+                    .filter { name.map($0.isNamed) ?? true }
                 if let stopped = claims.first(where: { [.interrupted, .paused].contains($0.state) })
                 {
                     throw CLIError(

@@ -171,7 +171,7 @@ extension VolumeRunner {
         if let service = await overwrittenUser(in: nodes.session.snapshot().store),
             service.spec.marker?.transfer?.staged != nil
         {
-            remedy = "Run skep operations resume volume-move/\(service.name)."
+            remedy = "Run skep operations resume volume-restore/\(service.name)."
         }
         progress.warn("Volume \(volume) is incomplete, so skep starts no service on it. \(remedy)")
     }

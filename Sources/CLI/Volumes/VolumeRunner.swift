@@ -190,7 +190,7 @@ struct VolumeRunner: Sendable {
             }
             if runner.isCopying, Task.isCancelled {
                 progress.warnOnce(
-                    "skep is finishing the copy, because the old data may be gone. If it exits first, run skep operations resume volume-move/\(service.name)."
+                    "skep is finishing the copy, because the old data may be gone. If it exits first, run skep operations resume volume-restore/\(service.name)."
                 )
             }
             if runner.moves.contains(where: { [.stopping, .starting].contains($0.phase) }) {

@@ -243,7 +243,9 @@ extension EndToEndTests {
                     try see([], under: "docker container exec", in: skep)
                 }
                 // Without a leader, the next commands would time out waiting for one.
-                if line.contains("swarm leave") { try skep.see("2 reachable", "leader node") }
+                if line.contains("swarm leave") {
+                    try skep.see("no fault tolerance", "leader node")
+                }
             }
             // The console may still be rolling back the failed update.
             try skep.leave(isForced: true)

@@ -62,7 +62,7 @@ extension EndToEndTests {
             try skep.command("fault node3 off")
             try skep.agree(to: "Power off")
             try skep.see("node3", "down", "unreachable")
-            try skep.see("managers 3", "2 reachable", "no fault tolerance")
+            try skep.see("managers 3", "no fault tolerance")
             try skep.select("node2")
             try skep.type("M")
             try skep.see("rejected", "lose its quorum", "2 managers need 2 reachable")

@@ -40,7 +40,9 @@ extension KeyDocs {
     }
 
     private static func heading(of context: KeyGroup) -> String {
-        let locations = ScreenKind.allCases.filter { $0.contexts.contains(context) }.map(\.title)
+        let locations = ScreenKind.allCases.filter {
+            ($0.contexts + $0.borrowedContexts).contains(context)
+        }.map(\.title)
         let title = context.title.prefix(1).uppercased() + context.title.dropFirst()
         return locations.count > 8 || locations == [context.title]
             ? title : "\(title) (\(locations.joined(separator: ", ")))"

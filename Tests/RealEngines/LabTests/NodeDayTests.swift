@@ -74,7 +74,7 @@ extension LabTests {
         try skep.nodesAgree("all nodes ready again") { $0.allSatisfy { $0.contains(" ready ") } }
 
         try skep.command("checks")
-        try skep.see("swarm checks")
+        try skep.see("┌─ problems")
         try skep.see("crash: 0/1 running")
         try rebalance(skep)
         try skep.leave()

@@ -195,7 +195,7 @@ enum ClaimCommands {
         guard call.arguments.count > 1, ["resume", "cancel"].contains(call.word(0)) else {
             throw PromptError("usage: operations [resume|cancel NAME]")
         }
-        guard let claim = model.claims.all.first(where: { $0.name == call.word(1) }) else {
+        guard let claim = model.claims.all.first(where: { $0.isNamed(call.word(1)) }) else {
             throw PromptError("no such operation: \(call.word(1))")
         }
 

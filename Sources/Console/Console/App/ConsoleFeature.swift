@@ -39,8 +39,9 @@ extension ConsoleModel {
     /// The features, in the order in which they receive each event.
     static let features: [any ConsoleFeature.Type] = [
         WarningFeature.self, HistoryFeature.self, EmptyingFeature.self,
-        // These two can move the selection, which the later features follow.
-        FindingsFeature.self, UrgencyFeature.self, LogFeature.self,
+        // These can move the selection, which the later features follow.
+        FindingsFeature.self, UrgencyFeature.self, UpdatesFeature.self, UpdateListFeature.self,
+        LogFeature.self,
         DrainFeature.self, RebalanceFeature.self, BackgroundFeature.self, LessonFeature.self,
         DockerFeature.self, StackFeature.self, AccessFeature.self, ShellFeature.self,
         StorageFeature.self, UsageFeature.self, ForecastFeature.self, PostMortemFeature.self,

@@ -84,6 +84,7 @@ extension ConsoleModel {
             return isDouble ? handle(.key(.enter)) : []
         case .line(let index):
             guard case .text(var page) = pages.top.body, page.cursor != nil else { break }
+            page.hasChosenRow = true
             page.moveCursor(to: index, height: layout.textHeight)
             pages.top.body = .text(page)
             if page.rows != nil { refreshText() }

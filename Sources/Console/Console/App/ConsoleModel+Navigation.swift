@@ -13,6 +13,11 @@ extension ConsoleModel {
     ///
     /// A stack plan that is deployed or empty has different keys from one that awaits confirmation.
     func surface(of page: Page) -> ScreenKind {
+        if case .text(let text) = page.body, text.content == .updates,
+            case .stack? = updateList.item(on: text)?.subject
+        {
+            return .stackUpdates
+        }
         guard page.surface == .plan, case .text(let text) = page.body,
             case .plan(let id) = text.content, let plan = stacks.plans[id]
         else { return page.surface }
@@ -49,7 +54,9 @@ extension ConsoleModel {
         case .logs(let page):
             return page.target.reference
         case .text(let text) where text.content == .updates:
-            return text.selectedKey.flatMap { ServiceID($0) }.map { .service($0) }
+            return updateList.item(on: text)?.subject
+        case .text(let text) where text.content == .checks:
+            return selectedProblem?.object?.service.map { .service($0) }
         case .text(let text): return text.content.reference
         }
     }

@@ -90,6 +90,8 @@ package struct ConsoleModel: Sendable {
     var storage = StorageFeature()
     var subcommands = SubcommandFeature()
     var typing = TypingFeature()
+    var updateList = UpdateListFeature()
+    var updates = UpdatesFeature()
     var urgency = UrgencyFeature()
     var usage = UsageFeature()
     var warnings = WarningFeature()

@@ -30,7 +30,7 @@ struct ViewAddress: Hashable, Sendable {
     /// The pages that have no object, named by the commands that open them.
     static let pages = [
         "dashboard", "swarm", "events", "messages", "aliases", "ops", "help", "checks",
-        "maintenance", "updates",
+        "maintenance", "updates", "problems", "replicas",
     ]
     /// Maps each plural to its object kind.
     static let kinds = Dictionary(uniqueKeysWithValues: ViewCommands.kinds.map { ($0 + "s", $0) })

@@ -10,7 +10,11 @@ import SwarmStore
 /// The command that checks the whole swarm.
 enum CheckCommands {
     static let all: [Command] = [
-        Command("checks", "check the swarm for problems, with reasons and fixes") {
+        Command(
+            "checks",
+            "check the swarm for problems, with reasons and fixes",
+            aliases: ["problems"]
+        ) {
             model,
             _ throws(PromptError) in
             model.openText(.checks)
@@ -42,7 +46,7 @@ enum CheckActions {
             keys: [.enter],
             in: [.problems],
             rejection: {
-                $0.problem?.fix == nil && $0.problem?.object == nil
+                $0.problem?.fix == nil && $0.problem?.object == nil && $0.problem?.isFold != true
                     ? "skep cannot send a fix for this problem" : nil
             },
             perform: { $0.openSelectedProblem() }
@@ -136,10 +140,21 @@ extension ConsoleModel {
     }
 
     fileprivate mutating func openSelectedProblem() -> [ConsoleEffect] {
+        if selectedProblem?.isFold == true { return toggleRisks() }
         guard let command = selectedProblem?.fix?.command, situation.stallReason == nil else {
             return openDetailsOfProblem()
         }
         return runOrWarn(String(command.text.trimmingPrefix("skep ")))
+    }
+
+    private mutating func toggleRisks() -> [ConsoleEffect] {
+        guard case .text(var page) = pages.top.body else { return [] }
+        page.showsRisks.toggle()
+        // The line may be the last one in view.
+        page.top = page.cursor ?? 0
+        pages.top.body = .text(page)
+        refreshText()
+        return []
     }
 
     fileprivate mutating func openLogsOfChain() -> [ConsoleEffect] {

@@ -3,7 +3,7 @@ import ClusterSession
 import Reports
 import SwarmModel
 
-/// Reads the logs of the failed tasks that the problems view and the `why` page explain, one at a time.
+/// Reads the logs of the failed tasks that the screen explains, one at a time.
 struct CrashFeature: ConsoleFeature {
     private struct Read {
         let stream: LogStreamID
@@ -30,7 +30,7 @@ struct CrashFeature: ConsoleFeature {
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.crashes.read?.deadline }
 
     private static func start(in model: inout ConsoleModel) -> [ConsoleEffect] {
-        guard [.checks, .why].contains(model.surface), model.history.past == nil,
+        guard [.checks, .why, .tasks, .updates].contains(model.surface), model.history.past == nil,
             model.replay == nil,
             let task = model.cluster?.unreadCrashes(of: model.findings.all, at: model.now).first
         else { return [] }

@@ -151,6 +151,7 @@ struct Completion: Sendable {
         let current =
             CommandRegistry.all.map { $0.sharedName?.words.first ?? $0.name }
             + model.settings.aliases.map(\.name) + Subcommands.withoutScreen
+            + [MainView.replicas, .problems].map(\.rawValue)
         let isKnown = current.contains { $0.hasPrefix(word) }
         guard isKnown else { return SharedName.all.map(\.command).sorted() }
         return common + Set(current).subtracting(common).sorted()

@@ -59,7 +59,7 @@ enum ViewCommands {
         Command(
             "tasks [SERVICE|STACK|NODE]",
             "list all tasks, or the tasks of a service, stack or node",
-            aliases: ["ps"],
+            aliases: ["ps", "replicas"],
             docker: "docker service ps SERVICE",
             arguments: [.labelled],
             counts: 0...1

@@ -25,7 +25,15 @@ struct DashboardLayout: Hashable, Sendable {
     private mutating func stack(_ dashboard: DashboardPage, in content: Rect) {
         let second = dashboard.focus == .services ? .nodes : dashboard.focus
         var panes = content
-        if content.rows >= 9, [.services, .nodes].contains(dashboard.focus) {
+        let serviceRows = max(Self.least, dashboard.services.count + 3)
+        let nodeRows = max(Self.least, dashboard.nodes.count + 3)
+        // On a short screen, such as below a lesson, the nodes matter more than the latest events.
+        let rest = content.rows - serviceRows
+        if second == .nodes, content.columns >= 50, content.rows < 20, rest > Self.least {
+            (panes, ticker) = content.splitBottom(min(2, max(0, rest - nodeRows)))
+            return set(.services, .nodes, to: panes.splitBottom(min(nodeRows, rest)))
+        }
+        if content.rows >= 9, second == .nodes {
             (panes, ticker) = content.splitBottom(content.rows >= 20 ? 3 : 2)
         }
         guard content.columns >= 50, content.rows >= 14 else {
@@ -36,7 +44,7 @@ struct DashboardLayout: Hashable, Sendable {
             second == .nodes
             ? max(
                 Self.least,
-                min(dashboard.nodes.count + 3, panes.rows / 2, panes.rows - dashboard.urgentRows)
+                min(nodeRows, panes.rows / 2, panes.rows - dashboard.urgentRows)
             )
             : panes.rows * 11 / 20
         set(.services, second, to: panes.splitBottom(lower))
@@ -83,6 +91,7 @@ struct DashboardLayout: Hashable, Sendable {
 extension DashboardPage {
     /// The height of a pane that shows the urgent services and the row after them, which may be selected.
     fileprivate var urgentRows: Int {
-        services.order == nil ? min(services.count, services.urgencies.count + 1) + 3 : 0
+        services.order == nil
+            ? min(services.count, (services.urgent?.objects.count ?? 0) + 1) + 3 : 0
     }
 }

@@ -131,12 +131,7 @@ extension Painter {
         }
         let updates = active.sorted { $0.service.name < $1.service.name }.prefix(rest.rows - 1)
             .map {
-                UpdateRow(
-                    of: $0.service,
-                    in: cluster,
-                    rollouts: model.rollouts,
-                    now: model.clusterNow
-                )
+                UpdateRow(of: $0.service, in: cluster, model)
             }
         draw(UpdateRow.lines(of: updates, width: rest.columns), in: &rest)
         let events = model.shownEvents

@@ -4,20 +4,35 @@ import Reports
 import SwarmModel
 import SwarmStore
 
-/// Why a service comes first on the dashboard, the most urgent reason first.
-enum Urgency: CaseIterable, Comparable, Sendable {
-    case likelyCause, failing, degraded, updating
+/// Why a row comes first, the most urgent reason first.
+enum Urgency: UInt64, Comparable, Sendable {
+    case likelyCause, failing, degraded, updating, normal
+
+    static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// Orders the dashboard's services by urgency.
+/// The rows of a table that come before the others.
+struct UrgentRows: Equatable, Sendable {
+    var objects: [ObjectReference: Urgency] = [:]
+    var slots = FailingSlots()
+
+    subscript(object: ObjectReference) -> Urgency { objects[object] ?? .normal }
+
+    fileprivate var causes: Set<ObjectReference> { Set(objects.filter { $1 == .likelyCause }.keys) }
+}
+
+/// Orders the services, nodes and replicas on the screen by urgency.
 struct UrgencyFeature: ConsoleFeature {
     /// How long a service keeps its position after it improves, so that a crash loop moves no rows.
     private static let holdTime = Duration.seconds(20)
 
-    private var current: [ServiceID: Urgency] = [:]
-    private var shown: [ServiceID: Urgency] = [:]
-    private var holds: [ServiceID: WallTime] = [:]
+    private(set) var shown: [ObjectReference: Urgency] = [:]
+    private var current: [ObjectReference: Urgency] = [:]
+    private var holds: [ObjectReference: WallTime] = [:]
     private var reading = 0
+    private var slots = FailingSlots()
+    /// Finding the slots reads tasks, so it waits until a table lists some.
+    private var areSlotsStale = false
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         guard case .sync = event, let cluster = model.shownCluster else { return [] }
@@ -32,41 +47,63 @@ struct UrgencyFeature: ConsoleFeature {
         } else if nextWake(in: model).map({ $0 <= now }) == true {
             model.urgency.advance(to: now)
         }
+        if model.urgency.areSlotsStale, model.surface == .tasks {
+            let services = model.urgency.shown.filter { $1 < .updating }.keys.compactMap(\.service)
+            model.urgency.slots.update(for: Set(services), in: cluster, now: model.clusterNow)
+            model.urgency.areSlotsStale = false
+        }
+        orderTable(in: &model)
+        return []
+    }
+
+    /// Orders the page's table, which on the dashboard is that of the services.
+    private static func orderTable(in model: inout ConsoleModel) {
+        guard let (kind, old) = model.ofVisibleTables({ ($0.kind, $0.urgent) }).first else {
+            return
+        }
+        var new = model.urgency.rows(of: kind)
         // The keys of a lesson's solution count the rows in the order of their names.
-        let shown = model.lessons.run == nil ? model.urgency.shown : [:]
-        guard case .dashboard(let dashboard) = model.pages.top.body,
-            dashboard.services.urgencies != shown
-        else { return [] }
-        let isFirstFrame = model.urgency.reading == 1
-        let causes = [shown, dashboard.services.urgencies].map { $0.filter { $1 == .likelyCause } }
-        let hasNewCause = !causes[0].isEmpty && causes[0] != causes[1]
-        model.changeDashboard { dashboard in
-            dashboard.services.urgencies = shown
-            dashboard.services.isStale = true
-            dashboard.services.builtAt = WallTime(nanoseconds: .min)
+        if model.lessons.run != nil { new.objects = [:] }
+        guard new != old else { return }
+        model.forEachVisibleTable { table, _ in
+            guard table.kind == kind else { return }
+            table.urgent = new
+            if old == nil, new == UrgentRows() { return }
+            table.isStale = true
+            // A large list of tasks keeps its limit on rebuilds.
+            if old == nil || kind.surface != .tasks { table.builtAt = WallTime(nanoseconds: .min) }
         }
         model.refreshLists()
+        let hasNewCause = !new.causes.isEmpty && new.causes != old?.causes
         model.forEachVisibleTable { table, height in
             // A selection that the user never made must not scroll the urgent rows out of view.
-            if !table.hasChosenRow, isFirstFrame || hasNewCause || table.index >= height {
+            if !table.hasChosenRow, old == nil || hasNewCause || table.index >= height {
                 table.resetSelection()
             }
         }
-        return []
+    }
+
+    private func rows(of kind: TableKind) -> UrgentRows {
+        switch kind {
+        case .nodes: UrgentRows(objects: shown.filter { $0.key.node != nil })
+        case .services: UrgentRows(objects: shown.filter { $0.key.service != nil })
+        case .tasks: UrgentRows(objects: shown.filter { $0.key.service != nil }, slots: slots)
+        default: UrgentRows()
+        }
     }
 
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.urgency.holds.values.min() }
 
     private static func urgencies(in cluster: ClusterState, problems: [Finding])
-        -> [ServiceID: Urgency]
+        -> [ObjectReference: Urgency]
     {
-        var urgencies: [ServiceID: Urgency] = [:]
+        var urgencies: [ObjectReference: Urgency] = [:]
         for service in cluster.store.services
         where service.updateStatus?.state.isActive == true || service.spec.canary != nil {
-            urgencies[service.id] = .updating
+            urgencies[.service(service.id)] = .updating
         }
         for problem in problems.reversed() {
-            guard let id = ServiceID(problem.id), cluster.store.service(id) != nil else { continue }
+            guard let id = problem.subject.reference else { continue }
             let urgency: Urgency = problem.severity == .failure ? .failing : .degraded
             urgencies[id] = problem.followers > 0 ? .likelyCause : urgency
         }
@@ -74,6 +111,7 @@ struct UrgencyFeature: ConsoleFeature {
     }
 
     private mutating func advance(to now: WallTime) {
+        areSlotsStale = true
         let hasCause = current.values.contains(.likelyCause)
         for id in Set(shown.keys).union(current.keys) {
             let hasImproved = shown[id].map { old in current[id].map { $0 > old } ?? true } ?? false

@@ -15,6 +15,8 @@ struct ScreenLayout: Hashable, Sendable {
     let presenter: Rect
     /// The key hints or the input line.
     let footer: Rect
+    /// The most rows that the page takes, if it always leaves room for the selected item.
+    private let listRows: Int
 
     init(
         size: Size,
@@ -22,7 +24,8 @@ struct ScreenLayout: Hashable, Sendable {
         showsCrumbs: Bool = true,
         showsTimeline: Bool = false,
         lessonRows: Int = 0,
-        presenterRows: Int = 0
+        presenterRows: Int = 0,
+        hasPreview: Bool = false
     ) {
         let isTall = size.rows >= (presenterRows > 0 ? 24 : 16)
         var headerRows = isTall ? 2 : (size.rows >= 5 ? 1 : 0)
@@ -42,10 +45,19 @@ struct ScreenLayout: Hashable, Sendable {
         self.crumbs = crumbs
         self.content = content
         self.footer = footer
+        listRows = hasPreview && content.rows >= 13 ? content.rows * 9 / 20 : content.rows
+    }
+
+    /// Divides the page between a list of this many lines and the details of its selected item.
+    func panes(listing lines: Int) -> (list: Rect, details: Rect) {
+        let least = PaneLayout.fewestFramedRows
+        let rows = min(max(least, lines + 2), listRows)
+        let (list, details) = content.splitTop(content.rows - rows >= least ? rows : content.rows)
+        return (list, details)
     }
 
     var tableHeight: Int { PaneLayout(content).tableBody.rows }
-    var textHeight: Int { PaneLayout(content).inner.rows }
+    var textHeight: Int { PaneLayout(content.rows(0..<listRows)).inner.rows }
     var logArea: Rect { PaneLayout(content).inner }
 }
 
@@ -77,10 +89,11 @@ extension ConsoleModel {
         ScreenLayout(
             size: size,
             showsHeader: showsHeader,
-            showsCrumbs: showsCrumbs,
+            showsCrumbs: showsCrumbs && !hasCompactLesson(at: size),
             showsTimeline: history.past != nil || replay != nil,
             lessonRows: lessonRows(of: size),
-            presenterRows: presenterRows(of: size)
+            presenterRows: presenterRows(of: size),
+            hasPreview: updatesPage != nil
         )
     }
 }

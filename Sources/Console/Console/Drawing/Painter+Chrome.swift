@@ -15,6 +15,7 @@ struct HeaderContent: Equatable, Sendable {
     let isReadOnly: Bool
     let operations: Line
     let problems: Line
+    let headline: SafeText
 }
 
 extension Painter {
@@ -33,7 +34,8 @@ extension Painter {
                         connection: model.connection,
                         isReadOnly: model.settings.isReadOnly,
                         operations: operations,
-                        problems: problems
+                        problems: problems(),
+                        headline: headline
                     )
                 )
             } : nil
@@ -44,6 +46,10 @@ extension Painter {
         let identity = identity(in: rect)
         let first = identity + pastBanner + managers
         let (totals, details) = counts
+        let others =
+            totals + condition + [operations] + (rect.rows == 1 ? identity + pastBanner : [])
+        let taken = others.filter { !$0.isEmpty }.reduce(0) { $0 + $1.width + 3 }
+        let problems = problems(width: rect.columns - taken)
         let second = totals + [problems]
         if rect.rows == 1 {
             drawParts(
@@ -115,7 +121,10 @@ extension Painter {
         guard let cluster = known else { return [] }
         if cluster.isWithoutSwarm { return [Line("not in a swarm yet", .dim)] }
         let managers = cluster.snapshot.managers
-        let role: StyleRole = managers.hasQuorum ? (managers.tolerance == 0 ? .warn : .text) : .bad
+        // The problems name a lost manager, so only its consequence appears here.
+        let hasLostOne = managers.hasQuorum && managers.reachable < managers.total
+        let isFragile = managers.tolerance == 0 && !hasLostOne
+        let role: StyleRole = managers.hasQuorum ? (isFragile ? .warn : .text) : .bad
         let loss: LocalizedText =
             managers.hasQuorum
             ? (managers.tolerance == 0
@@ -125,7 +134,10 @@ extension Painter {
         var parts: [Line] = [
             [
                 Span("managers ", .dim),
-                Span("\(managers.total) · \(managers.reachable) reachable"), Span(" · ", .dim),
+                hasLostOne
+                    ? Span(SafeText(managers.total))
+                    : Span("\(managers.total) · \(managers.reachable) reachable"),
+                Span(" · ", .dim),
                 Span(loss, role),
             ]
         ]
@@ -140,37 +152,46 @@ extension Painter {
     private var counts: (totals: [Line], details: [Line]) {
         guard let cluster = known else { return ([], []) }
         let total = cluster.nodeOrder.count
-        let nodes: StyleRole = cluster.readyNodes == total ? .text : .bad
         let (running, desired) = (cluster.runningReplicas, cluster.store.taskTally.desired)
-        let cause = missing(in: cluster)
-        let isExpected = cause.spans.allSatisfy { $0.role == .progress }
-        let tasks: StyleRole = running < desired ? (isExpected ? .progress : .warn) : .text
+        let isChanging = running < desired && model.findings.problems.isEmpty
+        let tasks: StyleRole = isChanging ? .progress : .text
         // Without a quorum, node and task status is not updated.
         let isBlind =
             model.connection == .connected && !cluster.isWithoutSwarm
             && !cluster.snapshot.managers.hasQuorum
         let caution = isBlind ? [Line("LAST KNOWN:", .bad)] : []
         let parts: [Line] = [
-            [Span("nodes ", .dim), Span("\(cluster.readyNodes)/\(total) ready", nodes)],
+            [Span("nodes ", .dim), Span("\(cluster.readyNodes)/\(total) ready")],
             [Span("tasks ", .dim), Span("\(running)/\(desired) running", tasks)],
         ]
         let services: Line = [Span("services ", .dim), Span("\(cluster.serviceOrder.count)")]
-        return (caution + parts, [operations, cause, services])
+        return (caution + parts, [operations, updating(in: cluster), services])
     }
 
-    /// The number of problems in the color of the worst, and the key that lists them.
-    private var problems: Line {
+    /// The likely cause, or else the worst problem.
+    private var headline: SafeText {
+        let findings = model.findings.all.filter(\.needsAttention)
+        // The first row already reports a lost quorum, and the notice a lost connection.
+        guard let first = findings.first, ![.quorum, .contact].contains(first.kind) else {
+            return ""
+        }
+        return first.brief
+    }
+
+    /// Returns the number of problems, as much of the headline as fits, and the key that lists them.
+    private func problems(width: Int = 0) -> Line {
         let problems = model.findings.problems
         guard let worst = problems.map(\.severity).max(), known != nil else { return Line() }
         let key = model.settings.keymap.text(for: "checks.anywhere")
-        return [
-            Span(
-                "\(worst.symbol) \(Amount.count(problems.count, "problem"))".safe,
-                worst.role,
-                .bold
-            ),
-            Span(" " + (key.isEmpty ? ":status" : key), .key),
+        let count = "\(worst.symbol) \(Amount.count(problems.count, "problem"))".safe
+        var line: Line = [
+            Span(count, worst.role, .bold), Span(" " + (key.isEmpty ? ":status" : key), .key),
         ]
+        let room = width - line.width - 2
+        if !headline.isEmpty, room >= min(12, headline.width) {
+            line += Span("  " + headline.truncated(toWidth: room), worst.role)
+        }
+        return line
     }
 
     /// The number of unfinished operations, after the command that lists them.
@@ -186,45 +207,13 @@ extension Painter {
         ]
     }
 
-    /// Names the cause of a shortfall in the counts: a node that is not ready, or else a service
-    /// with missing tasks.
-    private func missing(in cluster: ClusterState) -> Line {
-        let absent =
-            cluster.readyNodes == cluster.nodeOrder.count
-            ? []
-            : zip(cluster.nodeOrder, cluster.nodeHealth).filter { $1 == .down || $1 == .unknown }
-        if let (node, _) = absent.first {
-            let name = cluster.nodeName(node)
-            return absent.count == 1
-                ? Line("\(name) is not ready", .bad)
-                : Line("\(name) and \(absent.count - 1) more are not ready", .bad)
+    /// Names a service whose update is proceeding normally.
+    private func updating(in cluster: ClusterState) -> Line {
+        let active = model.rollouts.trackers.values.filter { $0.state == .updating }.map(\.service)
+        let first = active.sorted { $0.name < $1.name }.first {
+            cluster.isUpdatingNormally($0, model.rollouts, model.clusterNow)
         }
-        guard cluster.runningReplicas < cluster.store.taskTally.desired else { return Line() }
-        // Use only the precomputed task counts, because there may be thousands of services.
-        var updating = Line()
-        let cause = model.findings.all.first { $0.followers > 0 }?.service
-        for id in [cause].compactMap(\.self) + cluster.serviceOrder {
-            let tally = cluster.store.tally(of: id)
-            guard tally.running < tally.desired, let service = cluster.store.service(id) else {
-                continue
-            }
-            // A start-first update has more desired tasks than replicas. The extra tasks are not
-            // missing replicas.
-            let desired = min(
-                tally.desired,
-                service.spec.mode.replicas.map(Int.init(clamping:)) ?? .max
-            )
-            guard tally.running < desired else { continue }
-            let text = "\(service.name) \(tally.running)/\(desired)"
-            if cluster.diagnosis(of: service, now: model.clusterNow).tasks == .scalingUp {
-                continue
-            }
-            guard tally.running > 0,
-                cluster.isUpdatingNormally(service, model.rollouts, model.clusterNow)
-            else { return Line(text, tally.running == 0 ? .bad : .warn) }
-            if updating.isEmpty { updating = Line("\(service.name) is updating", .progress) }
-        }
-        return updating
+        return first.map { Line("\($0.name) is updating", .progress) } ?? Line()
     }
 
     /// Notices for unusual conditions: stale data, a frozen display, a modified clock and read-only
@@ -322,7 +311,7 @@ extension Painter {
         case .dashboard: return localized("dashboard").safe
         case .table(let table):
             guard let scope = table.kind.scopeName(in: model.cluster) else {
-                return table.kind.noun.localized.safe
+                return table.kind.title.localized.safe
             }
             return "\(table.kind.noun.localized) \(localized("of \(scope)"))".safe
         case .rollout(let page):

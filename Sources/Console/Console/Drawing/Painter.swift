@@ -62,9 +62,10 @@ struct Painter {
         switch model.pages.top.body {
         case .dashboard where known == nil: drawWaiting(in: rect)
         case .dashboard(let dashboard): drawDashboard(dashboard, in: rect)
-        case .table(let table): drawTable(table, in: rect, isFocused: true)
+        case .table(let table): drawTableWithDetails(table, in: rect)
         case .rollout(let rollout): drawRollout(rollout, in: rect)
         case .logs(let page): drawLogs(page, in: rect)
+        case .text(let text) where text.content == .updates: drawUpdates(text)
         case .text(let text): drawText(text, in: rect)
         }
     }

@@ -16,7 +16,7 @@ struct FireDrillFeature: ConsoleFeature {
     /// The least ratio of that pause to the time that the previous forecasts took.
     private static let restFactor = 10
 
-    private var cells: [NodeID: CellText] = [:]
+    private var results: [NodeID: Result<NodeLoss, EngineError>] = [:]
     /// The nodes whose result was requested since the last refresh.
     private var current: Set<NodeID> = []
     private var request: (id: ForecastID, node: NodeID, at: WallTime)?
@@ -67,8 +67,25 @@ struct FireDrillFeature: ConsoleFeature {
     static func cells(for rows: [RowEntry], in model: ConsoleModel) -> [CellText]? {
         guard isShown(in: model) else { return nil }
         return rows.compactMap(\.reference.node).map { node in
-            if model.cluster?.store.node(node)?.status.state == .down { return .empty }
-            return model.fireDrill.cells[node] ?? CellText("…", .dim)
+            let texts = outcomes(ofLosing: node, in: model)
+            guard let worst = texts.first else { return .empty }
+            let text: LocalizedText =
+                texts.count == 1 ? worst : "\(worst), and \(texts.count - 1) more"
+            // What might happen must be quieter than a node that is down.
+            return CellText(text.safe, .dim)
+        }
+    }
+
+    /// Returns what the loss of a node would cause, the worst first.
+    static func outcomes(ofLosing node: NodeID, in model: ConsoleModel) -> [LocalizedText] {
+        guard isShown(in: model), model.cluster?.store.node(node)?.status.state != .down else {
+            return []
+        }
+        switch model.fireDrill.results[node] {
+        case nil: return [LocalizedText(named: "…")]
+        case .failure(let error): return [LocalizedText(named: "? " + error.message)]
+        case .success(let loss):
+            return loss.weaknesses.isEmpty ? [loss.summary.text] : loss.weaknesses.map(\.text)
         }
     }
 
@@ -85,7 +102,7 @@ struct FireDrillFeature: ConsoleFeature {
         let isShown = model.isSeen && isShown(in: model)
         if let time = model.fireDrill.refreshAt, time <= model.now {
             // Old results stay on the screen until they are replaced, but never return to it.
-            if !isShown { model.fireDrill.cells = [:] }
+            if !isShown { model.fireDrill.results = [:] }
             model.fireDrill.current = []
             model.fireDrill.cost = .zero
             model.fireDrill.refreshAt = nil
@@ -101,7 +118,8 @@ struct FireDrillFeature: ConsoleFeature {
             !model.fireDrill.current.contains($0)
                 && model.cluster?.store.node($0)?.status.state != .down
         }
-        guard let node = missing.first(where: { model.fireDrill.cells[$0] == nil }) ?? missing.first
+        guard
+            let node = missing.first(where: { model.fireDrill.results[$0] == nil }) ?? missing.first
         else { return [] }
         let id = model.forecasts.takeID()
         model.fireDrill.request = (id, node, model.now)
@@ -125,12 +143,7 @@ struct FireDrillFeature: ConsoleFeature {
         guard let request, request.id == id else { return }
         self.request = nil
         cost += now - request.at
-        switch result {
-        case .success(let forecast):
-            let summary = NodeLoss(of: [request.node], forecast, before: store).summary
-            cells[request.node] = CellText(summary.text.safe, summary.role)
-        case .failure(let error): cells[request.node] = CellText("? " + error.message, .unknown)
-        }
+        results[request.node] = result.map { NodeLoss(of: [request.node], $0, before: store) }
     }
 }
 

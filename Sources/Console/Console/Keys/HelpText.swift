@@ -104,9 +104,11 @@ enum HelpText {
         var lines: [Line] = []
         var listed: Set<String> = []
         var lastTitle = ""
-        for context in surface.contexts.reversed() {
+        let working = Set(keymap.actions(on: surface).map(\.id))
+        for context in (surface.contexts + surface.borrowedContexts).reversed() {
             let actions = keymap.all.filter {
-                $0.contexts.contains(context) && listed.insert($0.id).inserted
+                $0.contexts.contains(context) && working.contains($0.id)
+                    && listed.insert($0.id).inserted
             }
             guard !actions.isEmpty else { continue }
             // Consecutive groups with the same title share one heading.

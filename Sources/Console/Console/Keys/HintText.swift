@@ -1,3 +1,5 @@
+import Basics
+import Cells
 import Reports
 import SwarmModel
 import Localization
@@ -15,9 +17,28 @@ extension ConsoleModel {
         where page.filter.value(after: LogFilter.lowestLevel) != nil: "all levels"
         case ("swarm.reveal", .text(let page)) where page.content == .swarm(reveals: true): "hide"
         case ("node.role", _): situation.node?.spec.role == .manager ? "demote" : "promote"
+        case ("problem.fix", .text(let page)) where selectedProblem?.isFold == true:
+            page.showsRisks ? "hide" : "show"
         case ("problem.fix", _)
         where selectedProblem?.fix == nil || situation.stallReason != nil: "details"
         default: action.hint
         }
+    }
+
+    /// Returns the keys and labels of the given actions that are available on this screen.
+    func keyHints(_ ids: [String]) -> Line {
+        let situation = situation
+        let actions = settings.keymap.actions(on: surface)
+        var line = Line()
+        for id in ids {
+            guard let action = actions.first(where: { $0.id == id }),
+                action.unavailableReason(in: situation) == nil,
+                let key = action.keys.first
+            else { continue }
+            let hint = action.hint ?? action.title
+            if !line.isEmpty { line += Span(" · ".safe, .dim) }
+            line = line + [Span(key.description, .key), Span(" " + hint.localized, .keyText)]
+        }
+        return line
     }
 }

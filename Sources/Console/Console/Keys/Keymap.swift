@@ -75,6 +75,7 @@ package struct Keymap: Sendable {
                     actions.append(all[index])
                 }
             }
+            actions = Self.borrowed(on: surface, from: all, besides: actions) + actions
             bySurface[surface] = actions.sorted { $0.rank < $1.rank }
         }
         self.all = all
@@ -86,6 +87,15 @@ package struct Keymap: Sendable {
         byID = Dictionary(all.map { ($0.id, $0) }) { first, _ in first }
     }
 
+    private static func borrowed(on surface: ScreenKind, from all: [Action], besides own: [Action])
+        -> [Action]
+    {
+        let groups = surface.borrowedContexts
+        if groups.isEmpty { return [] }
+        let taken = Set(own.flatMap(\.keys))
+        return all.filter { $0.works(in: groups) && taken.isDisjoint(with: $0.keys) }
+    }
+
     /// Returns a screen's actions, the main ones first.
     func actions(on surface: ScreenKind) -> [Action] { bySurface[surface] ?? [] }
 
@@ -94,14 +104,15 @@ package struct Keymap: Sendable {
     /// Plugins come first, limited to two in a narrow bar. They are followed by the Enter action,
     /// the suggested next steps and the other actions.
     func hinted(on surface: ScreenKind, width: Int, in situation: ActionContext) -> [Action] {
-        let steps = situation.nextSteps
+        let steps = situation.nextSteps(on: surface)
         let isThere = situation.hasSelectedObject
         let available = (withHints[surface] ?? []).filter {
             $0.unavailableReason(in: situation, hasObject: isThere) == nil
         }
         let plugins = available.filter { $0.id.hasPrefix(Plugin.idPrefix) }
         let own = available.filter { !$0.id.hasPrefix(Plugin.idPrefix) }
-        let others = own.filter { !$0.isOnEnter }
+        let enterHint = own.first(where: \.isOnEnter)?.hint
+        let others = own.filter { !$0.isOnEnter && $0.hint != enterHint }
         let next = steps.compactMap { id in others.first { $0.id == id } }
         let first: [Action] = plugins.prefix(width >= 120 ? .max : 2) + own.filter(\.isOnEnter)
         return first + next + others.filter { !steps.contains($0.id) }
@@ -113,6 +124,7 @@ package struct Keymap: Sendable {
     func action(for key: Key, on surface: ScreenKind) -> Action? {
         let scopes = surface.contexts
         return byKey[key]?.last { $0.works(in: scopes) }
+            ?? actions(on: surface).last { $0.keys.contains(key) }
     }
 
     /// Returns the name of an action's first key for display, or an empty string if it has no key.

@@ -1,3 +1,4 @@
+import Basics
 import ClusterSession
 import Operations
 import Reports
@@ -5,6 +6,15 @@ import SwarmModel
 
 /// Suggests actions based on the status of the selected object.
 extension ActionContext {
+    /// Returns the suggested action IDs, followed by those that the screen is meant for.
+    func nextSteps(on surface: ScreenKind) -> [String] {
+        switch surface {
+        case .updates: (nextSteps + ["service.rollback", "service.logs", "why"]).uniqued()
+        case .checks: ["problem.logs", "problem.why"] + nextSteps
+        default: nextSteps
+        }
+    }
+
     /// The suggested action IDs, most useful first.
     ///
     /// The list is empty for a healthy object.
@@ -22,7 +32,9 @@ extension ActionContext {
         }
         guard let task else { return [] }
         if task.state <= .pending { return ["why"] }
-        return task.isDead && task.state != .complete ? ["task.logs", "why"] : []
+        let hasFailed =
+            task.isDead ? task.state != .complete : cluster?.failure(before: task) != nil
+        return hasFailed ? ["task.logs", "why"] : []
     }
 
     private func steps(for service: Service) -> [String] {

@@ -18,12 +18,23 @@ enum ScreenKind: String, Hashable, Sendable, CaseIterable {
     case rollout, logs, help, operations, describe, json, plan, lookup, requests, zones, secretText
     case stackRollout, swarm, eventPage, aliases, messages, output, lessons
     case whatIf, why, safeDrain, deployed, docker, rebalance, checks, access, forwards, disks
-    case releases, maintenance, subcommand, updates
+    case releases, maintenance, subcommand, updates, stackUpdates
 
     /// The key groups that are active on this screen.
     ///
     /// The log view uses the digits for its time ranges.
     var contexts: [KeyGroup] { self == .logs ? ownContexts : [.views] + ownContexts }
+
+    /// The groups of the selected object, whose keys work unless the screen has its own use for them.
+    ///
+    /// They cause no conflicts, so the bindings that an earlier release accepted stay valid.
+    var borrowedContexts: [KeyGroup] {
+        switch self {
+        case .updates, .checks: [.objects, .service, .services]
+        case .stackUpdates: [.objects, .stacks, .stack]
+        default: []
+        }
+    }
 
     private var ownContexts: [KeyGroup] {
         switch self {
@@ -48,7 +59,7 @@ enum ScreenKind: String, Hashable, Sendable, CaseIterable {
         case .help, .lookup, .secretText, .messages, .docker, .lessons, .access:
             [.global, .list, .text]
         case .checks: [.global, .list, .text, .problems]
-        case .updates: [.global, .list, .text, .updates]
+        case .updates, .stackUpdates: [.global, .list, .text, .updates]
         case .why: [.global, .list, .text, .why]
         case .releases: [.global, .list, .text, .releases]
         case .maintenance: [.global, .list, .text, .maintenance]
@@ -81,6 +92,8 @@ enum ScreenKind: String, Hashable, Sendable, CaseIterable {
         case .dashboardEvents: "dashboard · events"
         case .dashboardLogs: "dashboard · logs"
         case .stackRollout: "stack rollout"
+        case .stackUpdates: "updates · stack"
+        case .checks: "problems"
         case .json: "raw JSON"
         case .plan: "stack plan"
         case .deployed: "deployed stack"

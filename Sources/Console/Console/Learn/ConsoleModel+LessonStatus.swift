@@ -8,9 +8,11 @@ extension ConsoleModel {
     /// Returns the status below the text, with as many rows as a short screen can spare.
     func lessonStatusLines(in size: Size) -> [Line] {
         guard let run = lessons.run else { return [] }
-        let rows = (state(of: run).map { [$0] } ?? goals(of: run)).flatMap {
-            $0.wrapped(toWidth: max(10, size.columns - 1), indent: 8)
-        }
+        let rows =
+            (state(of: run).map { [$0] } ?? goals(of: run, isCompact: hasCompactLesson(at: size)))
+            .flatMap {
+                $0.wrapped(toWidth: max(10, size.columns - 1), indent: 8)
+            }
         return rows.isEmpty ? [Line()] : Array(rows.prefix(size.rows >= 20 ? size.rows / 4 : 1))
     }
 
@@ -39,14 +41,18 @@ extension ConsoleModel {
     }
 
     /// Returns one line for each unmet condition, and then one for all that are met.
-    private func goals(of run: LessonRun) -> [Line] {
+    private func goals(of run: LessonRun, isCompact: Bool) -> [Line] {
         let language = settings.language.rawValue
         let findings = run.verdict.findings
-        let unmet = findings.filter { !$0.holds }.map {
+        var unmet = findings.filter { !$0.holds }.map {
             Line([Span("◐ ", .progress), Span(message(of: $0, in: language))])
         }
-        let met = findings.filter(\.holds).flatMap {
+        var met = findings.filter(\.holds).flatMap {
             [Span("✔ ", .ok), Span(message(of: $0, in: language) + "  ", .dim)]
+        }
+        if isCompact, !met.isEmpty, let last = unmet.indices.last {
+            unmet[last] += Span("  ✔ \(findings.count - unmet.count)/\(findings.count)".safe, .dim)
+            met = []
         }
         let label = run.phase == .working ? Line("GOAL  ", .key) : Line()
         return (unmet + (met.isEmpty ? [] : [Line(met)])).enumerated().map {

@@ -6,9 +6,6 @@ import Reports
 
 /// The text of the lesson panel, wrapped to its width.
 struct LessonStripText {
-    /// The rows for the title, the goal status and the key hints.
-    static let fixedRows = 3
-
     private let run: LessonRun
     private let width: Int
     private let language: String
@@ -97,11 +94,19 @@ struct LessonStripText {
 }
 
 extension ConsoleModel {
+    /// Whether the lesson panel must save rows for the view that it talks about.
+    ///
+    /// Its title then has the keys and replaces the breadcrumbs, and the met conditions are only counted.
+    func hasCompactLesson(at size: Size) -> Bool {
+        lessons.run != nil && (20..<30).contains(size.rows)
+    }
+
     /// Returns the height of the lesson panel for a screen size.
     func lessonRows(of size: Size) -> Int {
         guard lessons.run != nil, size.rows >= 12 else { return 0 }
         let (text, feedback) = lessonTextRows(of: size)
-        return LessonStripText.fixedRows + text + feedback + lessonStatusLines(in: size).count - 1
+        let titleAndKeys = hasCompactLesson(at: size) ? 1 : 2
+        return titleAndKeys + text + feedback + lessonStatusLines(in: size).count
     }
 
     /// Returns the rows for the text and the feedback.
@@ -109,23 +114,37 @@ extension ConsoleModel {
     /// Feedback takes its rows from the console below, never from the text.
     func lessonTextRows(of size: Size) -> (text: Int, feedback: Int) {
         guard let lesson = lessons.run, !lesson.isSmall else { return (0, 0) }
+        // The title, the goal and the keys.
+        let fixedRows = 3
         // Until the first key press, the text may cover the console.
         let room = lesson.isUnread && size.rows < 20 ? size.rows - 3 : (size.rows - 4) / 2
-        let text = min(lesson.lines.count, max(1, room - LessonStripText.fixedRows))
+        let text = min(lesson.lines.count, max(1, room - fixedRows))
         return (
             text,
-            min(lesson.feedback.count, max(2, size.rows - 10 - LessonStripText.fixedRows - text))
+            min(lesson.feedback.count, max(2, size.rows - 10 - fixedRows - text))
         )
     }
 }
 
 extension Painter {
     mutating func drawLesson(in rect: Rect) {
-        guard let run = model.lessons.run, rect.rows >= LessonStripText.fixedRows else { return }
+        guard let run = model.lessons.run, rect.rows >= 2 else { return }
         var area = rect
-        draw([heading(of: run)], in: &area)
-        area = area.splitLeft(1).rest
         let (room, feedback) = model.lessonTextRows(of: grid.size)
+        let isCompact = model.hasCompactLesson(at: grid.size)
+        let allKeys = keys(of: run, room: room, columns: rect.columns - 1)
+        var title = heading(of: run)
+        if isCompact, run.isListening {
+            title = Line(" ".safe) + allKeys
+        } else if isCompact {
+            let hasMore = run.lines.count > room && !run.isSmall
+            let keys = mainKeys(of: run) + Line(hasMore ? "more text" : "more keys", .keyText)
+            title =
+                title.truncated(toWidth: max(0, rect.columns - keys.width - 2)) + Line("  ".safe)
+                + keys
+        }
+        draw([title], in: &area)
+        area = area.splitLeft(1).rest
         draw(run.lines.dropFirst(run.top).prefix(room), in: &area)
         draw(run.feedback.prefix(feedback), in: &area)
         let status = model.lessonStatusLines(in: grid.size)
@@ -140,12 +159,9 @@ extension Painter {
             )
             grid.restyle(bar, role: .match, attributes: .bold)
         }
-        grid.write(
-            keys(of: run, room: room, columns: rect.columns - 1),
-            row: rect.endRow - 1,
-            column: rect.column + 1,
-            in: rect
-        )
+        if !isCompact {
+            grid.write(allKeys, row: rect.endRow - 1, column: rect.column + 1, in: rect)
+        }
     }
 
     private func heading(of run: LessonRun) -> Line {
@@ -164,26 +180,29 @@ extension Painter {
         ]
     }
 
-    private func keys(of run: LessonRun, room: Int, columns: Int) -> Line {
+    /// Returns the keys that work at once, ending with the one that offers the others.
+    private func mainKeys(of run: LessonRun) -> Line {
         let keymap = model.settings.keymap
         func pair(_ key: String, _ message: LocalizedText) -> Line {
             [Span(key, .key), Span(" " + message.localized + "  ", .keyText)]
         }
         var line = Line()
-        if !run.isListening {
-            if run.phase == .working, !run.step.hints.isEmpty {
-                line =
-                    line
-                    + pair(
-                        keymap.text(for: "lesson.hint"),
-                        "hint \(run.hints)/\(run.step.hints.count)"
-                    )
-            }
-            if ![.working, .question].contains(run.phase) {
-                line = line + pair(keymap.text(for: "lesson.next"), "continue")
-            }
-            line += Span(keymap.text(for: "lesson.keys") + " ", .key)
+        if run.phase == .working, !run.step.hints.isEmpty {
+            line =
+                line
+                + pair(
+                    keymap.text(for: "lesson.hint"),
+                    "hint \(run.hints)/\(run.step.hints.count)"
+                )
         }
+        if ![.working, .question].contains(run.phase) {
+            line = line + pair(keymap.text(for: "lesson.next"), "continue")
+        }
+        return line + Line(keymap.text(for: "lesson.keys") + " ", .key)
+    }
+
+    private func keys(of run: LessonRun, room: Int, columns: Int) -> Line {
+        var line = run.isListening ? Line() : mainKeys(of: run)
         var others: [(String, LocalizedText)] = [
             ("s", "solution"), ("u", "undo"), ("a", "restart"), ("t", "text"), ("q", "quit"),
         ]

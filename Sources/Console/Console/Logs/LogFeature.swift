@@ -167,7 +167,9 @@ extension ConsoleModel {
 
     /// Streams the logs of the new tasks and of the failed task that the rollout screen shows.
     private mutating func syncRolloutStreams() -> [ConsoleEffect] {
-        guard case .rollout(let page) = pages.top.body, let view = rolloutView(of: page) else {
+        guard updateList.settlesAt == nil, let (page, area) = shownRollout,
+            let view = rolloutView(of: page, in: area)
+        else {
             logs.rollout = nil
             return []
         }

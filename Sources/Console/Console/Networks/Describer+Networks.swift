@@ -59,7 +59,7 @@ extension Describer {
         let tasks = members.tasks
         text.section("Tasks (\(tasks.count) active)")
         for task in tasks.prefix(Self.memberLimit) {
-            let state = RowReader.state(of: task)
+            let state = TaskAppearance(task, in: cluster).cell
             let node = task.nodeID.map { cluster.nodeName($0) } ?? "no node yet"
             text.line([
                 Span("  " + cluster.slotName(of: task).spaced(toWidth: 24), .text),

@@ -68,7 +68,7 @@ extension Describer {
             )
         }
         for task in tasks.prefix(Self.taskLimit) {
-            let state = RowReader.state(of: task)
+            let state = TaskAppearance(task, in: cluster).cell
             text.line([
                 Span("  " + cluster.slotName(of: task).spaced(toWidth: 24), .text),
                 Span(state.text.spaced(toWidth: 14), state.role),

@@ -13,6 +13,7 @@ protocol NamedData {
     var meta: ObjectMeta { get }
     var labels: [String: String] { get }
     var stack: String? { get }
+    var isInternal: Bool { get }
     /// The size in bytes, or `nil` if it is unknown.
     var size: Int? { get }
 }
@@ -32,7 +33,7 @@ extension Secret: NamedData {
 extension RowReader {
     func dataCell(_ column: ColumnID, of data: some NamedData) -> CellText {
         switch column {
-        case .name: CellText(data.name)
+        case .name: CellText(data.name, data.isInternal ? .dim : .text)
         case .size: CellText(data.size.map { Amount.bytes(Int64($0)) } ?? "?")
         case .users: users(of: data.reference)
         case .stack: CellText(data.stack ?? "", .dim)
@@ -45,7 +46,7 @@ extension RowReader {
 
     func cell(_ column: ColumnID, of volume: Volume) -> CellText {
         switch column {
-        case .name: CellText(volume.name)
+        case .name: CellText(volume.name, volume.isNamedByUser ? .text : .dim)
         case .node: CellText(cluster.nodeName(volume.node))
         case .driver: CellText(volume.driver, .dim)
         case .status:
@@ -104,5 +105,13 @@ extension TableKind {
         ]
         if case .node = scope { columns.removeAll { $0.id == .node } }
         return columns
+    }
+}
+
+extension Volume {
+    /// An engine names an anonymous volume with 64 hexadecimal digits, and older ones add no label.
+    var isNamedByUser: Bool {
+        let isAnonymous = name.count == 64 && name.allSatisfy(\.isHexDigit)
+        return !isAnonymous && VolumeTransfer.volume(stagedAs: name) == nil
     }
 }

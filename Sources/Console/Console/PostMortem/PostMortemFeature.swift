@@ -73,7 +73,7 @@ extension ConsoleModel {
         if case .text(let page) = pages.top.body, case .why(let question) = page.content {
             return question
         }
-        guard case .rollout(let page) = pages.top.body, let cluster else { return nil }
+        guard let page = shownRollout?.page, let cluster else { return nil }
         if postMortem.rollback?.subject != page.subject
             || postMortem.rollback?.version != cluster.revision
         {
@@ -89,7 +89,7 @@ extension ConsoleModel {
     }
 
     /// Returns the failed release of a service on the rollout screen.
-    func failedRelease(of service: ServiceID) -> FailedRelease? {
+    private func failedRelease(of service: ServiceID) -> FailedRelease? {
         postMortem.rollback?.release.flatMap { $0.service == service ? $0 : nil }
     }
 

@@ -31,12 +31,37 @@ extension ConsoleModel {
 }
 
 extension ConsoleModel {
+    /// The rollout on the screen, which has a page of its own or is below the list of updates.
+    var shownRollout: (page: RolloutPage, area: Rect)? {
+        if case .rollout(let page) = pages.top.body { return (page, layout.content) }
+        guard let list = updatesPage, let subject = selection, let cluster = shownCluster else {
+            return nil
+        }
+        if let service = subject.service.flatMap({ cluster.store.service($0) }) {
+            // A job has no rollout, and that of a waiting service would be its previous one.
+            if cluster.diagnosis(of: service).workload.exits || isWaiting(service) { return nil }
+        }
+        let area = layout.panes(listing: list.lines.count).details
+        return area.isEmpty ? nil : (RolloutPage(subject: subject, isPreview: true), area)
+    }
+
+    /// Whether the service is in a later wave of its stack's deployment.
+    func isWaiting(_ service: Service) -> Bool {
+        service.stack.flatMap(updates.deployment)?.waiting.contains { $0.name == service.name }
+            == true
+    }
+
+    func deployment(of subject: ObjectReference) -> LatestDeployment? {
+        if case .stack(let name) = subject { updates.deployment(of: name) } else { nil }
+    }
+
     /// Returns the contents of a rollout page, or `nil` if its service or stack no longer exists.
     func rolloutView(of page: RolloutPage, in content: Rect? = nil) -> RolloutView? {
         shownCluster.flatMap { cluster in
             RolloutView(
                 page,
                 rollouts: shownRollouts,
+                deployment: deployment(of: page.subject),
                 cluster: cluster,
                 now: clusterNow,
                 probeRows: probe.run?.rows ?? 0,
@@ -48,7 +73,7 @@ extension ConsoleModel {
 
     /// The services whose releases the current screen compares, in the present.
     var comparedServices: [ServiceID] {
-        guard case .rollout(let page) = pages.top.body, history.past == nil,
+        guard let page = shownRollout?.page, history.past == nil,
             let store = cluster?.store
         else { return [] }
         return store.canaries(of: page.subject).prefix(RolloutView.comparedServices).map(\.id)
@@ -72,15 +97,20 @@ extension ConsoleModel {
     }
 
     mutating func openRollout(of subject: ObjectReference) -> [ConsoleEffect] {
+        followRollouts(of: subject)
+        return open(.rollout(RolloutPage(subject: subject)))
+    }
+
+    /// Tracks the slots of a service or of a stack's services, even if their updates have ended.
+    mutating func followRollouts(of subject: ObjectReference) {
         var services = [subject.service].compactMap(\.self)
         if case .stack(let name) = subject {
-            services = cluster?.stack(named: name)?.members.services ?? []
+            services = cluster?.stacks.members[name]?.services ?? []
         }
         for id in services {
             if let present = history.past?.present ?? cluster { rollouts.open(id, in: present) }
             history.openRollout(id, shown: cluster)
         }
-        return open(.rollout(RolloutPage(subject: subject)))
     }
 
     mutating func openRolloutOfSelection() -> [ConsoleEffect] {

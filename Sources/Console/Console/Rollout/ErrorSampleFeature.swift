@@ -5,7 +5,7 @@ import Reports
 import SwarmModel
 import SwarmStore
 
-/// Samples the logs of the releases that the rollout screen shows, and compares their errors.
+/// Samples the logs of the releases on the screen, and compares their errors.
 struct ErrorSampleFeature: ConsoleFeature {
     private struct Read {
         let stream: LogStreamID
@@ -14,10 +14,13 @@ struct ErrorSampleFeature: ConsoleFeature {
         var lines: [LogLine] = []
     }
 
-    /// The number of a stack's services that are sampled, the latest updates first.
+    /// The number of services that are sampled, the latest updates first.
     private static let serviceLimit = 8
+    /// How long after its update a service is sampled without being selected.
+    private static let watchTime = Duration.seconds(900)
     private static let pause = Duration.seconds(1)
 
+    /// The selected service or stack, or `nil` if the screen shows no releases.
     private var subject: ObjectReference?
     private var sample = ErrorSample()
     private var read: Read?
@@ -32,7 +35,7 @@ struct ErrorSampleFeature: ConsoleFeature {
         where stream == model.errorSample.read?.stream:
             model.errorSample.read?.lines += lines
             return ended ? model.errorSample.endRead(isComplete: true, at: now) : []
-        case .rewound: return model.errorSample.reset(for: nil)
+        case .rewound: return model.errorSample.reset()
         case .sync: return sync(&model)
         default: return []
         }
@@ -44,25 +47,25 @@ struct ErrorSampleFeature: ConsoleFeature {
     }
 
     private static func sync(_ model: inout ConsoleModel) -> [ConsoleEffect] {
-        var shown: ObjectReference?
-        if case .rollout(let page) = model.pages.top.body, model.history.past == nil {
-            shown = page.subject
+        guard [.rollout, .stackRollout, .updates, .stackUpdates].contains(model.surface),
+            model.history.past == nil, let shown = model.selection
+        else { return model.errorSample.reset() }
+        if shown != model.errorSample.subject, model.updateList.settlesAt == nil {
+            model.errorSample.subject = shown
+            model.errorSample.nextLook = nil
         }
-        var effects = shown == model.errorSample.subject ? [] : model.errorSample.reset(for: shown)
+        var effects: [ConsoleEffect] = []
         let now = model.clusterNow
         if let read = model.errorSample.read {
             guard model.now >= read.deadline else { return effects }
             effects += model.errorSample.endRead(isComplete: false, at: now)
         }
-        guard let shown, let store = model.cluster?.store,
+        guard let store = model.cluster?.store,
             model.errorSample.nextLook.map({ model.now >= $0 }) ?? true
         else { return effects }
-        let services = model.rollouts.trackers(of: shown).compactMap {
-            store.service($0.service.id)
-        }
-        .filter { $0.latestUpdateTime != nil || $0.spec.canary != nil }
-        .sorted { $0.meta.updatedAt > $1.meta.updatedAt }.prefix(serviceLimit)
-        .compactMap { SampledTasks(of: $0, in: store) }
+        let services = sampledServices(of: shown, in: model).compactMap { store.service($0) }
+            .compactMap { SampledTasks(of: $0, in: store) }
+        model.errorSample.sample.forgetTasks(removedFrom: store)
         let sample = model.errorSample.sample
         model.errorSample.errors = services.reduce(into: [:]) {
             $0[$1.service.id] = ReleaseErrors(of: $1, in: sample)
@@ -75,6 +78,24 @@ struct ErrorSampleFeature: ConsoleFeature {
         return effects + [.openLogs(ErrorSample.request(for: task), stream)]
     }
 
+    /// Returns the selected services, and the listed ones that are new or already have a warning.
+    private static func sampledServices(of subject: ObjectReference, in model: ConsoleModel)
+        -> [ServiceID]
+    {
+        func age(_ id: ServiceID) -> Duration? {
+            guard let update = model.updates[id], update.kind == .update else { return nil }
+            return model.clusterNow - update.end
+        }
+        let selected = model.rollouts.trackers(of: subject).map(\.service.id)
+            .compactMap { id in age(id).map { (id: id, age: $0) } }
+            .sorted { $0.age < $1.age }.map(\.id)
+        let listed = model.updateList.items.compactMap(\.subject.service).filter { id in
+            guard let age = age(id) else { return false }
+            return age < watchTime || model.errorSample.errors[id]?.isWarning == true
+        }
+        return Array((selected + listed).uniqued().prefix(serviceLimit))
+    }
+
     private mutating func endRead(isComplete: Bool, at now: Moment) -> [ConsoleEffect] {
         guard let read else { return [] }
         sample.store(isComplete ? read.lines : nil, of: read.task, at: now)
@@ -83,10 +104,9 @@ struct ErrorSampleFeature: ConsoleFeature {
         return [.closeLogs(read.stream)]
     }
 
-    private mutating func reset(for subject: ObjectReference?) -> [ConsoleEffect] {
+    private mutating func reset() -> [ConsoleEffect] {
         let effects: [ConsoleEffect] = read.map { [.closeLogs($0.stream)] } ?? []
         self = Self()
-        self.subject = subject
         return effects
     }
 }

@@ -10,7 +10,7 @@ import SwarmStore
 extension Painter {
     mutating func drawRollout(_ page: RolloutPage, in rect: Rect) {
         let title: Line = [Span("rollout ", .title), Span(name(of: page.subject), .accent)]
-        var area = drawFrame(rect, title: title, isFocused: true).inner
+        var area = drawFrame(rect, title: title, isFocused: !page.isPreview).inner
         guard let view = model.rolloutView(of: page, in: rect)
         else {
             let kind = ClusterState.kindWord(of: page.subject)
@@ -20,7 +20,7 @@ extension Painter {
         area = view.layout.lead
         draw(view.lead, in: &area)
         area = view.layout.summary
-        draw(summary(of: view, in: area), in: &area)
+        draw(summary(of: view, page, in: area), in: &area)
         let names = view.rows.map {
             slotName($0.row.slot.slot, of: $0.progress, inStack: view.isStack)
         }
@@ -57,24 +57,15 @@ extension Painter {
         drawLogs(of: view, page)
     }
 
-    private func summary(of view: RolloutView, in area: Rect) -> [Line] {
-        guard view.isStack, let cluster = model.cluster else {
+    private func summary(of view: RolloutView, _ page: RolloutPage, in area: Rect) -> [Line] {
+        if area.isEmpty { return [] }
+        guard let deployment = model.deployment(of: page.subject) else {
             return view.services.flatMap { RolloutSummary($0).lines(width: area.columns) }
         }
-        // Unfinished updates come first, because the area may not fit all services.
-        let rows = view.services.sorted { !$0.tracker.isOver && $1.tracker.isOver }.prefix(
-            area.rows
-        ).map {
-            UpdateRow(of: $0.tracker.service, in: cluster, rollouts: model.rollouts, now: $0.now)
-        }
-        let lines = UpdateRow.lines(of: rows, width: area.columns)
-        let done = view.services.count { !$0.tracker.service.hasUnfinishedUpdate }
-        let head = Line(
-            "\(done) of \(view.services.count) updates finished, \(Amount.count(view.unchanged, "service")) unchanged",
-            .text,
-            .bold
-        )
-        return view.start == nil ? lines : [head] + lines
+        let rows = model.updateRows(of: deployment)
+        if rows.isEmpty { return [] }
+        return [rows.progress]
+            + UpdateRow.lines(of: Array(rows.prefix(area.rows)), width: area.columns)
     }
 
     private func slotName(_ slot: TaskSlot, of progress: RolloutProgress, inStack: Bool) -> SafeText

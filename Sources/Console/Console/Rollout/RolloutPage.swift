@@ -5,6 +5,8 @@ import SwarmModel
 struct RolloutPage: Sendable {
     /// A service or a stack.
     let subject: ObjectReference
+    /// Whether the rollout is below the list of the Updates view.
+    var isPreview = false
     var top = 0
     /// Whether the view follows the slots in progress.
     ///

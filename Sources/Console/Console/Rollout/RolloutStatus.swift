@@ -5,36 +5,46 @@ import Localization
 import Operations
 import Reports
 import SwarmModel
+import SwarmStore
 
 /// The state of a service's latest update in a word or two.
 struct RolloutStatus {
-    let word: LocalizedText
-    let role: StyleRole
+    static let waiting = Self("WAITING", .off)
+
+    private(set) var word: LocalizedText
+    private(set) var role: StyleRole
+    private(set) var isFinished = false
+    private(set) var hasProblem = false
+
+    private init(_ word: LocalizedText, _ role: StyleRole, isFinished: Bool = false) {
+        self.word = word
+        self.role = role
+        self.isFinished = isFinished
+        hasProblem = role == .bad
+    }
 
     /// - Parameters:
     ///   - diagnosis: The service's diagnosis.
-    ///   - hasFailedRelease: Whether a rollback that an operator requested undoes a failure.
+    ///   - kind: The kind of the latest update, if there is one.
     ///   - hasNewErrors: Whether the new release logs errors that the old one did not.
-    init(_ diagnosis: ServiceDiagnosis, hasFailedRelease: Bool = false, hasNewErrors: Bool = false)
-    {
-        let (word, role) = Self.ofUpdate(
-            diagnosis,
-            hasFailed: hasFailedRelease || diagnosis.service.isRolledBackBySwarm
-        )
+    init(_ diagnosis: ServiceDiagnosis, kind: LatestUpdate.Kind?, hasNewErrors: Bool) {
+        if let status = Self.ofRun(diagnosis) ?? Self.ofFirstStart(diagnosis, kind) {
+            self = status
+            return
+        }
+        self = Self.ofUpdate(diagnosis, kind)
+        hasProblem = hasProblem || diagnosis.hasProblem || hasNewErrors
         // The tasks of a crash loop are running at times, but they do not serve.
         let isCrashing = diagnosis.tasks == .restarting && diagnosis.taskHealth == .failing
         if diagnosis.taskHealth >= .degraded, diagnosis.counts.present == 0 || isCrashing {
-            self.word = "\(word), SERVICE DOWN"
-            self.role = .bad
+            word = "\(word), SERVICE DOWN"
+            role = .bad
         } else if diagnosis.hasProblem, [.ok, .off].contains(role) {
-            self.word = "\(word), \(diagnosis.status.word.uppercased())"
-            self.role = diagnosis.status.role
+            word = "\(word), \(diagnosis.status.word.uppercased())"
+            role = diagnosis.status.role
         } else if hasNewErrors, role != .bad {
-            self.word = "\(word), NEW ERRORS"
-            self.role = .warn
-        } else {
-            self.word = word
-            self.role = role
+            word = "\(word), NEW ERRORS"
+            role = .warn
         }
     }
 
@@ -43,41 +53,58 @@ struct RolloutStatus {
         return Span(cell.text, role, .bold)
     }
 
-    private static func ofUpdate(_ diagnosis: ServiceDiagnosis, hasFailed: Bool) -> (
-        LocalizedText, StyleRole
-    ) {
-        let service = diagnosis.service
-        let isRollback =
-            service.updateStatus?.state.isRollback == true || service.latestMarker == .rollback
-        switch diagnosis.update {
-        case .updating: return ("UPDATING", .progress)
-        case .rollingBack: return ("ROLLING BACK", hasFailed ? .bad : .progress)
-        case .canary: return ("CANARY", .progress)
-        case .pausedByOperator: return ("PAUSED", .warn)
-        case .paused: return (isRollback ? "ROLLBACK PAUSED" : "PAUSED", .bad)
-        case .stalled(let stallReason): return ("STALLED", stallReason == .blocked ? .bad : .warn)
-        case .rolledBack, nil:
-            if isRollback { return ("ROLLED BACK", hasFailed ? .bad : .ok) }
-            return service.latestUpdateTime == nil ? ("NO UPDATE", .off) : ("UPDATED", .ok)
+    /// The result of a job or a migration is that of its run.
+    private static func ofRun(_ diagnosis: ServiceDiagnosis) -> Self? {
+        guard diagnosis.workload.exits, !diagnosis.mayBeStoppedServer else { return nil }
+        switch diagnosis.tasks {
+        case .notRestarted, .restarting, .jobFailing: return Self("FAILED", .bad)
+        case _ where diagnosis.hasUnfinishedUpdate: return nil
+        case .complete: return Self("COMPLETED", .ok, isFinished: true)
+        case .jobRunning, .jobStarting:
+            // The runs of a cron job are not part of a deployment.
+            return Self("RUNNING", .progress, isFinished: diagnosis.workload.kind == .scheduled)
+        default: return diagnosis.hasProblem ? Self("STALLED", .bad) : nil
+        }
+    }
+
+    private static func ofFirstStart(_ diagnosis: ServiceDiagnosis, _ kind: LatestUpdate.Kind?)
+        -> Self?
+    {
+        let tally = diagnosis.counts.tally
+        guard kind == .creation, diagnosis.counts.isMissing, tally.total == tally.desired,
+            diagnosis.isSmallEnoughToExplain, diagnosis.reasons.allSatisfy(\.isProgress)
+        else { return nil }
+        return Self("STARTING", .progress)
+    }
+
+    private static func ofUpdate(_ diagnosis: ServiceDiagnosis, _ kind: LatestUpdate.Kind?) -> Self
+    {
+        let hasFailed = kind == .rollback(afterFailure: true)
+        switch (diagnosis.update, kind) {
+        case (.updating, _): return Self("UPDATING", .progress)
+        case (.rollingBack, _): return Self("ROLLING BACK", hasFailed ? .bad : .progress)
+        case (.canary, _): return Self("CANARY", .progress)
+        case (.pausedByOperator, _): return Self("PAUSED", .warn)
+        case (.paused, .rollback): return Self("ROLLBACK PAUSED", .bad)
+        case (.paused, _): return Self("PAUSED", .bad)
+        case (.stalled(let reason), _): return Self("STALLED", reason == .blocked ? .bad : .warn)
+        case (.rolledBack, _), (nil, .rollback):
+            return Self("ROLLED BACK", hasFailed ? .bad : .ok, isFinished: true)
+        case (nil, .update): return Self("UPDATED", .ok, isFinished: true)
+        case (nil, .creation): return Self("CREATED", .ok, isFinished: true)
+        case (nil, nil): return Self("NO UPDATE", .off, isFinished: true)
         }
     }
 }
 
-extension Service {
-    /// The kind of skep's temporary change in the latest update.
-    ///
-    /// Removing that change afterward also clears Swarm's update status.
-    fileprivate var latestMarker: ServiceMarker.Kind? {
-        if let marker = spec.marker { return marker.kind }
-        guard updateStatus == nil, let previousSpec, previousSpec.withoutMarker == spec else {
-            return nil
-        }
-        return previousSpec.marker?.kind
-    }
-
-    /// When the latest update ended or else began, or `nil` if the service has no trace of one.
-    var latestUpdateTime: Moment? {
-        if let updateStatus { return updateStatus.completedAt ?? updateStatus.startedAt }
-        return latestMarker?.isRollout == true ? meta.updatedAt : nil
+extension ConsoleModel {
+    /// Returns the verdict that every screen shows for a service's latest update.
+    func rolloutStatus(_ diagnosis: ServiceDiagnosis) -> RolloutStatus {
+        let id = diagnosis.service.id
+        return RolloutStatus(
+            diagnosis,
+            kind: updates[id]?.kind,
+            hasNewErrors: errorSample.errors[id]?.isWarning == true
+        )
     }
 }

@@ -20,26 +20,26 @@ struct RolloutVerdict {
     /// Describes a service, or the service of a stack whose update is the worst off.
     init?(of subject: ObjectReference, among services: [RolloutProgress], in model: ConsoleModel) {
         guard let cluster = model.shownCluster else { return nil }
-        let all = services.map { progress in
+        // A failed job has no slots on the screen, but it decides the verdict of its stack.
+        let jobs = (model.deployment(of: subject)?.services ?? []).sorted()
+            .compactMap(model.shownRollouts.tracker).filter(\.service.spec.mode.isJob)
+            .map { RolloutProgress(tracker: $0, now: model.clusterNow) }
+        let all = (services + jobs).map { progress in
             let service = progress.tracker.service
             let diagnosis = cluster.diagnosis(
                 of: service,
                 rollouts: model.shownRollouts,
                 now: progress.now
             )
-            return (
-                progress, diagnosis,
-                RolloutStatus(
-                    diagnosis,
-                    hasFailedRelease: model.failedRelease(of: service.id) != nil,
-                    hasNewErrors: model.errorSample.errors[service.id]?.isWarning == true
-                )
-            )
+            return (progress, diagnosis, model.rolloutStatus(diagnosis))
         }
         let ranked = [StyleRole.bad, .warn, .progress].compactMap { role in
             all.first { $0.2.role == role }
         }
-        guard let worst = ranked.first ?? all.first else { return nil }
+        let updated = all.first {
+            model.updates[$0.1.service.id]?.kind != .creation && !$0.1.workload.exits
+        }
+        guard let worst = ranked.first ?? updated ?? all.first else { return nil }
         (progress, diagnosis, status) = worst
         self.model = model
         self.subject = subject
@@ -52,12 +52,14 @@ struct RolloutVerdict {
 
     private var errors: ReleaseErrors? { model.errorSample.errors[diagnosis.service.id] }
 
-    /// The change before the failure, unless the headline already has all of it.
-    private var change: RecentChange? {
-        guard diagnosis.hasProblem || failure != nil, diagnosis.isSmallEnoughToExplain,
+    /// The change before the failure or else of the update, unless the headline has all of it.
+    private var change: String? {
+        if diagnosis.hasProblem || failure != nil, diagnosis.isSmallEnoughToExplain,
             let change = model.shownCluster.flatMap({ RecentChange(of: diagnosis.service, in: $0) })
-        else { return nil }
-        return change.isOnlyImage ? nil : change
+        {
+            return change.isOnlyImage ? nil : change.summary
+        }
+        return subject.service.flatMap { model.updates[$0] }?.changes.joined(separator: "; ")
     }
 
     private var showsFailedTask: Bool {
@@ -80,7 +82,7 @@ struct RolloutVerdict {
         let log = showsFailedTask ? failure?.logLines(limit: min(3, area.rows / 8)) ?? [] : []
         var lines = headline.wrapped(toWidth: area.columns, indent: 2)
         lines += field("Cause", cause.map { Line($0, status.role == .bad ? .bad : .warn) })
-        lines += field("Change", change.map { Line($0.summary) })
+        lines += field("Change", change.map { Line($0) })
         lines += field("Fix", fix.map { Line($0, .accent) })
         if log.isEmpty { lines += errorLines(limit: area.rows / 5) }
         lines += field("Next", keys)
@@ -122,23 +124,10 @@ struct RolloutVerdict {
         return line
     }
 
-    /// The old and the new image, or only their tags if the repository is the same.
     private var images: String {
         let image = diagnosis.service.spec.task.container.image
-        let failed = model.failedRelease(of: diagnosis.service.id).flatMap {
-            $0.isRolledBack ? $0.task?.image : nil
-        }
-        let (old, new) = ImageMessages.pair(
-            progress.tracker.failed?.image ?? failed ?? progress.tracker.oldImage ?? image,
-            image
-        )
-        if old == new { return new }
-        let repository = ImageMessages.repository(new) + ":"
-        guard old.hasPrefix(repository), new.hasPrefix(repository) else { return "\(old) → \(new)" }
-        let tags = [old, new].map { $0.dropFirst(repository.count) }
-        // Bare numbers would read like a change of the replica count.
-        let colon = tags.contains { $0.allSatisfy(\.isNumber) } ? ":" : ""
-        return tags.map { colon + $0 }.joined(separator: " → ")
+        let old = model.updates[diagnosis.service.id]?.oldImage
+        return ImageMessages.change(from: old ?? image, to: image)
     }
 
     private var explanation: (cause: SafeText?, fix: LocalizedText?) {
@@ -171,7 +160,7 @@ struct RolloutVerdict {
     private var keys: Line {
         let ids =
             switch diagnosis.update {
-            case .canary: ["rollout.promote", "rollout.abort"]
+            case .canary: ["rollout.promote", "rollout.abort", "table.promote", "table.abort"]
             case .pausedByOperator: ["service.resume", "service.rollback", "stack.rollback"]
             case .updating: ["service.pause", "service.rollback", "stack.rollback"]
             case .paused, .stalled:
@@ -181,19 +170,6 @@ struct RolloutVerdict {
                 ["service.logs", "stack.logs", "service.rollback", "stack.rollback", "releases"]
             case .rollingBack, .rolledBack, nil: ["why", "releases"]
             }
-        let situation = model.situation
-        let actions = model.settings.keymap.actions(
-            on: subject.service == nil ? .stackRollout : .rollout
-        )
-        var line = Line()
-        for id in ids {
-            guard let action = actions.first(where: { $0.id == id }),
-                action.unavailableReason(in: situation) == nil,
-                let key = action.keys.first, let hint = action.hint
-            else { continue }
-            if !line.isEmpty { line += Span(" · ".safe, .dim) }
-            line = line + [Span(key.description, .key), Span(" " + hint.localized, .keyText)]
-        }
-        return line
+        return model.keyHints(ids)
     }
 }

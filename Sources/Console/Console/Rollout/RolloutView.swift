@@ -72,8 +72,6 @@ struct RolloutView {
     static let followedTasks = 16
     /// The maximum number of canaries whose releases are compared.
     static let comparedServices = 4
-    /// The longest gap between the updates of two services that belong to one deployment.
-    private static let deploymentGap = Duration.seconds(60)
 
     /// Up to this many slots are searched for the ones that must stay in view.
     private static let searchedSlots = 500
@@ -82,8 +80,7 @@ struct RolloutView {
     let lead: [Line]
     let isStack: Bool
     let services: [RolloutProgress]
-    /// The number of services in the stack that are not part of its latest update.
-    let unchanged: Int
+
     let canaries: [Service]
     let layout: RolloutLayout
     /// The index of the first visible slot, and the number of slots that fit.
@@ -96,6 +93,7 @@ struct RolloutView {
     init?(
         _ page: RolloutPage,
         rollouts: RolloutTrackers,
+        deployment: LatestDeployment?,
         cluster: ClusterState,
         now: Moment,
         probeRows: Int = 0,
@@ -104,12 +102,12 @@ struct RolloutView {
     ) {
         let all = rollouts.trackers(of: page.subject)
         guard !all.isEmpty else { return nil }
-        let services = Self.latest(of: all, now: now).map {
+        let deployed = all.filter { deployment?.services.contains($0.service.id) == true }
+        let services = (deployed.isEmpty ? all : deployed).map {
             RolloutProgress(tracker: $0, now: now, in: cluster)
         }
-        (isStack, self.services, unchanged) = (
-            page.subject.service == nil, services, all.count - services.count
-        )
+        isStack = page.subject.service == nil
+        self.services = services
         let verdict = verdict(services)
         let lead = verdict?.lines(in: PaneLayout(content).inner) ?? []
         self.lead = lead
@@ -120,7 +118,10 @@ struct RolloutView {
         var summaryRows = services.contains(where: \.isActive) ? 2 : 1
         if content.rows >= 24 { summaryRows = 3 }
         if !canaries.isEmpty { summaryRows = 1 }
-        if isStack { summaryRows = services.count + 1 }
+        if let deployment {
+            summaryRows =
+                page.isPreview ? 0 : deployment.services.count + deployment.waiting.count + 1
+        }
         let hasGraph = services.contains { $0.tracker.beganAt != nil }
         func arrange(extra: Int) -> (RolloutLayout, first: Int, height: Int) {
             let layout = RolloutLayout(
@@ -182,20 +183,6 @@ struct RolloutView {
         let tasks: [TaskSummary] = rows.filter { $0.row.state != .kept }.compactMap(\.row.slot.new)
         let started = tasks.filter { $0.state >= .starting && $0.state != .rejected }
         return started.sorted { $0.createdAt < $1.createdAt }.suffix(Self.followedTasks).map(\.id)
-    }
-
-    /// Returns the trackers whose updates are active or led up to the latest update.
-    private static func latest(of trackers: [RolloutTracker], now: Moment) -> [RolloutTracker] {
-        let updated = trackers.filter { $0.beganAt != nil }
-        guard var start = updated.compactMap(\.beganAt).max() else { return trackers }
-        func end(_ tracker: RolloutTracker) -> Moment {
-            tracker.service.updateStatus?.completedAt ?? now
-        }
-        for tracker in updated.sorted(by: { end($0) > end($1) })
-        where end(tracker) + deploymentGap >= start {
-            start = min(start, tracker.beganAt ?? start)
-        }
-        return updated.filter { end($0) + deploymentGap >= start }
     }
 
     private static func firstActiveIndex(in services: [RolloutProgress]) -> Int? {

@@ -93,7 +93,7 @@ extension Describer {
         var text = Description()
         text.section("Task")
         text.field("Name", cluster.slotName(of: task).string)
-        let state = RowReader.state(of: task)
+        let state = TaskAppearance(task, in: cluster).cell
         text.field("State", state.text.string, state.role)
         text.field("Error", task.shownError, .bad)
         text.field("Waiting", WaitReason.reason(task, in: store) ?? "", .warn)

@@ -20,8 +20,14 @@ struct ColumnLayout {
     /// The minimum width of the name column when important columns need space.
     private static let leastName = 24
     /// Columns from this rank on give way to the full text of the others.
-    private static let optionalRank = 4
+    static let optionalRank = 4
     private static let longestFlexible = 60
+
+    /// Returns the width of a column's widest gauge and text.
+    static func contentWidth(of index: Int, in rows: [[CellText]]) -> Int {
+        let graph = rows.reduce(0) { max($0, $1[index].graph.width) }
+        return rows.reduce(0) { max($0, $1[index].text.width) } + (graph > 0 ? graph + 1 : 0)
+    }
 
     /// Sizes the columns to fit the visible cells.
     ///
@@ -44,10 +50,7 @@ struct ColumnLayout {
             return isUsual ? Self.optionalRank : columns[index].rank
         }
         func rank(_ index: Int) -> Int { ranks[index] }
-        let contents = columns.indices.map { index in
-            let graph = rows.reduce(0) { max($0, $1[index].graph.width) }
-            return rows.reduce(0) { max($0, $1[index].text.width) } + (graph > 0 ? graph + 1 : 0)
-        }
+        let contents = columns.indices.map { Self.contentWidth(of: $0, in: rows) }
         var widths = zip(columns, contents).map { column, content in
             // Reserve one cell after the title for the sort indicator.
             max(column.heading.width + 1, min(column.maximum, content))

@@ -105,9 +105,8 @@ extension ConsoleModel {
         var lost = 0
         forEachVisibleTable { table, height in
             guard table.isStale, table.nextBuild <= now else { return }
-            var list = RowListBuilder(table, reader: reader.reading(table.kind))
+            let list = RowListBuilder(table, reader: reader.reading(table.kind))
                 .list(from: table.list, table.pendingWork)
-            if table.order == nil { list.moveToTop(table.urgencies) }
             table.show(list, height: height)
             lost += table.takeLostMarks()
             table.isStale = false
@@ -155,13 +154,16 @@ extension TablePage {
 
 extension RowListBuilder {
     init(_ table: TablePage, reader: RowReader) {
+        var reader = reader
+        reader.failingSlots = table.urgent?.slots
         self.init(
             kind: table.kind,
             reader: reader,
             filter: table.filter,
             order: table.order,
             showsFinished: table.showsFinished,
-            showsOnlyFaulty: table.showsOnlyFaulty
+            showsOnlyFaulty: table.showsOnlyFaulty,
+            urgent: table.urgent ?? UrgentRows()
         )
     }
 }

@@ -23,13 +23,16 @@ struct NoteColumn: Equatable, Sendable {
         else { return }
         var room = width
         for (index, column) in columns[...last].enumerated() {
+            columns[index].rank = min(column.rank, ColumnLayout.optionalRank - 1)
             let texts = rows.map { $0[index].text }
             if width >= Self.wideTable { columns[index].usualValue = nil }
             if texts.allSatisfy({ $0 == columns[index].usualValue }) { continue }
-            let content = min(column.maximum, texts.map(\.width).max() ?? 0)
+            let content = min(column.maximum, ColumnLayout.contentWidth(of: index, in: rows))
             room -= max(column.heading.width + 1, content) + ColumnLayout.gap
         }
-        if width >= Self.wideTable, let image = columns.firstIndex(where: { $0.id == .image }) {
+        if width >= Self.wideTable, predecessor == .status,
+            let image = columns.firstIndex(where: { $0.id == .image })
+        {
             // The release matters most when a service has a problem.
             let needed =
                 min(rows.map { $0[image].text.width }.max() ?? 0, Self.imageWidth)

@@ -26,6 +26,8 @@ struct TableContent: Equatable, Sendable {
     /// The update progress of the listed services.
     private let rollouts: [RolloutRowState?]
     var notes: NoteColumn?
+    /// The reading of the findings, which changes with the failing slots and their logs.
+    var findings = 0
 
     init(
         look: RenderCacheKey,
@@ -78,9 +80,14 @@ extension Painter {
             at: model.now
         )
         let notes = FireDrillFeature.cells(for: entries, in: model).map {
-            NoteColumn(title: "IF LOST", predecessor: .tasks, cells: $0)
+            NoteColumn(
+                title: "IF LOST",
+                predecessor: table.showsGauges ? .memoryUsed : .memory,
+                cells: $0
+            )
         }
         content.notes = notes
+        content.findings = model.findings.readings
         drawKept(entries.isEmpty ? nil : .table(content), in: rect) { painter in
             if pane.isFramed { painter.grid.box(rect, focused: isFocused) }
             painter.drawRows(entries, columns, notes, of: table, in: pane)
@@ -116,13 +123,24 @@ extension Painter {
     ///
     /// Errors and warnings are reversed instead, because a theme's red may be unreadable on its cursor.
     mutating func highlight(selected row: Rect, isMarked: Bool = false) {
+        let alarms = alarms(in: row)
         for column in row.columnRange where grid[row.row, column].role != .match {
             let cell = Rect(row: row.row, column: column, rows: 1, columns: 1)
-            if [.bad, .warn].contains(grid[row.row, column].role) {
+            if alarms.contains(where: { $0.contains(column) }) {
                 grid.restyle(cell, role: nil, attributes: .reverse)
             } else {
                 grid.restyle(cell, role: .cursor, attributes: isMarked ? [.bold, .underline] : [])
             }
+        }
+    }
+
+    /// Returns the columns of a row's errors and warnings, without the blanks that pad their cells.
+    private func alarms(in row: Rect) -> [ClosedRange<Int>] {
+        let runs = row.columnRange.split { ![.bad, .warn].contains(grid[row.row, $0].role) }
+        return runs.compactMap { run in
+            let written = run.filter { grid[row.row, $0].glyph != .space }
+            guard let first = written.first, let last = written.last else { return nil }
+            return first...last
         }
     }
 
@@ -142,12 +160,13 @@ extension Painter {
         in pane: PaneLayout
     ) {
         guard let cluster = model.cluster else { return }
-        let reader = RowReader(
+        var reader = RowReader(
             cluster: cluster,
             rollouts: model.rollouts,
             now: model.clusterNow,
             usage: model.usage.history
         ).reading(table.kind)
+        reader.failingSlots = table.urgent?.slots
         let body = pane.tableBody
         var rows = entries.map { cells(of: $0, columns: columns, reader: reader) }
         var columns = columns
@@ -158,6 +177,17 @@ extension Painter {
                     ?? .empty
             }
             notes = NoteColumn(title: "DETAILS", predecessor: .status, cells: cells)
+        }
+        if case .tasks = table.kind, table.columnChoice == nil {
+            let slots = entries.map {
+                $0.reference.task.flatMap { cluster.store.task($0) }.flatMap(reader.failingSlot)
+            }
+            notes = NoteColumn(
+                title: "FAILURES",
+                predecessor: .state,
+                cells: slots.map { $0?.failures ?? .empty }
+            )
+            if slots.contains(where: { $0 != nil }) { columns = columns.map(\.favoringErrors) }
         }
         if !table.showsColumnsInOrder { notes?.insert(into: &columns, &rows, width: body.columns) }
         rowsBuilt += rows.count
@@ -277,7 +307,7 @@ extension Painter {
     }
 
     private func title(of table: TablePage) -> Line {
-        var line = Line(table.kind.noun.localized, .title)
+        var line = Line(table.kind.title.localized, .title)
         if let scope = table.kind.scopeName(in: model.cluster) {
             line += Span(" of ", .dim)
             line += Span(scope, .accent)

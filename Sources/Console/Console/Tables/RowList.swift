@@ -24,14 +24,6 @@ struct RowList: Sendable {
     /// The data for updating a task list incrementally, or `nil` if the list must be rebuilt.
     var locations: ListedSlots?
 
-    mutating func moveToTop(_ urgencies: [ServiceID: Urgency]) {
-        if urgencies.isEmpty { return }
-        let groups = Dictionary(grouping: entries) {
-            $0.reference.service.flatMap { urgencies[$0] }
-        }
-        entries = (Urgency.allCases + [nil]).flatMap { groups[$0] ?? [] }
-    }
-
     func index(of reference: ObjectReference) -> Int? {
         entries.firstIndex { $0.reference == reference }
     }
@@ -53,6 +45,7 @@ struct RowListBuilder {
     let order: SortOrder?
     let showsFinished: Bool
     let showsOnlyFaulty: Bool
+    let urgent: UrgentRows
 
     var cluster: ClusterState { reader.cluster }
 
@@ -70,7 +63,11 @@ struct RowListBuilder {
         var list = natural()
         // Task lists are sorted while they are built.
         if case .tasks = kind { return list }
-        if let order { list.entries = sorted(list.entries, by: order) }
+        if let order {
+            list.entries = sorted(list.entries, by: order)
+        } else if !urgent.objects.isEmpty {
+            list.entries.sort { urgent[$0.reference] < urgent[$1.reference] }
+        }
         return list
     }
 
@@ -114,12 +111,7 @@ struct RowListBuilder {
         case .stacks: return list(cluster.stacks.names.map { .stack($0) })
         case .networks: return list(store.networks.map { .network($0.id) })
         case .configs:
-            // skep stores each service's release history in a config. List those configs below the
-            // user's own.
-            let configs =
-                store.configs.filter { !ReleaseRecord.isRecord($0) }
-                + store.configs.filter(ReleaseRecord.isRecord)
-            return list(configs.map { .config($0.id) })
+            return list(store.configs.movingToEnd(where: \.isInternal).map { .config($0.id) })
         case .secrets: return list(store.secrets.map { .secret($0.id) })
         case .volumes(let scope): return list(volumes(scope))
         case .images: return list(cluster.usage.images.map { .image($0) })
@@ -137,6 +129,7 @@ struct RowListBuilder {
 
     private func volumes(_ scope: VolumeScope) -> [ObjectReference] {
         cluster.volumes.filter { scope == .all || scope == .node($0.node) }
+            .movingToEnd { !$0.isNamedByUser }
             .map { .volume(name: $0.name, node: $0.node) }
     }
 

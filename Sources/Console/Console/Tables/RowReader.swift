@@ -18,6 +18,8 @@ struct RowReader {
     var usage = UsageHistory()
     /// Whether counts include the tasks on nodes that are down, as in docker and in JSON output.
     var countsLostTasks = false
+    /// The slots whose rows show their failures, or `nil` to show only each task's own fields.
+    var failingSlots: FailingSlots?
 
     /// Returns a copy that shows only the network's addresses if the table lists a network's tasks.
     func reading(_ kind: TableKind) -> RowReader {

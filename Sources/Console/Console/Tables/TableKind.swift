@@ -48,6 +48,9 @@ extension TableKind {
     /// The plural name of the listed objects.
     var noun: String { surface.title }
 
+    /// The name of the pane, which is that of its tab.
+    var title: String { self == .tasks(.all) ? "replicas" : noun }
+
     /// Returns the name of the table's scope for breadcrumbs and titles, or `nil` if the table
     /// lists all objects.
     func scopeName(in cluster: ClusterState?) -> SafeText? {

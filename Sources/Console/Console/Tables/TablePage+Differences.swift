@@ -42,9 +42,11 @@ extension TablePage {
         pendingWork = changes.isEmpty ? .nothing : .slots(changes)
     }
 
-    /// Whether the differences may reorder slots, or change which rows match a label filter.
+    /// Whether the differences may reorder slots, or change which rows match a filter.
     private func changesSlots(_ differences: StoreDifferences) -> Bool {
         differences.nodes.contains { $0.before?.displayName != $0.after?.displayName }
+            || !isPlain
+                && differences.nodes.contains { $0.before?.status.state != $0.after?.status.state }
             || differences.services.contains {
                 $0.before?.name != $0.after?.name
                     || filter.looksAtLabels && $0.before?.spec.labels != $0.after?.spec.labels

@@ -6,8 +6,8 @@ struct TablePage: Sendable {
     let kind: TableKind
     /// The sort order, or `nil` for the default order.
     var order: SortOrder?
-    /// The services that come first in the default order.
-    var urgencies: [ServiceID: Urgency] = [:]
+    /// The rows that come first in the default order, or `nil` before the table is on the screen.
+    var urgent: UrgentRows?
     /// Whether the user has moved the selection.
     private(set) var hasChosenRow = false
     /// The column selected with Shift and the arrow keys.

@@ -13,20 +13,16 @@ extension RowReader {
             isHistory
                 ? CellText(" \\_ " + cluster.slotName(of: task), .dim)
                 : CellText(cluster.slotName(of: task))
-        case .state: Self.state(TaskAppearance(task, in: cluster))
+        case .state:
+            failingSlot(of: task)?.state
+                ?? TaskAppearance(task, in: cluster, isAsReported: countsLostTasks).cell
         case .since: age(since: task.status.timestamp)
         case .desired: CellText(task.desiredState.word, .dim)
         case .node: node(of: task)
         case .image: CellText(Self.shortImage(task.image), image(of: task))
         case .ports: CellText(task.status.hostPorts.map(\.arguments).joined(separator: ", "), .dim)
         case .address: CellText(task.addressText(on: network), .accent)
-        case .error:
-            CellText(
-                WaitReason.reason(task, in: cluster.store) ?? task.shownError,
-                task.isDead
-                    ? .bad
-                    : (task.state == .pending && cluster.waitsForOldTask(task) ? .dim : .warn)
-            )
+        case .error: error(of: task)
         case .id: CellText(task.id.short, .dim)
         case .age: age(since: task.meta.createdAt)
         case .service: CellText(task.serviceName)
@@ -45,10 +41,23 @@ extension RowReader {
         }
     }
 
-    static func state(of task: SwarmTask) -> CellText { state(TaskAppearance(task)) }
+    /// Returns the slot that a task's row stands for, if it is failing.
+    func failingSlot(of task: SwarmTask) -> FailingSlot? {
+        guard failingSlots?.contains(ServiceSlot(task)) == true else { return nil }
+        return FailingSlot(task, in: cluster, now: now)
+    }
 
-    private static func state(_ look: TaskAppearance) -> CellText {
-        CellText(look.symbol + " " + look.word.safe, look.role)
+    private func error(of task: SwarmTask) -> CellText {
+        if let slot = failingSlot(of: task) { return slot.error }
+        if failingSlots != nil, cluster.isLost(task), let error = cluster.briefError(of: task) {
+            return CellText(error.safe, .unknown)
+        }
+        let text = WaitReason.reason(task, in: cluster.store) ?? task.shownError
+        if task.isDead { return CellText(text, .bad) }
+        return CellText(
+            text,
+            task.state == .pending && cluster.waitsForOldTask(task) ? .dim : .warn
+        )
     }
 
     private func node(of task: SwarmTask) -> CellText {
@@ -86,5 +95,15 @@ extension TableKind {
             columns.insert(Column(.address, "ADDRESS", rank: 0), at: 2)
         }
         return columns
+    }
+}
+
+extension Column {
+    /// This column in a list with a failing slot, whose error matters more than its image and age.
+    var favoringErrors: Column {
+        var column = self
+        if id == .error { column.rank = 1 }
+        if id == .image || id == .since { column.rank = ColumnLayout.optionalRank }
+        return column
     }
 }

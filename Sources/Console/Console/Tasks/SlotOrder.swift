@@ -20,6 +20,7 @@ struct ServiceSlot: Hashable, Sendable {
 struct SlotOrder: Sendable {
     private struct Service {
         let rank: UInt64
+        let urgency: Urgency
         /// Whether the service's nodes are ordered by name.
         ///
         /// For a removed service, they are ordered by ID.
@@ -28,7 +29,9 @@ struct SlotOrder: Sendable {
 
     private static let nodeBit: UInt64 = 1 << 39
     private static let serviceShift: UInt64 = 40
+    private static let urgencyShift: UInt64 = 61
 
+    private let failing: FailingSlots
     private var services: [ServiceID: Service] = [:]
     private var namedNodes: [NodeID: UInt64] = [:]
     private var nodes: [NodeID: UInt64] = [:]
@@ -37,13 +40,19 @@ struct SlotOrder: Sendable {
     ///
     /// - Parameters:
     ///   - services: The services, in display order.
+    ///   - urgent: The slots and services that come first.
     ///   - cluster: The cluster that contains the services.
-    init(_ services: [ServiceID], in cluster: ClusterState) {
+    init(_ services: [ServiceID], urgent: UrgentRows, in cluster: ClusterState) {
+        failing = urgent.slots
         var all: Set<NodeID> = []
         for (rank, id) in services.enumerated() {
             let service = cluster.store.service(id)
             let isGlobal = service?.isReplicated == false
-            self.services[id] = Service(rank: UInt64(rank), hasNamedNodes: isGlobal)
+            self.services[id] = Service(
+                rank: UInt64(rank),
+                urgency: urgent[.service(id)],
+                hasNamedNodes: isGlobal
+            )
             guard service == nil || isGlobal else { continue }
             if all.isEmpty { all = Set(cluster.nodeOrder) }
             for case .node(let node) in cluster.store.slotKeys(of: id) { all.insert(node) }
@@ -59,7 +68,9 @@ struct SlotOrder: Sendable {
     /// Returns a slot's position in the order, or `nil` if its service or node is unknown.
     func rank(of slotKey: ServiceSlot) -> UInt64? {
         guard let service = services[slotKey.service] else { return nil }
-        let start = service.rank << Self.serviceShift
+        let isUrgent = service.urgency == .updating || failing.contains(slotKey)
+        let urgency = isUrgent ? service.urgency : .normal
+        let start = urgency.rawValue << Self.urgencyShift | service.rank << Self.serviceShift
         switch slotKey.slot {
         case .slot(let slot): return start | UInt64(max(0, slot))
         case .node(let node):

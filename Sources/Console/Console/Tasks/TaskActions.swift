@@ -1,3 +1,4 @@
+import Basics
 import Cells
 import Localization
 import Reports
@@ -23,7 +24,13 @@ enum TaskActions {
             in: [.tasks],
             docker: "docker service logs -f TASK",
             rejection: { $0.whyNoTask },
-            perform: { $0.openLogsOfSelection() }
+            perform: { model in
+                // The log of a task that waits for its restart is empty.
+                guard let task = model.situation.task, task.state < .starting,
+                    model.table?.marks.isEmpty == true, model.cluster?.failure(before: task) != nil
+                else { return model.openLogsOfSelection() }
+                return model.openPreviousLogs()
+            }
         ),
         Action(
             "task.previousLogs",

@@ -11,17 +11,21 @@ struct TaskAppearance: Sendable {
     let word: String
     let role: StyleRole
 
-    init(_ task: SwarmTask) {
+    /// With `isAsReported`, a task on a node that is down keeps its last state, as in JSON output.
+    init(_ task: SwarmTask, in cluster: ClusterState, isAsReported: Bool = false) {
+        if !isAsReported, cluster.isLost(task) {
+            word = "lost"
+            symbol = "?"
+            role = .unknown
+            return
+        }
         word = Self.word(of: task)
-        (symbol, role) = Self.look(of: task)
-    }
-
-    /// Shows a task that waits for the task it replaces as in progress, not as a problem.
-    init(_ task: SwarmTask, in cluster: ClusterState) {
-        word = Self.word(of: task)
+        // A task that waits for the task it replaces is in progress, and not a problem.
         let isQueued = task.state == .pending && task.isDesired && cluster.waitsForOldTask(task)
         (symbol, role) = isQueued ? ("○", .progress) : Self.look(of: task)
     }
+
+    var cell: CellText { CellText(symbol + " " + word.safe, role) }
 
     private static func word(of task: SwarmTask) -> String {
         if task.isLive, !task.isDesired { return "stopping" }

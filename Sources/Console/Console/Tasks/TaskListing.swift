@@ -15,6 +15,7 @@ struct TaskListing {
     private let showsFinished: Bool
     private let showsOnlyFaulty: Bool
     private let filter: RowFilter
+    private let urgent: UrgentRows
     private var matcher: TaskMatcher?
     private var rows = TaskRows()
     private var total = 0
@@ -32,6 +33,7 @@ struct TaskListing {
         showsFinished = builder.showsFinished
         showsOnlyFaulty = builder.showsOnlyFaulty
         filter = builder.filter
+        urgent = builder.urgent
         matcher = builder.filter.isEmpty ? nil : TaskMatcher(builder.filter, in: builder.cluster)
     }
 
@@ -41,7 +43,7 @@ struct TaskListing {
     func list() -> RowList {
         var listing = self
         let services = services
-        let slots = SlotOrder(services, in: cluster)
+        let slots = SlotOrder(services, urgent: urgent, in: cluster)
         if case .node(let id) = scope {
             // Skip the network attachment tasks of standalone containers.
             let tasks = cluster.store.tasks(on: id).filter { !$0.isServiceless }
@@ -49,7 +51,8 @@ struct TaskListing {
         } else {
             for id in services { listing.add(tasks(of: id), slots) }
         }
-        let rows = order.map { listing.rows.sorted(by: $0) } ?? listing.rows
+        let rows =
+            order != nil || listing.knowsSlots ? listing.rows.sorted(by: order) : listing.rows
         var list = RowList(entries: rows.entries, total: listing.total, hidden: listing.hidden)
         if case .node(let id) = scope { listing.addSingleContainers(of: id, to: &list) }
         if listing.knowsSlots { list.locations = ListedSlots(order: slots, rows: rows) }
@@ -140,7 +143,7 @@ struct TaskListing {
             || tasks.first.map { cluster.store.shownSlot(of: $0) != $0.slotKey } == true
         var isFirst = true
         for task in tasks.reversed() {
-            if task.isHistory, !showsFinished {
+            if task.isHistory, !showsFinished, !urgent.slots.unreplaced.contains(task.id) {
                 hidden += 1
                 continue
             }
@@ -158,8 +161,12 @@ struct TaskListing {
     }
 
     private mutating func keeps(_ task: SwarmTask) -> Bool {
-        if showsOnlyFaulty, !TaskAppearance.isFaulty(task) { return false }
-        return matcher?.keeps(task) ?? true
+        guard showsOnlyFaulty || matcher != nil else { return true }
+        let slot = reader.failingSlot(of: task)
+        let isFaulty = slot != nil || TaskAppearance.isFaulty(task) || cluster.isLost(task)
+        if showsOnlyFaulty, !isFaulty { return false }
+        let texts = slot.map { [$0.state.text.string, $0.error.text.string] } ?? []
+        return matcher?.keeps(task, besides: texts) ?? true
     }
 
     /// Appends the node's standalone containers after its tasks.

@@ -18,14 +18,15 @@ struct TaskMatcher {
         }
     }
 
-    /// Whether the task passes the filter.
-    mutating func keeps(_ task: SwarmTask) -> Bool {
+    /// Whether the task passes the filter, which also searches the other texts of its row.
+    mutating func keeps(_ task: SwarmTask, besides texts: [String]) -> Bool {
         guard !filter.looksAtLabels else {
             let labels = cluster.store.service(task.serviceID)?.spec.labels ?? [:]
             return filter.keeps(labels: labels)
         }
         for index in terms.indices where !terms[index].isFound(in: task) {
-            return filter.isInverse
+            let search = filter.terms[index].search
+            if !texts.contains(where: { search.isFound(in: $0) }) { return filter.isInverse }
         }
         return !filter.isInverse
     }
@@ -62,7 +63,7 @@ private struct TermMatcher {
         serviceMatches(task) || nodeMatches(task) || imageMatches(task)
             || stateMatches(task.state) || stateMatches(task.desiredState)
             || !task.status.error.isEmpty && search.isFound(in: task.status.error)
-            || search.isFound(in: TaskAppearance(task).word)
+            || search.isFound(in: TaskAppearance(task, in: cluster).word)
             || search.isFound(in: cluster.slotName(of: task).string)
             || mayBeID && search.isFound(in: task.id.short)
             || task.status.hostPorts.contains { search.isFound(in: $0.arguments) }

@@ -58,10 +58,13 @@ extension TaskRows {
         return left > right
     }
 
-    /// Returns the rows sorted by a column, in O(n log n).
-    func sorted(by order: SortOrder) -> TaskRows {
+    /// Returns the rows sorted by a column or by their ranks, in O(n log n).
+    func sorted(by order: SortOrder?) -> TaskRows {
+        if order == nil, zip(ranks, ranks.dropFirst()).allSatisfy({ $0.index <= $1.index }) {
+            return self
+        }
         var rows = TaskRows()
-        rows.reserve(count, isSorted: true)
+        rows.reserve(count, isSorted: order != nil)
         for row in entries.indices.sorted(by: { comes($0, before: $1, of: self, order) }) {
             rows.append(row..<row + 1, of: self)
         }

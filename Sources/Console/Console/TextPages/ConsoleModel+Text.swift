@@ -231,11 +231,11 @@ extension ConsoleModel {
                 cluster: cluster,
                 width: layout.logArea.columns
             ).lines()
-        case .updates: showUpdates(on: &page)
         case .checks:
             guard let cluster else { return }
             let list = ProblemList(
                 checks.look(at: cluster.at(clusterNow), now: now),
+                showsRisks: page.showsRisks,
                 width: layout.logArea.columns
             )
             let cursor = page.cursor
@@ -297,7 +297,7 @@ extension ConsoleModel {
         case .raw(let raw):
             guard let lines = rawLines(of: raw) else { return }
             page.lines = lines
-        case .help, .json: return
+        case .help, .json, .updates: return
         }
         page.scroll(by: 0, height: layout.textHeight)
         pages.top.body = .text(page)

@@ -48,7 +48,7 @@ extension Painter {
     private func frameTitle(of page: TextPage) -> Line {
         var line = Line(title(of: page), .title)
         if page.content == .events { line += Span(" UTC".safe, .dim) }
-        let rows = PaneLayout(layout.content).inner.rows
+        let rows = layout.textHeight
         if page.lines.count > rows {
             let last = min(page.lines.count, page.top + rows)
             line += Span(" \(last) of \(page.lines.count) lines", .dim)
@@ -92,7 +92,7 @@ extension Painter {
         case .safeDrain(let id): localized("safe drain of \(name(of: .node(id)))").safe
         case .rebalance: localized("rebalance").safe
         case .updates: localized("updates").safe
-        case .checks: localized("swarm checks").safe
+        case .checks: localized("problems").safe
         case .diagnostics(.network): localized("network check").safe
         case .diagnostics(.managers): localized("quorum recovery").safe
         case .access(.shells): localized("detached shells").safe

@@ -86,6 +86,10 @@ struct TextPage: Sendable {
     var eventsSeen = 0
     var isLoading = false
     var showsCredentials = false
+    /// Whether the user has moved the cursor.
+    var hasChosenRow = false
+    /// Whether the list of problems has its risks and notes unfolded.
+    var showsRisks = false
     var problems: [ProblemList.Row] = []
     var help = HelpForm.summary
     /// The lines that the cursor can select, or `nil` if it can select any line or there is none.
@@ -110,6 +114,7 @@ struct TextPage: Sendable {
 
     /// Moves the cursor among the rows, or else scrolls to the text below them.
     mutating func move(_ movement: Movement, among rows: SelectableRows, height: Int) {
+        hasChosenRow = true
         let index = cursor.flatMap(rows.lines.firstIndex) ?? 0
         if case .rows(let step) = movement, rows.lines[index] >= top,
             rows.lines.indices.contains(index + step)
@@ -122,6 +127,8 @@ struct TextPage: Sendable {
         let visible = rows.lines.filter { (top..<top + height).contains($0) }
         if let first = visible.first, let last = visible.last {
             cursor = min(max(rows.lines[index], first), last)
+            if movement == .top { cursor = first }
+            if movement == .bottom { cursor = last }
         }
     }
 
@@ -167,6 +174,10 @@ struct TextPage: Sendable {
         let next =
             forward ? all.first { $0 > from } ?? first : all.last { $0 < from } ?? last
         found = next
+        if content == .updates {
+            hasChosenRow = true
+            moveCursor(to: next, height: height)
+        }
         if next < top || next >= top + height { top = max(0, next - height / 3) }
         scroll(by: 0, height: height)
         return true

@@ -64,6 +64,8 @@ extension ConsoleModel {
         // Usage is requested only for a visible, live display.
         guard isSeen, history.past == nil, replay == nil, history.frozen == nil, cluster != nil
         else { return nil }
+        let compared = comparedServices
+        if !compared.isEmpty { return UsageCall(compared.map { .service($0) }) }
         switch pages.top.body {
         case .table(let table):
             guard table.asksForUsage else {
@@ -88,9 +90,7 @@ extension ConsoleModel {
             let tables = [dashboard.services, dashboard.nodes]
             return tables.contains { $0.columnChoice == nil || $0.asksForUsage }
                 ? gaugeRequest : nil
-        case .rollout:
-            return comparedServices.isEmpty ? nil : UsageCall(comparedServices.map { .service($0) })
-        case .logs: return nil
+        case .rollout, .logs: return nil
         }
     }
 

@@ -59,11 +59,8 @@ extension Finding {
             ? ServiceDiagnosis.failedTask(ofUpdate: service, in: cluster.store) : failures.last
         failedTask = task.flatMap { $0.hasRun ? $0.id : nil }
         since = failures.first.map { cluster.store.endTime(of: $0) }
-        let crash = task.flatMap { task in
-            cluster.crashes[service.id].flatMap { task.hasRun && $0.explains(task) ? $0 : nil }
-        }
-        // The log of an unhealthy or killed task ends with whatever it was doing.
-        if let task, task.hasExitedByItself || crash?.known != nil { logLine = crash?.line }
+        let crash = task.flatMap(cluster.crash)
+        logLine = crash?.line
         if isBrief { return }
         change = RecentChange(of: service, in: cluster).flatMap { $0.affectsTasks ? $0 : nil }
         let logs = [Fix.Step.readLogs(service: service.name)]
@@ -97,17 +94,5 @@ extension ServiceDiagnosis {
             tasks == .restarting || !current.contains { $0.slotKey == task.slotKey && $0.isServing }
         }
         return open.last?.hasRun == true ? open.filter(\.hasRun) : []
-    }
-}
-
-extension SwarmTask {
-    fileprivate var hasRun: Bool {
-        state != .rejected && !status.error.hasPrefix("starting container failed")
-    }
-
-    fileprivate var hasExitedByItself: Bool {
-        status.error.hasPrefix("task: non-zero exit")
-            && !status.error.hasSuffix("unhealthy container")
-            && status.container?.exitCode != 137
     }
 }

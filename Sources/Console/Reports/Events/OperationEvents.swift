@@ -16,6 +16,14 @@ extension ClusterState {
                 || old?.stoppedReplicas != new?.stoppedReplicas
         else { return nil }
         let node = (new ?? old)?.node.map { nodeName($0).string } ?? ""
+        if let transfer = (new ?? old)?.transfer {
+            let operation: LocalizedText =
+                transfer.stage == .backup
+                ? "the backup of \(transfer.volume)" : "the restore of \(transfer.volume)"
+            guard let new else { return "\(operation) has ended" }
+            return new.stoppedReplicas == nil
+                ? "\(operation) is starting it on \(node)" : "\(operation) has stopped it"
+        }
         switch new?.kind {
         case .drain: return "a safe drain is moving its tasks off \(node)"
         case .rebalance: return "a rebalance is moving a task off \(node)"

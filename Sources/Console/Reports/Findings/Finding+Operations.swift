@@ -144,7 +144,7 @@ extension Finding {
     {
         let command = "skep volume \(transfer.verb) \(QuotedCommand.quoted(transfer.volume))"
         let isInterrupted = claim?.state == .interrupted
-        let operation = claim?.name ?? "\(Claim.Kind.volumeMove.rawValue)/\(service.name)"
+        let operation = claim?.name ?? "\(transfer.operation)/\(service.name)"
         let fix =
             if transfer.stage != .overwriting {
                 Fix("start it now", .cancel(operation: operation))

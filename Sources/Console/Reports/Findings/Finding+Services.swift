@@ -32,6 +32,7 @@ extension Finding {
             text = "\(text); the release has spread to \(updated) tasks instead of \(expected)"
         }
         var finding = Finding(.rollout, Severity(diagnosis.updateHealth), .of(service), text)
+        finding.rowStatus = diagnosis.statusWord
         if service.isRolledBackBySwarm, let start = service.updateStatus?.startedAt {
             finding.rolledBackUpdate = cluster.snapshot.wallTime(of: start)
         }
@@ -81,6 +82,7 @@ extension Finding {
             .of(diagnosis.service),
             "\(counts.presentText) running, \(word)"
         )
+        finding.rowStatus = diagnosis.tasks == .running ? "" : diagnosis.taskWord
         if showsUpdate { finding.textAsPart = "\(counts.presentText) running" }
         if isBrief {
             if needsFix { finding.addEvidence(diagnosis, in: cluster, isBrief: true) }

@@ -67,7 +67,7 @@ package struct Finding: Hashable, Sendable {
     package private(set) var isPlanned = false
     /// The start time of the update that Swarm rolled back, which identifies the rollback.
     package internal(set) var rolledBackUpdate: WallTime?
-    /// The status in a table row, for a finding that the service's tasks do not show.
+    /// The status of the service in a word or two, as a table row shows it.
     var rowStatus = ""
     /// The unfinished operation that explains the finding.
     package internal(set) var operation: Claim?
@@ -129,6 +129,12 @@ package struct Finding: Hashable, Sendable {
     /// It never skips to a later command, which can be a worse choice.
     package var dialogFix: Fix? {
         fixes.first { $0.command != nil }.flatMap { $0.opensDialog ? $0 : nil }
+    }
+
+    /// The subject and its status, such as `shop_api restarting`.
+    package var brief: SafeText {
+        let status = rowStatus.isEmpty ? text.safe : rowStatus.safe
+        return name.isEmpty ? status : name.safe + " " + status
     }
 
     /// The finding on one line, without its cause.

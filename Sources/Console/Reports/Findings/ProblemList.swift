@@ -18,13 +18,15 @@ package struct ProblemList: Sendable {
         package let fix: Fix?
         /// The services of the finding's whole chain, and the time of its first failure.
         package let chain: (services: [ServiceID], start: Moment?)
+        /// Whether the row shows or hides the risks and notes.
+        package var isFold = false
     }
 
     package private(set) var lines: [Line] = []
     package private(set) var rows: [Row] = []
     private var keys: Set<String> = []
 
-    package init(_ findings: FindingList, width: Int) {
+    package init(_ findings: FindingList, showsRisks: Bool, width: Int) {
         let problems = findings.problems
         let others = FindingGroup.all(of: findings.listed.filter { !$0.needsAttention })
         var text = Description()
@@ -52,8 +54,39 @@ package struct ProblemList: Sendable {
                 width: width
             )
         }
-        if !others.isEmpty { lines += [Line(), Line("Risks and notes (\(others.count))", .title)] }
-        for group in others { add(group, width: width) }
+        if !others.isEmpty { addFold(of: others, isOpen: showsRisks, width: width) }
+    }
+
+    private mutating func addFold(of groups: [FindingGroup], isOpen: Bool, width: Int) {
+        lines.append(Line())
+        rows.append(
+            Row(
+                line: lines.count,
+                key: "fold",
+                object: nil,
+                isUrgent: false,
+                fix: nil,
+                chain: ([], nil),
+                isFold: true
+            )
+        )
+        let title: Line = [
+            Span((isOpen ? "- " : "+ ").safe, .key),
+            Span("Risks and notes (\(groups.count))", .title),
+        ]
+        if isOpen {
+            lines.append(title)
+            for group in groups { add(group, width: width) }
+            return
+        }
+        // What has happened comes before what might happen.
+        let names = groups.movingToEnd(where: \.first.kind.isRisk).map { group in
+            let name = group.first.kind.title == nil ? group.first.name : ""
+            return (name.isEmpty ? "" : name + ": ") + group.message.localized
+        }
+        lines.append(
+            (title + Line("  " + names.joined(separator: " · "), .dim)).truncated(toWidth: width)
+        )
     }
 
     private mutating func add(_ group: FindingGroup, followers: [Finding] = [], width: Int) {

@@ -23,7 +23,9 @@ struct StaleNode {
             new.status.address == node.status.address
                 || node.meta.updatedAt <= new.meta.createdAt + Self.detectionTime
         else { return nil }
-        (old, self.new, self.store) = (node, new, store)
+        old = node
+        self.new = new
+        self.store = store
     }
 
     /// The labels that only the old entry has, without skep's own.

@@ -24,7 +24,10 @@ package struct ExistingFailures: Sendable {
         let specs = Dictionary(
             (forecast?.services ?? []).map { ($0.service, $0.spec?.withoutMarker) }
         ) { $1 }
-        let untouched = failing.filter { specs[$0.id] ?? $0.userSpec == $0.userSpec }
+        let untouched = failing.filter { service in
+            guard let planned = specs[service.id] else { return true }
+            return planned == service.userSpec
+        }
         others = untouched.map(\.name)
         let changed = forecast.map { Set($0.replicas.map(\.service)) }
         areUnaffected = changed?.isDisjoint(with: untouched.map(\.id)) == true

@@ -37,6 +37,10 @@ package struct NodeLoss: Hashable, Sendable {
                 store: store
             ).weaknesses
         }
+        let reported = Set(found.compactMap(\.service))
+        found += store.services.filter { !reported.contains($0.name) }.compactMap {
+            Risk(dataOf: $0, lostWith: nodes, in: store)
+        }
         for risk in Risk.all(in: forecast, before: store) where risk.cause == .socket {
             guard let service = risk.service.flatMap({ store.service(named: $0) }) else { continue }
             let fix = Fix("keep it on a manager", .change(service, .toManager))

@@ -72,6 +72,13 @@ package struct ErrorSample: Sendable {
         return due.min { $0.1 < $1.1 }?.0
     }
 
+    package mutating func forgetTasks(removedFrom store: Store) {
+        for id in reads.keys where store.task(id) == nil {
+            reads[id] = nil
+            logs[id] = nil
+        }
+    }
+
     /// Stores a task's last lines, or `nil` if they could not be read in time.
     package mutating func store(_ lines: [LogLine]?, of task: SwarmTask, at now: Moment) {
         // A line without a node is the engine's report that it cannot read the log.

@@ -48,17 +48,20 @@ extension ServiceDiagnosis {
     }
 
     private func brief(_ reason: Reason) -> LocalizedText {
-        switch reason {
-        case .taskError(let error):
-            if let cause = advice(for: error).cause { return cause }
-            let rest = error.trimmingPrefix("task: non-zero exit (")
-            return Int(rest.dropLast()).map { "exit code \($0)" } ?? reason.text
-        case .exited(hasHealthCheck: false): return "exit code \(0)"
+        if case .taskError(let error) = reason { return advice(for: error).brief }
+        return reason.brief(for: service, in: store)
+    }
+}
+
+extension ServiceDiagnosis.Reason {
+    func brief(for service: Service, in store: Store) -> LocalizedText {
+        switch self {
+        case .exited(hasHealthCheck: false): "exit code \(0)"
         case .unschedulable(let error):
-            return PlacementAdvice(service, in: store)?.brief
+            PlacementAdvice(service, in: store)?.brief
                 ?? LocalizedText(named: error.withoutNoSuitableNode)
-        case .noEligibleNode: return PlacementAdvice(service, in: store)?.brief ?? reason.text
-        default: return reason.text
+        case .noEligibleNode: PlacementAdvice(service, in: store)?.brief ?? text
+        default: text
         }
     }
 }

@@ -49,6 +49,12 @@ package struct TaskErrorAdvice {
     /// The cause, or `nil` if the error is unknown.
     package var cause: LocalizedText? { known.map { text(of: $0.cause) } }
 
+    /// The cause, or else the exit code, or else the engine's text.
+    var brief: LocalizedText {
+        let code = Int(error.trimmingPrefix("task: non-zero exit (").dropLast())
+        return cause ?? code.map { "exit code \($0)" } ?? LocalizedText(named: error)
+    }
+
     /// The cause, if it is known, and the engine's text.
     var explanation: LocalizedText {
         cause.map { "\($0) (\(error))" } ?? LocalizedText(named: error)

@@ -45,7 +45,7 @@ package struct TaskExitReport {
     package var cause: Cause {
         guard task.isDead else { return .alive }
         if exitState?.wasKilledForMemory == true { return .killedForMemory }
-        if task.status.error.hasSuffix("unhealthy container") { return .unhealthy }
+        if task.wasUnhealthy { return .unhealthy }
         switch task.state {
         // Swarm reports an unhealthy container that exits with 0 as complete, without an error.
         case .complete where exitState?.isUnhealthy == true: return .unhealthy
@@ -53,11 +53,10 @@ package struct TaskExitReport {
             return exitState == nil && task.spec.value.container.hasHealthCheck ? .exit : .done
         case .shutdown, .remove: return .stopped
         case .orphaned: return .lost
-        case .rejected: return .notStarted
+        case .rejected: return task.wasStarted ? .stopped : .notStarted
         default: break
         }
-        // The engine gives a container that fails to start an exit code.
-        if task.status.error.hasPrefix("starting container failed") { return .notStarted }
+        if task.hasFailedToStart { return .notStarted }
         // A container that was created but never ran has no start time.
         if let exitState, exitState.start == nil { return .notStarted }
         return exitCode == nil ? .notStarted : .exit

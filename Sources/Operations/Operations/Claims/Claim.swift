@@ -39,9 +39,16 @@ package struct Claim: Hashable, Sendable {
     package let progress: String
     package var service: ServiceID?
     package var nodes: [NodeID] = []
+    /// The backup or restore, if a volume is copied to or from a file.
+    var transfer: VolumeTransfer?
 
     /// The argument for `skep operations`, such as `drain/node3`.
-    package var name: String { subject.isEmpty ? kind.rawValue : "\(kind.rawValue)/\(subject)" }
+    package var name: String { transfer.map { "\($0.operation)/\(subject)" } ?? jsonName }
+
+    /// The released name, which calls a backup or a restore a move.
+    package var jsonName: String { subject.isEmpty ? kind.rawValue : "\(kind.rawValue)/\(subject)" }
+
+    package func isNamed(_ argument: String) -> Bool { argument == name || argument == jsonName }
 
     /// Returns every unfinished operation.
     package static func all(in store: Store, now: Moment) -> [Claim] {
@@ -147,7 +154,9 @@ extension Claim {
                 owner: marker.startedBy ?? marker.canary?.startedBy,
                 progress: progress,
                 service: service.id,
-                nodes: [marker.node, marker.destination, marker.source].compactMap(\.self).uniqued()
+                nodes: [marker.node, marker.destination, marker.source].compactMap(\.self)
+                    .uniqued(),
+                transfer: marker.transfer
             )
         }
         let slots = ServiceSlots(of: service, in: store)
@@ -203,6 +212,15 @@ extension Claim {
     /// Returns the name if a shell reads it literally, because it appears in suggested commands.
     private static func subject(_ name: String, or id: some ObjectIdentity) -> String {
         name.wholeMatch(of: #/[A-Za-z0-9._-]+/#) == nil ? id.description : name
+    }
+}
+
+extension Claim.Kind {
+    /// Reads the kind from the name of an operation.
+    package init?(ofOperation name: String) {
+        let word = String(name.prefix { $0 != "/" })
+        let isTransfer = ["volume-backup", "volume-restore"].contains(word)
+        self.init(rawValue: isTransfer ? Self.volumeMove.rawValue : word)
     }
 }
 

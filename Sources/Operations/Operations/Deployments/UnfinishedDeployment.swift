@@ -1,5 +1,5 @@
 package import Basics
-import SwarmModel
+package import SwarmModel
 package import SwarmStore
 
 /// The part of a ``DeploymentRecord`` that still applies to the live cluster.
@@ -138,7 +138,13 @@ package struct UnfinishedDeployment: Sendable {
         if record.progress.isUndoing == true {
             return !RollbackSteps(scope, in: store, now: now).changes.isEmpty
         }
-        return (plan?.specs ?? []).contains {
+        return !unsentSpecs.isEmpty
+    }
+
+    /// The releases that a resumed or running deployment has yet to send.
+    package var unsentSpecs: [ServiceSpec] {
+        if record.progress.isUndoing == true { return [] }
+        return (plan?.specs ?? []).filter {
             store.service(named: $0.name)?.userSpec.isSameRelease(as: $0.withoutMarker) != true
         }
     }

@@ -69,9 +69,9 @@ package struct ReplicaCounts: Sendable {
 /// The slots of a service whose last task has ended and will not be replaced.
 package struct EndedSlots: Sendable {
     /// The last task of each slot that exited with code 0.
-    private(set) var completions: [SwarmTask] = []
+    package private(set) var completions: [SwarmTask] = []
     /// The last task of each slot that failed.
-    private(set) var failures: [SwarmTask] = []
+    package private(set) var failures: [SwarmTask] = []
     /// Whether a job keeps failing.
     ///
     /// Its slots are refilled whenever one of its tasks ends.

@@ -50,7 +50,7 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     /// The names of the networks that the specs refer to by ID.
     var networks: [String: String] = [:]
     /// The cluster time at which the entry was written.
-    var createdAt = Moment.zero
+    package internal(set) var createdAt = Moment.zero
 
     init(by owner: OperationOwner) {
         moment = owner.startedAt

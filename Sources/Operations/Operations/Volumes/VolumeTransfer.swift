@@ -39,5 +39,7 @@ package struct VolumeTransfer: Hashable, Codable, Sendable {
 
     /// The subcommand of `skep volume`.
     package var verb: String { stage == .backup ? "backup" : "restore" }
+    /// The start of the name in `skep operations`.
+    package var operation: String { "volume-" + verb }
     var title: String { "\(verb) of \(volume)" }
 }

@@ -235,7 +235,7 @@ struct StackContents {
 
 extension ObjectIdentity {
     /// The ID of an object that does not exist yet, which is the same in every entry of the log.
-    init(placeholderFor name: String) {
+    package init(placeholderFor name: String) {
         var random = SeededGenerator(seed: name.utf8.reduce(1) { $0 &* 131 &+ UInt64($1) })
         self.init(using: &random)
     }

@@ -2,8 +2,6 @@ extension KoreanTexts {
     static let checks = #"""
         checks
             점검
-        swarm checks
-            스웜 점검
         check the swarm for problems, with reasons and fixes
             스웜에서 눈에 띄는 모든 것과 이유, 해결 방법
         Check the swarm for problems

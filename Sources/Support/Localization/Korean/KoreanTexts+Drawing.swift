@@ -56,8 +56,6 @@ extension KoreanTexts {
             =
         %@ is not ready
             %@: ready 아님
-        %@ and %@ more are not ready
-            %@ 외 %@개: ready 아님
         docker
             =
         %@ is updating

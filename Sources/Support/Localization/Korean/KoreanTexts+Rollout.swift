@@ -214,8 +214,6 @@ extension KoreanTexts {
             스택 롤아웃
         TIMELINE
             타임라인
-        %@ of %@ updates finished, %@ unchanged
-            업데이트 %@/%@개 완료, %@ 변경 없음
         ✗ %@ on %@: %@
             ✗ %@ (%@): %@
         logs of the new tasks
@@ -292,8 +290,6 @@ extension KoreanTexts {
             최근 24시간 동안 업데이트된 서비스가 없습니다.
         Stack %@
             스택 %@
-        No stack
-            스택 없음
         %@ of %@ finished
             %2$@개 중 %1$@개 완료
         updates

@@ -43,5 +43,6 @@ enum KoreanTexts {
         textPages,
         time,
         usage,
+        views,
     ]
 }

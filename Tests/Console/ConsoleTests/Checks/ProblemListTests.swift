@@ -46,7 +46,17 @@ struct ProblemListTests {
         live.run(.seconds(30))
         live.type("6")
         #expect(live.text.ranges(of: "✗ 1 problem").count == 2)
-        #expect(live.text.contains("Risks and notes (2) ▲ Even number of managers"))
+        #expect(live.text.contains("+ Risks and notes (2) Even number of managers"))
+        live.type("G<enter>")
+        #expect(live.text.contains("- Risks and notes (2) ▲ Even number of managers"))
+    }
+
+    @Test(arguments: MainView.allCases)
+    func `each view has a command with its name`(view: MainView) {
+        var driver = ConsoleDriver()
+        driver.command(view.rawValue)
+        #expect(MainView(showing: driver.model.pages.top.body) == view)
+        #expect(view == .dashboard || driver.text.contains("┌─ " + view.rawValue))
     }
 
     @Test func `a scale-up is a problem only if a new task cannot start`() throws {

@@ -17,6 +17,7 @@ struct GoldenViewTests {
     static let routes: [(name: String, way: Route)] = [
         ("dashboard-logs", .keys("<tab><tab><tab><tab>")),
         ("updates", .keys("5")),
+        ("stack-updates", .keys("5k")),
         ("stack-rollout", .command("rollout shop")),
         ("describe-task", .command("describe task shop_web.1")),
         ("describe-stack", .command("describe stack shop")),
@@ -88,6 +89,7 @@ struct GoldenViewTests {
         case .dashboardLogs: "dashboard-logs"
         case .operations: "ops"
         case .stackRollout: "stack-rollout"
+        case .stackUpdates: "stack-updates"
         case .describe: "describe-service"
         case .secretText: "join-token"
         case .eventPage: "events"

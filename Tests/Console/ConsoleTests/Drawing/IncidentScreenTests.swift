@@ -56,9 +56,9 @@ struct IncidentScreenTests {
     func `the screens match their golden files`(incident: Incident, services: Int) throws {
         var live = try cluster(incident, services: services)
         let rollout = incident == .nodeDown ? "rollout shop" : "rollout shop_web"
-        for (screen, line) in [
-            ("dashboard", "dashboard"), ("updates", "updates"), ("rollout", rollout),
-        ] {
+        let lists = services > 8 ? [] : ["nodes", "replicas", "problems"]
+        for line in ["dashboard", "updates", rollout] + lists {
+            let screen = line.prefix { $0 != " " }
             live.command(line)
             for size in [Size(columns: 80, rows: 24), Size(columns: 120, rows: 40)] {
                 live.send(.input(.resize(size)))
@@ -105,7 +105,7 @@ struct IncidentScreenTests {
     @Test func `Enter in the Updates view opens a rollout, which starts with its verdict`() throws {
         var live = try cluster(.crashLoop)
         live.attachToEngine()
-        live.type("5j<enter>")
+        live.type("5<enter>")
         #expect(live.text.contains("✗ PAUSED, SERVICE DOWN v3 → crash"))
         #expect(live.text.contains("exited with code 1"))
         #expect(live.text.contains("Next ^l rollback · l logs"))

@@ -1,0 +1,152 @@
+import Basics
+import Cells
+import ClusterSession
+import Localization
+import Operations
+import Reports
+import SwarmModel
+import SwarmStore
+
+/// The text below a short list, which describes the selected node, replica or job.
+struct SelectionDetails {
+    private static let labelWidth = 9
+
+    let model: ConsoleModel
+    let cluster: ClusterState
+    let area: Rect
+
+    func lines(about reference: ObjectReference) -> [Line] {
+        switch cluster.subject(reference) {
+        case .node(let node): lines(about: node)
+        case .task(let task): lines(about: task)
+        case .service(let service): lines(about: service)
+        default: []
+        }
+    }
+
+    private func lines(about node: Node) -> [Line] {
+        let findings = model.findings.all.filter {
+            ($0.origin?.root ?? $0).subject.reference == .node(node.id)
+        }
+        let losses = FireDrillFeature.outcomes(ofLosing: node.id, in: model)
+        let labels = RowReader.labels(node.spec.labels).text
+        var lines = field("Status", findings.map(\.line))
+        if findings.contains(where: \.needsAttention) {
+            lines += field("Next", [model.keyHints([MainView.problems.actionID, "node.tasks"])])
+        }
+        lines += field("If lost", losses.map { Line($0) })
+        lines += field("Labels", [labels.isEmpty ? Line("none", .dim) : Line(labels)])
+        let tasks = cluster.store.tasks(on: node.id).filter { $0.isLive && !$0.isServiceless }
+            .sorted { NaturalOrder.isLess($0.rowName, $1.rowName) }
+            .movingToEnd { $0.isServing && cluster.failure(before: $0) == nil }
+        return lines + list(tasks, rows: area.rows - lines.count) { cluster.slotName(of: $0) }
+    }
+
+    private func lines(about task: SwarmTask) -> [Line] {
+        var lines: [Line] = []
+        if let slot = FailingSlot(task, in: cluster, now: model.clusterNow) {
+            lines += field("Cause", [Line(slot.error.text, .bad)])
+            lines += field("Next", [model.keyHints(["why", "task.logs", "task.service"])])
+        }
+        let tasks = cluster.store.tasks(of: task.serviceID, in: task.slotKey)
+        return lines + history(tasks, rows: area.rows - lines.count)
+    }
+
+    private func lines(about service: Service) -> [Line] {
+        let diagnosis = cluster.diagnosis(of: service, now: model.clusterNow)
+        var lines: [Line] = [[model.rolloutStatus(diagnosis).span]]
+        if model.isWaiting(service) {
+            lines = [
+                [
+                    RolloutStatus.waiting.span, Span("  ".safe),
+                    Span("a later wave of the deployment updates this service"),
+                ]
+            ]
+        }
+        if let cause = diagnosis.briefCause {
+            lines += field("Cause", [Line(cause, diagnosis.role)])
+        }
+        lines += field("Next", [model.keyHints(["service.logs", "why"])])
+        let tasks = cluster.store.tasks(of: service.id).sorted {
+            $0.meta.createdAt < $1.meta.createdAt
+        }
+        return lines + history(tasks, rows: area.rows - lines.count)
+    }
+
+    /// Lists tasks by their time and node, the newest first.
+    private func history(_ tasks: [SwarmTask], rows: Int) -> [Line] {
+        list(tasks.reversed(), rows: rows, showsSlots: false) { task in
+            let snapshot = cluster.snapshot
+            let time = Age.time(
+                snapshot.wallTime(of: task.statusTime),
+                seenAt: snapshot.wallTime(of: model.clusterNow)
+            )
+            return time.safe + "  " + (task.nodeID.map(cluster.nodeName) ?? "")
+        }
+    }
+
+    private func list(
+        _ tasks: [SwarmTask],
+        rows: Int,
+        showsSlots: Bool = true,
+        name: (SwarmTask) -> SafeText
+    ) -> [Line] {
+        if tasks.isEmpty { return field("Tasks", [Line("none", .dim)]) }
+        let shown = tasks.prefix(max(1, rows))
+        let width = shown.map { name($0).width }.max() ?? 0
+        let lines = shown.map { task -> Line in
+            let slot = showsSlots ? FailingSlot(task, in: cluster, now: model.clusterNow) : nil
+            let state = slot?.state ?? TaskAppearance(task, in: cluster).cell
+            let error =
+                slot?.error.text ?? (task.hasFailed ? cluster.briefError(of: task)?.safe : nil)
+            return [
+                Span(name(task).padded(toWidth: width + 2)),
+                Span(state.text.spaced(toWidth: 14), state.role),
+                error.map { Span($0, .bad) } ?? Span(RowReader.shortImage(task.image), .dim),
+            ]
+        }
+        return labeled("Tasks", lines, of: tasks.count, rows: max(1, rows))
+    }
+
+    /// A single value wraps, and several values get one line each.
+    private func field(_ label: LocalizedText, _ values: [Line]) -> [Line] {
+        let rows = max(1, area.rows / 3)
+        guard values.count == 1 else { return labeled(label, values, of: values.count, rows: rows) }
+        let width = max(1, area.columns - Self.labelWidth)
+        let lines = Array(values[0].wrapped(toWidth: width, indent: 0).prefix(rows))
+        return labeled(label, lines, of: lines.count, rows: rows)
+    }
+
+    private func labeled(_ label: LocalizedText, _ lines: [Line], of total: Int, rows: Int)
+        -> [Line]
+    {
+        var shown = lines.prefix(rows).enumerated().map { index, line in
+            Line((index == 0 ? label.safe : "").spaced(toWidth: Self.labelWidth), .dim) + line
+        }
+        if total > rows, let last = shown.popLast() {
+            let more = Line("  ".safe) + Line("and \(total - rows) more", .dim)
+            shown.append(last.truncated(toWidth: max(0, area.columns - more.width)) + more)
+        }
+        return shown
+    }
+}
+
+extension Painter {
+    mutating func drawTableWithDetails(_ table: TablePage, in rect: Rect) {
+        let panes = layout.panes(listing: table.count + 1)
+        guard [.nodes, .tasks(.all)].contains(table.kind), let selection = table.selection,
+            !panes.details.isEmpty
+        else { return drawTable(table, in: rect, isFocused: true) }
+        drawTable(table, in: panes.list, isFocused: true)
+        drawDetails(of: selection, in: panes.details)
+    }
+
+    mutating func drawDetails(of subject: ObjectReference, in rect: Rect) {
+        guard let cluster = model.cluster else { return }
+        var area = drawFrame(rect, title: Line(name(of: subject), .accent), isFocused: false).inner
+        draw(
+            SelectionDetails(model: model, cluster: cluster, area: area).lines(about: subject),
+            in: &area
+        )
+    }
+}

@@ -1,0 +1,31 @@
+import Basics
+import Localization
+import Operations
+import SwarmModel
+import SwarmStore
+
+extension Risk {
+    /// Returns the loss of a crashing or stopped service's data.
+    ///
+    /// A forecast misses it, because such a service has no running task to lose.
+    init?(dataOf service: Service, lostWith nodes: [NodeID], in store: Store) {
+        guard service.isReplicated, !service.spec.task.container.mounts.isEmpty,
+            !Workload(of: service, in: store, now: store.now).exits
+        else { return nil }
+        let tasks = store.tasks(of: service.id)
+        if !tasks.isEmpty, tasks.allSatisfy(\.isServing) { return nil }
+        let known = DataLocation(of: service, in: store, now: store.now).nodes ?? []
+        // After a long crash loop, Swarm lists only the nodes of the failed tasks.
+        let homes = known.isEmpty ? tasks.filter(\.wasStarted).compactMap(\.nodeID) : known
+        let isLost = homes.contains { node in
+            nodes.contains(node) && !DataUse(of: service, on: node, in: store).localVolumes.isEmpty
+        }
+        guard isLost else { return nil }
+        self.init(
+            .data,
+            "\(service.name) loses its data",
+            service: service.name,
+            fixes: [Fix("use shared storage for its volumes")]
+        )
+    }
+}
