@@ -70,7 +70,7 @@ struct PlanResponse {
     let expected: ExpectedResult?
 
     /// The error that the plan or its forecast shows.
-    var rejection: String? { plan.rejection?.message ?? expected?.forecast.rejections.first }
+    var rejection: String? { plan.rejection?.advice ?? expected?.forecast.rejections.first }
 
     /// Why the deployment would fail, which includes a service that it skips.
     var failure: String? { rejection ?? skipped.first }

@@ -4,20 +4,23 @@ import Compose
 import Grammar
 import SwarmModel
 
-/// `skep stack`: inspects and exports Compose files.
+/// `skep stack`: the commands for Compose files and whole stacks.
 struct StackCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "stack",
-        abstract: "Inspect Compose files, or export a running stack.",
+        abstract: "Inspect Compose files, or export, stop, start or remove a stack.",
         discussion: """
             Use `skep plan` to compare Compose files with a running stack, and `skep deploy` to \
             deploy them.
 
             Examples:
               skep stack config -c base.yml -c prod.yml
-              skep stack specs -c stack.yml shop
+              skep stack stop staging --wait
             """,
-        subcommands: [StackSpecsCommand.self, StackConfigCommand.self, StackExportCommand.self]
+        subcommands: [
+            StackSpecsCommand.self, StackConfigCommand.self, StackExportCommand.self,
+            StackStopCommand.self, StackStartCommand.self, StackRemoveCommand.self,
+        ]
     )
 
     /// Prints the result of `work`.

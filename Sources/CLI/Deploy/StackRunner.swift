@@ -222,10 +222,7 @@ func beforeAnyChange<Value>(_ step: () async throws -> Value) async throws -> Va
     do {
         return try await step()
     } catch  where !(error is CancellationError) {
-        var message = errorText(error)
-        if case StackError.dataChanged(_, _, let next) = error {
-            message += ". Use --renew to create \(next) as its replacement."
-        }
+        let message = (error as? StackError)?.advice ?? errorText(error)
         throw CLIError("\(message)\nNothing was changed, so there is nothing to undo.")
     }
 }

@@ -55,7 +55,9 @@ struct FireDrill {
         ]
         if let text = failing.text { report.remarks.append(.init(text.english, .dim)) }
         if hasWeakness {
-            report.remarks.append(.init("For the fixes, run skep what-if NODE fails.", .dim))
+            report.remarks.append(
+                .init("To fix or accept a weakness, run skep what-if NODE fails.", .dim)
+            )
         }
     }
 
@@ -72,10 +74,10 @@ struct FireDrill {
         var result = loss == nil ? "already down" : "all services recover"
         var cell =
             loss == nil ? CommandReport.Cell("- " + result, .dim) : .init("✓ " + result, .good)
-        if !weaknesses.isEmpty {
-            hasWeakness = true
-            result = weaknesses.map(\.text.english).joined(separator: "; ")
-            cell = .init("✗ " + result, .bad)
+        if let texts = loss?.texts, !texts.isEmpty {
+            hasWeakness = hasWeakness || !weaknesses.isEmpty
+            result = texts.map(\.english).joined(separator: "; ")
+            cell = weaknesses.isEmpty ? .init("· " + result, .dim) : .init("✗ " + result, .bad)
         }
         report.rows.append(
             CommandReport.Row(
@@ -84,6 +86,7 @@ struct FireDrill {
                     "Kind": .string(target.isZone ? "zone" : "node"), "Name": .string(target.name),
                     "Nodes": .strings(target.nodes.map(\.displayName)), "Result": .string(result),
                     "Weaknesses": .array(weaknesses.map(Self.json)),
+                    "Accepted": .array((loss?.accepted ?? []).map(Self.json)),
                 ],
                 cells: [.init(target.title), cell]
             )
@@ -91,17 +94,8 @@ struct FireDrill {
     }
 
     private static func json(_ weakness: Risk) -> JSONValue {
-        let kind =
-            switch weakness.cause {
-            case .quorum: "quorum"
-            case .outage: "down"
-            case .unreplaced: "unreplaced"
-            case .data: "data"
-            case .unknown: "unknown"
-            default: "degraded"
-            }
-        return [
-            "Kind": .string(kind),
+        [
+            "Kind": .string(NodeLoss.kind(of: weakness)),
             "Service": weakness.service.map { .string($0) } ?? .null,
             "Message": .string(weakness.text.english), "Fix": .string(weakness.fixes.text.english),
         ]

@@ -16,7 +16,7 @@ struct StatusCommand: ScriptCommand {
         commandName: "status",
         abstract: "Show cluster problems and their causes.",
         discussion: """
-            Lists problems such as down nodes, a quorum at risk, missing replicas and failed \
+            Lists problems such as down nodes, full disks, a quorum at risk, missing replicas and failed \
             updates, with the most severe first. Run `skep why NAME` for details about a \
             service. With --checks, it also reports potential risks, with reasons and fixes, \
             and connects to the nodes to check service discovery.
@@ -49,6 +49,7 @@ struct StatusCommand: ScriptCommand {
             return .failed
         }
         try await run.run { session in
+            async let disks = session.measureDisks(isThorough: looksForRisks)
             var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
             func end(_ severity: Finding.Severity?) -> SkepExitCode {
@@ -60,6 +61,7 @@ struct StatusCommand: ScriptCommand {
                     (try? await engines.check(NetworkCall()), await engines.inventories())
                 }
                 cluster.inventories = inventories
+                cluster.disks = await disks
                 let others = network.map { NetworkText($0, store: snapshot.store).findings }
                 let checks = await session.findings(
                     in: &cluster,
@@ -73,13 +75,31 @@ struct StatusCommand: ScriptCommand {
                 )
                 return end(checks.severity)
             }
+            cluster.disks = await disks
             let findings = await session.findings(in: &cluster)
             var report = Self.response(findings)
+            if snapshot.hasDisks { report.facts.append(Self.disks(of: cluster)) }
+            if let unknown = findings.unknown {
+                let remark = "? \(unknown.english). See skep access and skep status --checks."
+                report.remarks.insert(.init(remark, .dim), at: report.remarks.count - 1)
+            }
             let copies = await Self.volumeCopies(for: findings.all, in: cluster, session)
             report.remarks.insert(contentsOf: copies.map { .init($0) }, at: 0)
             try output.print(report, after: progress)
             return end(findings.severity)
         }
+    }
+
+    private static func disks(of cluster: ClusterState) -> JSONValue.Member {
+        let disks = cluster.nodeOrder.map { node -> JSONValue in
+            let space = cluster.disks[node]?.space
+            return [
+                "Node": .string(cluster.nodeName(node).string),
+                "Free": space.map { .number("\($0.free)") } ?? .null,
+                "Total": space.flatMap { $0 == .exhausted ? nil : .number("\($0.total)") } ?? .null,
+            ]
+        }
+        return .init(key: "Disks", value: .array(disks))
     }
 
     /// Lists the copies of the volumes that a finding concerns, so that the user can choose one.

@@ -47,6 +47,9 @@ struct WhyCommand: ScriptCommand {
             let snapshot = await session.snapshot()
             let question = try WhyQuestion(name, in: snapshot, at: .now)
             var cluster = ClusterState(snapshot, receivedAt: .now)
+            if FindingList(cluster).problems.contains(where: { $0.service == question.service }) {
+                cluster.disks = await session.measureDisks()
+            }
             let findings = await session.findings(in: &cluster)
             let report = try await session.placement(of: question.question)
             var postMortem: PostMortem?

@@ -196,6 +196,9 @@ struct ChangeRunner: Sendable {
         var joined: Set<ServiceID> = []
         for case let request as ServiceRequest in requests {
             if case .scale(let count) = request.kind { replicas[request.id] = count }
+            if [.stop, .start].contains(request.kind) {
+                replicas[request.id] = sent[request.id]?.mode.replicas
+            }
             if case .rollback = request.kind, sent[request.id] == nil { joined.insert(request.id) }
         }
         let snapshot = try await session.snapshot(showing: services.map(\.id), reporting: progress)
@@ -235,6 +238,6 @@ extension ClusterCommand {
         let fields = SpecDifference.between(service.userSpec, spec.withoutMarker) {
             store.network($0)?.name ?? $0.short
         }
-        return fields.map { "\(service.name): \($0.summary)" }
+        return fields.filter { !$0.isInternal }.map { "\(service.name): \($0.summary)" }
     }
 }

@@ -2,10 +2,12 @@ import Basics
 import ClusterSession
 import EngineClient
 import Localization
+import NodeAccess
 import POSIX
 import Reports
 import SwarmModel
 import SwarmStore
+import Synchronization
 
 /// The monitoring loop of `skep watch`.
 struct WatchRunner {
@@ -23,6 +25,10 @@ struct WatchRunner {
         let network = NetworkWatch()
         let progress = notices.progress
         async let _ = network.run(session, progress: progress)
+        let disks = Mutex(NodeDisks())
+        async let _ = NodeEngines.using(session) { engines in
+            await engines.watchDisks { node, disk in disks.withLock { $0.note(disk, of: node) } }
+        }
         var seen: (snapshot: ClusterSnapshot, time: WallTime)?
         // The state remembers the exits that a low task history limit removes from a snapshot.
         var cluster = await session.stateWithOutages()
@@ -31,7 +37,11 @@ struct WatchRunner {
             let now = WallTime.now
             let start = ContinuousClock.now
             let isKnown = seen.map { snapshot.looksLike($0.snapshot) && now - $0.time < Self.rest }
-            if notices.isDue(at: now) || isKnown != true {
+            let knownDisks = cluster.disks.findingsVersion
+            cluster.disks = disks.withLock { $0 }
+            if notices.isDue(at: now) || isKnown != true
+                || cluster.disks.findingsVersion != knownDisks
+            {
                 seen = (snapshot, now)
                 _ = cluster.advance(to: snapshot, receivedAt: now)
                 let findings = await session.findings(in: &cluster, adding: network.findings)

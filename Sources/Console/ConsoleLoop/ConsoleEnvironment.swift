@@ -70,6 +70,13 @@ package protocol ConsoleEnvironment: Sendable {
         report: @escaping @Sendable (SafeText) -> Void
     ) async -> OperationOutcome
 
+    /// Replaces a config or secret in one service after another.
+    func rotate(
+        _ rotation: DataRotation,
+        isStopped: @escaping @Sendable () -> Bool,
+        report: @escaping @Sendable (SafeText) -> Void
+    ) async -> OperationOutcome
+
     /// Removes a stack, except for its named volumes.
     func removeStack(
         _ name: String,

@@ -125,12 +125,8 @@ struct EffectRunner {
                 await environment.removeStack(name, isStopped: isStopped, report: report)
             }
         case .rotateData(let rotation, let id):
-            start(id) { [environment, session] isStopped, report in
-                await DataRotating(session: session, rotation: rotation).execute(
-                    environment.read(rotation.path),
-                    isStopped: isStopped,
-                    report: report
-                )
+            start(id) { [environment] isStopped, report in
+                await environment.rotate(rotation, isStopped: isStopped, report: report)
             }
         case .runSubcommand(let call, let id): start(call, as: id)
         case .inputToSubcommand(let id, let input): works[id]?.channel?.receive(input)

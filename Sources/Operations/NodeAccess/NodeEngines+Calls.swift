@@ -53,6 +53,8 @@ extension NodeEngines {
                 let inventory = try? await self.reachableEngine(of: node).inventory(of: node)
                 if !Task.isCancelled { report(.inventory(node, inventory)) }
             }
+        case .disks(.watch): await watchDisks { report(.disk($0, $1)) }
+        case .disks(.inspect(let nodes)): await inspectDisks(of: nodes) { report(.disk($0, $1)) }
         case .managers: report(.managers(await surveyManagers()))
         case .shell: break
         }

@@ -33,6 +33,8 @@ package enum NodeCall: Hashable, Sendable {
     case managers
     /// Lists the volumes and standalone containers of each node.
     case inventory([NodeID])
+    /// Measures the free space and the container logs.
+    case disks(DiskCall)
 }
 
 /// A complete or partial response to a ``NodeCall``.
@@ -49,6 +51,7 @@ package enum NodeReply: Sendable {
     case managers(RecoveryPlan)
     /// The objects of a node, or `nil` if its engine is unreachable.
     case inventory(NodeID, NodeInventory?)
+    case disk(NodeID, NodeDisk)
 }
 
 /// Identifies a ``NodeCall`` so that its responses can be matched to it.

@@ -47,6 +47,7 @@ package struct NodeDiskUsage: Hashable, Sendable {
         package var size: Int64
         /// The swarm task that the container belongs or belonged to.
         package var task: TaskID?
+        package var service: ServiceID?
         /// The named volumes that the container mounts.
         package var volumes: [String]
         /// The references of the images that the container uses as image mounts.
@@ -92,7 +93,7 @@ package struct NodeDiskUsage: Hashable, Sendable {
     package var volumes: [Volume]
     /// The size of the unused build cache.
     package var cacheSize: Int64
-    /// The space on the engine's disk, or `nil` if it is unknown.
+    /// The space on the disk of the images, or `nil` if it is unknown.
     package var disk: DiskSpace?
 
     package init(
@@ -129,8 +130,13 @@ package struct DiskSpace: Hashable, Sendable {
         self.free = free
     }
 
-    /// Whether less than 10% is free.
-    package var isScarce: Bool { free < total / 10 }
+    /// A disk of unknown size on which the engine has failed to write.
+    package static let exhausted = DiskSpace(total: 0, free: 0)
+
+    /// Whether less than 10% is free, and less than 50 GiB.
+    package var isScarce: Bool { free <= min(total / 10, 50 << 30) }
+    /// Whether less than 1% is free, and less than 1 GiB.
+    package var isFull: Bool { free <= min(total / 100, 1 << 30) }
 }
 
 extension ImageReference {

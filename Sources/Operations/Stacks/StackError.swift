@@ -44,6 +44,12 @@ package enum StackError: Error, Hashable, Sendable {
         return false
     }
 
+    /// The message, with skep's own remedy.
+    package var advice: String {
+        guard case .dataChanged(_, _, let next) = self else { return message }
+        return "\(message). Use --renew to create \(next) as its replacement."
+    }
+
     /// The error message, in Docker's wording where Docker has one.
     package var message: String {
         switch self {

@@ -24,6 +24,8 @@ struct CommandFormTests {
         #expect(drill.output == "node1: the swarm loses its quorum\nnode2: all services recover\n")
         #expect(drill.code == 0)
         #expect(try await fragile.skep("what-if", "--all", "--exit-code").code == 1)
+        _ = try await fragile.skep("label", "node", "node1", "skep.accept-weakness=quorum")
+        #expect(try await fragile.skep("what-if", "--all", "--exit-code").code == 0)
         let strong = try await ServedSwarm(nodes: 3, managers: 3)
         #expect(try await strong.skep("what-if", "--all", "--exit-code").code == 0)
     }

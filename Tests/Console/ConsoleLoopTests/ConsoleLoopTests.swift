@@ -71,6 +71,11 @@ import UncheckedWrites
             isStopped: @escaping @Sendable () -> Bool,
             report: @escaping @Sendable (SafeText) -> Void
         ) async -> OperationOutcome { .done }
+        func rotate(
+            _ rotation: DataRotation,
+            isStopped: @escaping @Sendable () -> Bool,
+            report: @escaping @Sendable (SafeText) -> Void
+        ) async -> OperationOutcome { .done }
         func removeStack(
             _ name: String,
             isStopped: @Sendable () -> Bool,

@@ -95,6 +95,7 @@ import Testing
             ("overlay 1000 400 600 40% /\r\n", 600 * 1_024),
             ("Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/a 9 9 0 100% /\n", 0),
             ("/dev/sdb 1000 100 900 10% /etc/hosts\n", 900 * 1_024),
+            ("OCI runtime exec failed: write /tmp/runc-process1: no space left on device", 0),
             ("sh: df: not found\n", nil), ("overlay x y z 40% /", nil), ("", nil),
         ] as [(String, Int?)]
     )

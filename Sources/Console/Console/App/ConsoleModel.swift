@@ -76,6 +76,7 @@ package struct ConsoleModel: Sendable {
     var forwards = ForwardFeature()
     var history = HistoryFeature()
     var inventory = InventoryFeature()
+    var disks = DiskFeature()
     var lessons = LessonFeature()
     var logs = LogFeature()
     var networks = NetworkFeature()

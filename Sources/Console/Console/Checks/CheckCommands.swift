@@ -94,6 +94,7 @@ struct CheckCache: Sendable {
         let unreadable: [UnreadableObject]
         let outages: NodeOutages
         let crashes: [ServiceID: Crash]
+        let disks: Int
 
         init(_ cluster: ClusterState) {
             let snapshot = cluster.snapshot
@@ -105,6 +106,7 @@ struct CheckCache: Sendable {
             unreadable = snapshot.unreadable
             outages = cluster.outages
             crashes = cluster.crashes
+            disks = cluster.disks.findingsVersion
         }
     }
 
@@ -170,6 +172,7 @@ extension ConsoleModel {
         if let service = problem.object?.service {
             return openWhy(cluster.openQuestion(about: service))
         }
+        if problem.kind == .disk { return openText(.storage(.disks(problem.object?.node))) }
         return problem.object.map { openText(.describe($0)) } ?? []
     }
 

@@ -85,7 +85,7 @@ struct FireDrillFeature: ConsoleFeature {
         case nil: return [LocalizedText(named: "…")]
         case .failure(let error): return [LocalizedText(named: "? " + error.message)]
         case .success(let loss):
-            return loss.weaknesses.isEmpty ? [loss.summary.text] : loss.weaknesses.map(\.text)
+            return loss.texts.isEmpty ? ["✓ recovers"] : loss.texts
         }
     }
 

@@ -32,7 +32,7 @@ package enum DryRun: Hashable, Sendable {
                 stopsBoundServices: stopsBound
             )
         case .rebalance(let plan): OperationDryRun { _ in Rebalance(plan) }
-        case .rotation(let rotation): RotationDryRun(rotation)
+        case .rotation(let rotation): RotationRun.dryRun(of: rotation)
         case .cleanup(let node): OperationDryRun { MarkerCleanup(node, in: $0) }
         case .rollback(let rollback): rollback.dryRun()
         case .deployment: nil

@@ -87,6 +87,7 @@ struct ForecastText {
             if !question.lostNodes.isEmpty {
                 write(
                     NodeLoss(of: question.lostNodes, forecast, before: cluster.store),
+                    losing: question.lostNodes,
                     into: &text
                 )
             }
@@ -125,11 +126,15 @@ struct ForecastText {
 
     var existingFailures: [Line] { entry.failing?.text.map { [Line($0, .dim)] } ?? [] }
 
-    private func write(_ loss: NodeLoss, into text: inout Description) {
-        if !loss.weaknesses.isEmpty { text.section("Weaknesses") }
+    private func write(_ loss: NodeLoss, losing nodes: [NodeID], into text: inout Description) {
+        if !loss.texts.isEmpty { text.section("Weaknesses") }
         for weakness in loss.weaknesses {
             text.line(Line("  ✗ " + weakness.text.safe, .bad))
-            text.field(fixes: weakness.fixes)
+            let acceptance = NodeLoss.acceptance(of: weakness, losing: nodes, in: cluster.store)
+            text.field(fixes: weakness.fixes + [acceptance].compactMap(\.self))
+        }
+        for accepted in loss.texts.dropFirst(loss.weaknesses.count) {
+            text.line(Line("  · " + accepted.safe, .dim))
         }
     }
 

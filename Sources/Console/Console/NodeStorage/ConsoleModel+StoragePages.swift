@@ -20,7 +20,7 @@ extension ConsoleModel {
         case .disks(let node):
             let drawn = DrawnDisks(
                 node: node,
-                version: storage.memory.held.version,
+                version: storage.memory.held.version + cluster.disks.version,
                 isAsking: storage.memory.call != nil,
                 nodes: cluster.readyNodes,
                 width: width

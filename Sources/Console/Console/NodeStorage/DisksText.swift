@@ -8,6 +8,8 @@ import SwarmStore
 
 /// Renders the disk usage and free space of nodes.
 struct DisksText {
+    private static let listedLogs = 5
+
     let cluster: ClusterState
     let storage: StorageState
     /// The node to show, or `nil` for all nodes.
@@ -23,14 +25,8 @@ struct DisksText {
         respond(reported, of: nodes, into: &text)
         text.section("Nodes")
         for line in table(of: nodes).lines { text.line(line) }
-        if reported.contains(where: { held.nodes[$0]?.disk == nil }) {
-            text.line(
-                Line(
-                    "  ? free space is unknown: neither the engine nor a container reported it",
-                    .dim
-                )
-            )
-        }
+        for note in notes(about: reported) { text.line(Line("  ".safe) + Line(note, .dim)) }
+        addLogs(on: nodes, to: &text)
         let images = table(ofImagesOn: reported)
         if !images.isEmpty {
             text.section("Images")
@@ -45,14 +41,14 @@ struct DisksText {
     }
 
     private func respond(_ reported: [NodeID], of nodes: [NodeID], into text: inout Description) {
-        let scarce = reported.filter { held.nodes[$0]?.disk?.isScarce == true }
+        let scarce = nodes.compactMap { cluster.store.node($0) }.compactMap {
+            Finding.aboutDisk(of: $0, in: cluster)
+        }
         let size = reported.reduce(0) { $0 + (held.nodes[$1]?.imageSize ?? 0) }
         if !scarce.isEmpty {
-            let names = Amount.list(scarce.map { cluster.nodeName($0).string })
-            text.respond(
-                "Less than 10% of disk space is free: \(names)",
-                .warn,
-                help: "to fix: use prune to review and remove unused images and containers"
+            for finding in scarce { text.line(finding.line) }
+            text.line(
+                Line("to fix: use prune to review and remove unused images and containers", .accent)
             )
         } else if reported.isEmpty {
             text.respond(
@@ -70,8 +66,11 @@ struct DisksText {
 
     private func table(of nodes: [NodeID]) -> TextColumns {
         var table = TextColumns(
-            ["NODE", "FREE", "TOTAL", "IMAGES", "SIZE", "VOLUMES", "SIZE", "CACHE"],
-            trailing: [1, 2, 3, 4, 5, 6]
+            [
+                "NODE", "FREE", "TOTAL", "LOGS", "IMAGES", "SIZE", "VOLUMES", "SIZE", "CACHE",
+                "OTHER",
+            ],
+            trailing: [1, 2, 3, 4, 5, 6, 7, 8, 9]
         )
         for (index, id) in nodes.enumerated() {
             let name = Span(cluster.nodeName(id), .accent)
@@ -79,19 +78,77 @@ struct DisksText {
                 table.add([name, Span(silence(of: id, at: index))])
                 continue
             }
+            let space = space(of: id)
+            let logs = cluster.disks[id]?.logs
+            let logSize = logs.map { $0.reduce(0) { $0 + $1.bytes } }
+            let atLeast = logs?.allSatisfy(\.isComplete) == false ? "≥" : ""
+            let total = space.flatMap { $0 == .exhausted ? nil : $0.total }
+            let images = hasImageDisk(id) ? 0 : node.imageSize + node.cacheSize
+            let known = images + node.volumeSize + (logSize ?? 0) + (space?.free ?? 0)
             table.add([
-                name,
-                Span(
-                    node.disk.map { Amount.bytes($0.free) } ?? "?",
-                    node.disk?.isScarce == true ? .warn : .text
-                ),
-                Span(node.disk.map { Amount.bytes($0.total) } ?? "?", .dim),
+                name, Span(bytes(space?.free), space?.role ?? .text), Span(bytes(total), .dim),
+                Span(atLeast + bytes(logSize)),
                 Span("\(node.images.count)".safe), Span(Amount.bytes(node.imageSize)),
                 Span("\(node.volumes.count)".safe), Span(Amount.bytes(node.volumeSize)),
                 Span(Amount.bytes(node.cacheSize), .dim),
+                Span(bytes(total.map { max(0, $0 - known) }), .dim),
             ])
         }
         return table
+    }
+
+    /// The disk of Docker's data, or else that of the images.
+    private func space(of node: NodeID) -> DiskSpace? {
+        cluster.disks[node]?.space ?? held.nodes[node]?.disk
+    }
+
+    private func bytes(_ count: Int64?) -> String { count.map { Amount.bytes($0) } ?? "?" }
+
+    /// Whether containerd keeps a node's images on another disk than Docker's data.
+    private func hasImageDisk(_ node: NodeID) -> Bool {
+        guard let images = held.nodes[node]?.disk, let data = cluster.disks[node]?.space else {
+            return false
+        }
+        return images.total != data.total && ![images, data].contains(.exhausted)
+    }
+
+    private func notes(about nodes: [NodeID]) -> [LocalizedText] {
+        var notes: [LocalizedText] = []
+        if nodes.contains(where: { space(of: $0) == nil }) {
+            notes.append("? free space is unknown: neither the engine nor a container reported it")
+        }
+        if nodes.contains(where: { cluster.disks[$0]?.logs?.allSatisfy(\.isComplete) == false }) {
+            notes.append("≥ skep has not read a log to its end, and the rest counts as OTHER")
+        }
+        for id in nodes.filter(hasImageDisk) {
+            guard let images = held.nodes[id]?.disk else { continue }
+            notes.append("\(cluster.nodeName(id)) has its images on another disk: \(images.text)")
+        }
+        return notes
+    }
+
+    // MARK: - Logs
+
+    private func addLogs(on nodes: [NodeID], to text: inout Description) {
+        let all = nodes.flatMap { id in (cluster.disks[id]?.logs ?? []).map { (node: id, log: $0) }
+        }
+        let largest = all.filter { $0.log.bytes > 0 }.sorted { $0.log.bytes > $1.log.bytes }
+            .prefix(Self.listedLogs)
+        guard let first = largest.first else { return }
+        var table = TextColumns(["CONTAINER", "SIZE", "NODE", "STATE", "ROTATED"], trailing: [1])
+        for (node, log) in largest {
+            table.add([
+                Span(cluster.name(of: log)), Span(log.sizeText),
+                Span(cluster.nodeName(node), .accent),
+                Span(log.container.state, .dim), log.isRotated ? Span("yes", .dim) : Span("no"),
+            ])
+        }
+        text.section("Largest container logs")
+        for line in table.lines { text.line(line) }
+        text.add(
+            cluster.fixes(for: first.log),
+            lead: LocalizedText(named: cluster.name(of: first.log) + ":")
+        )
     }
 
     /// Returns the reason that a node has no disk usage data.

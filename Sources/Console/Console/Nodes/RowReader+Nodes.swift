@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import NodeCalls
 import Reports
 import SwarmModel
 import SwarmStore
@@ -16,6 +17,9 @@ extension RowReader {
         case .tasks: tasks(of: node)
         case .cpus: CellText(Amount.cores(node.description.resources.nanoCPUs))
         case .memory: CellText(Amount.bytes(node.description.resources.memoryBytes))
+        case .free:
+            cluster.disks[node.id]?.space.map { CellText(Amount.bytes($0.free), $0.role) }
+                ?? CellText("?", .dim)
         case .labels: Self.labels(node.spec.labels)
         case .address: CellText(node.status.address)
         case .engine: CellText(node.description.engineVersion)
@@ -33,6 +37,7 @@ extension RowReader {
         case .tasks: .number(Int64(cluster.servingTasks(on: node.id)))
         case .cpus: .number(node.description.resources.nanoCPUs)
         case .memory: .number(node.description.resources.memoryBytes)
+        case .free: cluster.disks[node.id]?.space.map { .number($0.free) } ?? .text("")
         case .age: .number(node.meta.createdAt.nanoseconds)
         default: .text(cell(column, of: node).text.string)
         }
@@ -87,7 +92,16 @@ extension RowReader {
 }
 
 extension TableKind {
-    static let nodeColumns = nodeStateColumns + nodeUsageColumns + nodeFactColumns
+    static let nodeColumns = nodeStateColumns + [diskColumn] + nodeUsageColumns + nodeFactColumns
+
+    private static let diskColumn = Column(
+        .free,
+        "FREE",
+        alignment: .trailing,
+        rank: 2,
+        isAge: true,
+        label: "DISK FREE"
+    )
 
     private static let nodeStateColumns = [
         Column(.name, "NAME", rank: 0),

@@ -81,12 +81,13 @@ extension CreateCommands {
             throw PromptError("usage: rotate \(kind.rawValue) NAME FILE [NEWNAME]")
         }
         let reference = try model.resolver().object(kind.rawValue, call.word(1))
-        guard let name = model.cluster?.name(of: reference).string else { return [] }
+        guard let cluster = model.cluster else { return [] }
         let rotation = DataRotation(
             kind: kind,
-            name: name,
-            newName: call.arguments.count > 3 ? call.word(3) : RotatedName.next(after: name),
-            path: call.word(2)
+            name: cluster.name(of: reference).string,
+            newName: call.arguments.count > 3 ? call.word(3) : nil,
+            path: call.word(2),
+            in: cluster.store
         )
         return try model.ask(.rotateData(rotation), call: call)
     }

@@ -29,7 +29,16 @@ extension DialogBuilder {
             )
             reportNextRun(of: service, &contents)
         }
-        if users.isEmpty { contents.addLine("No service uses \(rotation.name).", .dim) }
+        if users.count > 1 {
+            contents.addLine(
+                "The services are updated one at a time. The first one that fails is rolled back, and ends the rotation."
+            )
+        }
+        let jobs = rotation.skippedJobs(in: store)
+        if !jobs.isEmpty { offer(jobs, in: rotation, &contents) }
+        if users.isEmpty, jobs.isEmpty {
+            contents.addLine("No service uses \(rotation.name).", .dim)
+        }
         contents.addLine(
             "\(rotation.name) is kept for rollbacks. To remove it, run :rm \(kind) \(rotation.name).",
             .dim
@@ -44,6 +53,24 @@ extension DialogBuilder {
         if isTaken { contents.rejection = "\(word: kind) \(rotation.newName) already exists" }
         contents.action = .rotateData(rotation)
         return contents
+    }
+
+    private func offer(
+        _ jobs: [Service],
+        in rotation: DataRotation,
+        _ contents: inout DialogContent
+    ) {
+        let names = Amount.list(jobs.map(\.name))
+        contents.addLine("Not updated, because an update would run them again: \(names)")
+        var rerun = rotation
+        rerun.rerunsJobs = true
+        contents.offers = [
+            DialogOffer(
+                verb: "Include jobs",
+                explanation: "Jobs and migrations get the new file too, and run again.",
+                change: .rotateData(rerun)
+            )
+        ]
     }
 }
 
@@ -62,15 +89,17 @@ extension DataRotation {
         let container = service.spec.task.container
         let files =
             kind == .secret
-            ? container.secrets.filter { $0.name == name }.compactMap(\.file)
-            : container.configs.filter { $0.name == name }.compactMap(\.file)
+            ? container.secrets.filter { replaces($0.name) }.compactMap(\.file)
+            : container.configs.filter { replaces($0.name) }.compactMap(\.file)
         let additions = files.map { file -> QuotedCommand in
             let mode = String(file.mode, radix: 8)
             let fields =
                 "source=\(newName),target=\(file.name),uid=\(file.uid),gid=\(file.gid),mode=0\(mode)"
             return "--\(kind.rawValue)-add \(fields)"
         }
-        let update: QuotedCommand = "docker service update --\(kind.rawValue)-rm \(name)"
-        return .joining([update] + additions + ["\(service.name)"])
+        let removals: [QuotedCommand] = oldNames(in: service.spec).map {
+            "--\(kind.rawValue)-rm \($0)"
+        }
+        return .joining(["docker service update"] + removals + additions + ["\(service.name)"])
     }
 }

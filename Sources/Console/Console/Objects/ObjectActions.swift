@@ -64,6 +64,18 @@ enum ObjectActions {
                 return nil
             }
         },
+        stackCounts(
+            "stop",
+            "Stop: scale all services to 0, and remember the counts",
+            hint: "stop",
+            key: "x"
+        ),
+        stackCounts(
+            "start",
+            "Start: restore the counts of a stopped stack",
+            hint: "start",
+            key: "s"
+        ),
         Action(
             "data.rotate",
             "Rotate: replace it in all services with the contents of a file",
@@ -88,6 +100,27 @@ enum ObjectActions {
         removal("network", .networks), removal("config", .configs), removal("secret", .secrets),
         removal("volume", .volumes),
     ]
+
+    private static func stackCounts(
+        _ verb: String,
+        _ title: LocalizedText,
+        hint: LocalizedText,
+        key: Character
+    ) -> Action {
+        Action(
+            "stack.\(verb)",
+            title,
+            hint: hint,
+            keys: [.character(key)],
+            in: [.stacks],
+            risk: .change,
+            docker: "skep stack \(verb) STACK",
+            isForOne: true
+        ) { model in
+            guard case .stack(let name)? = model.selection else { return [] }
+            return model.runOrWarn("stack \(verb) " + CommandArguments.quoted(name))
+        }
+    }
 
     private static func users(
         _ context: KeyGroup,

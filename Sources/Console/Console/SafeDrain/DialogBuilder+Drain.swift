@@ -166,7 +166,12 @@ extension DialogBuilder {
     }
 
     /// Names the services that a maintenance takes down although they have no local volume.
-    func addOutages(duringMaintenanceOf node: Node, to contents: inout DialogContent) {
+    ///
+    /// - Returns: The risks that the user accepts by confirming these warnings.
+    func addOutages(duringMaintenanceOf node: Node, to contents: inout DialogContent)
+        -> [RiskAcceptance]
+    {
+        var accepted: [RiskAcceptance] = []
         let stopped = servicesWithData(on: node).map(\.id)
         let ids = store.tasks(on: node.id).filter(\.isServing).map(\.serviceID).uniqued()
         for service in ids.compactMap({ store.service($0) }).sorted(by: { $0.name < $1.name })
@@ -176,10 +181,14 @@ extension DialogBuilder {
                 contents.warn(
                     "\(service.name) can run only on \(node.displayName), so it will be down until the node returns."
                 )
+                if !service.isGlobal {
+                    accepted.append(RiskAcceptance(.constraint, name: service.name))
+                }
             } else if isOnlyTask, !DataUse(of: service, on: node.id, in: store).allowsOverlap {
                 contents.warn("\(service.name) will be down until its replacement starts.")
             }
         }
+        return accepted
     }
 
     func servicesWithData(on node: Node) -> [Service] {

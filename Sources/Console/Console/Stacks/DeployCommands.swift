@@ -23,18 +23,26 @@ enum DeployCommands {
             return model.planStack(stack, line: (":" + call.line).safe)
         },
         Command(
-            "stack rm NAME, stack export NAME [DIR]",
-            "remove a stack, or write it as a Compose file",
+            "stack stop|start|rm NAME, stack export NAME [DIR]",
+            "scale a stack to 0 and back, remove it, or write it as a Compose file",
             docker: "docker stack rm NAME",
-            arguments: [.arguments(["export", "rm"]), .stack, .file],
+            arguments: [.arguments(["export", "rm", "start", "stop"]), .stack, .file],
             counts: 2...3
         ) { model, call throws(PromptError) in
-            guard call.word(0) == "export" || call.word(0) == "rm" && call.arguments.count == 2
-            else {
-                throw PromptError("usage: stack rm|export NAME [DIR]")
+            let verb = call.word(0)
+            guard ["export", "rm", "start", "stop"].contains(verb) else {
+                throw PromptError("usage: stack stop|start|rm|export NAME [DIR]")
             }
+            if verb != "export", call.arguments.count > 2 { return try model.runSubcommand(call) }
             let name = try model.resolver().stack(call.word(1))
-            if call.word(0) == "rm" { return try model.ask(.removeStack(name), call: call) }
+            if verb == "rm" { return try model.ask(.removeStack(name), call: call) }
+            if verb != "export" {
+                return try model.run(
+                    subcommand: ["stack", verb, "--wait", "--", name],
+                    title: verb == "stop" ? "Stop stack \(name)" : "Start stack \(name)",
+                    line: call.line
+                )
+            }
             let options = call.arguments.dropFirst(2).suffix(1).map { "--output=\($0)" }
             return try model.run(
                 subcommand: ["stack", "export"] + options + ["--", name],

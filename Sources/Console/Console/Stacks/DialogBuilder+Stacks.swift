@@ -63,7 +63,7 @@ extension DialogBuilder {
     }
 
     func removeStackContents(_ name: String) -> DialogContent {
-        guard let members = cluster.stacks.members[name] else { return Self.gone("stack") }
+        guard let text = StackRemovalText(of: name, in: cluster) else { return Self.gone("stack") }
         var contents = DialogContent(
             title: "Remove stack \(name)",
             docker: "docker stack rm \(name)",
@@ -72,39 +72,11 @@ extension DialogBuilder {
         contents.isDestructive = true
         contents.confirmName = name
         contents.action = .removeStack(name)
-        let names = members.services.compactMap { store.service($0)?.name }
-        let tasks = members.services.reduce(0) { $0 + store.tally(of: $1).live }
-        if !names.isEmpty {
-            contents.addLine("\(Amount.count(names.count, "service")): \(Amount.list(names))")
-        }
-        let count = Amount.count(tasks, "task")
-        contents.addLine(tasks == 1 ? "\(count) stops." : "\(count) stop.")
-        let kept = members.references.filter { !users(of: $0, outside: name).isEmpty }
-        func going(_ all: [ObjectReference], _ noun: String) -> String {
-            Amount.count(all.count { !kept.contains($0) }, noun)
-        }
-        let parts = [
-            going(members.networks.map { .network($0) }, "network"),
-            going(members.configs.map { .config($0) }, "config"),
-            going(members.secrets.map { .secret($0) }, "secret"),
-        ]
-        contents.addLine("This also removes \(Amount.list(parts)).")
-        for reference in kept {
-            let names = Amount.list(users(of: reference, outside: name))
-            let object = cluster.name(of: reference)
-            contents.warn("\(object) is kept because it is used outside the stack by \(names)")
-        }
+        for line in text.lines { contents.addLine(line) }
+        for line in text.kept { contents.warn(line) }
         contents.addLine("Volumes are kept.", .dim)
         contents.warn("this cannot be undone, except by deploying the stack again")
         return contents
-    }
-
-    /// Returns the services outside the stack that use an object.
-    ///
-    /// The engine does not remove an object that is in use.
-    private func users(of reference: ObjectReference, outside stack: String) -> [String] {
-        cluster.usage.users(of: reference).compactMap { store.service($0) }
-            .filter { $0.stack != stack }.map(\.name)
     }
 }
 

@@ -50,6 +50,9 @@ extension RowReader {
             let more = alike.count > 1 ? " +\(alike.count - 1)" : ""
             return Self.status("\(name): \(status.word)\(more)", role)
         }
+        if let stop = StoppedStack(of: services, in: cluster.store) {
+            return Self.status(stop.isComplete ? "stopped" : "\(stop.stopped.count) stopped", .off)
+        }
         for word in ["complete", "scaled to 0"] where statuses.allSatisfy({ $1.word == word }) {
             return Self.status(word, statuses[0].1.role)
         }

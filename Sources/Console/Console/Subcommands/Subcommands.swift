@@ -15,7 +15,8 @@ enum Subcommands {
         "restore", "rollback",
         "rollout abort", "rollout pause", "rollout promote", "rollout restart", "rollout resume",
         "rollout undo",
-        "scale", "set", "volume backup", "volume move", "volume restore",
+        "scale", "set", "stack rm", "stack start", "stack stop", "volume backup", "volume move",
+        "volume restore",
     ]
     private static let reading = [
         "access", "backup", "events", "logs", "network check", "nodes", "operations", "plan",

@@ -17,6 +17,8 @@ enum ColumnID: String, Hashable, Sendable, CaseIterable {
     case memoryUsed = "mem-used"
     case traffic = "net"
     case disk = "io"
+    /// The free space of a node's disk.
+    case free
 }
 
 /// The title and layout of a column.

@@ -28,6 +28,7 @@ struct TableContent: Equatable, Sendable {
     var notes: NoteColumn?
     /// The reading of the findings, which changes with the failing slots and their logs.
     var findings = 0
+    var disks = 0
 
     init(
         look: RenderCacheKey,
@@ -88,6 +89,7 @@ extension Painter {
         }
         content.notes = notes
         content.findings = model.findings.readings
+        if table.kind == .nodes { content.disks = model.cluster?.disks.version ?? 0 }
         drawKept(entries.isEmpty ? nil : .table(content), in: rect) { painter in
             if pane.isFramed { painter.grid.box(rect, focused: isFocused) }
             painter.drawRows(entries, columns, notes, of: table, in: pane)

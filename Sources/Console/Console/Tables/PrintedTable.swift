@@ -41,7 +41,7 @@ package struct PrintedTable {
         ).reading(table.kind)
         var jsonReader = reader
         jsonReader.countsLostTasks = true
-        let shown = table.columns.filter { !$0.id.isUsage }
+        let shown = table.columns.filter { !$0.id.isMeasured }
         titles = shown.map(\.title.string)
         rows = table.list.entries.compactMap { entry in
             guard let subject = cluster.subject(entry.reference) else { return nil }
@@ -52,7 +52,7 @@ package struct PrintedTable {
                 let cell = jsonReader.cell(column.id, of: subject)
                 return TableExport.plain(cell.original ?? cell.text.string, column.id)
             }
-            let fields = table.kind.columns.filter { !$0.id.isUsage && $0.id != .id }.map {
+            let fields = table.kind.columns.filter { !$0.id.isMeasured && $0.id != .id }.map {
                 column in
                 (
                     column.title.string.split { !$0.isLetter }.map {

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import NodeCalls
 import Operations
 import Reports
 import SwarmModel
@@ -34,12 +35,21 @@ struct SelectionDetails {
         if findings.contains(where: \.needsAttention) {
             lines += field("Next", [model.keyHints([MainView.problems.actionID, "node.tasks"])])
         }
+        if cluster.snapshot.hasDisks { lines += field("Disk", [disk(of: node)]) }
         lines += field("If lost", losses.map { Line($0) })
         lines += field("Labels", [labels.isEmpty ? Line("none", .dim) : Line(labels)])
         let tasks = cluster.store.tasks(on: node.id).filter { $0.isLive && !$0.isServiceless }
             .sorted { NaturalOrder.isLess($0.rowName, $1.rowName) }
             .movingToEnd { $0.isServing && cluster.failure(before: $0) == nil }
         return lines + list(tasks, rows: area.rows - lines.count) { cluster.slotName(of: $0) }
+    }
+
+    private func disk(of node: Node) -> Line {
+        guard let disk = cluster.disks[node.id], let space = disk.space else {
+            return Line("unknown; see :disks and :access", .dim)
+        }
+        let time = Age.time(disk.time, seenAt: model.now)
+        return Line(space.text, space.role) + Line(" ".safe) + Line("at \(time)", .dim)
     }
 
     private func lines(about task: SwarmTask) -> [Line] {

@@ -20,6 +20,7 @@ struct TablePage: Sendable {
     var isWide = false
     /// Whether the default columns include CPU and memory usage.
     var showsGauges = false
+    var showsDisks = false
     /// The number of columns after the first that are scrolled out of view to the left.
     private(set) var columnShift = 0
     /// The columns that the user chose instead of the defaults.
@@ -199,6 +200,7 @@ struct TablePage: Sendable {
         let all = kind.columns
         guard let columnChoice, !isWide else {
             return all.filter { column in
+                if column.id == .free { return showsDisks }
                 guard column.id.isUsage else { return isWide || !column.isWide }
                 return asksForUsage || showsGauges && [.cpuUsed, .memoryUsed].contains(column.id)
             }

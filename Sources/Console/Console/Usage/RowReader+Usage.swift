@@ -10,6 +10,9 @@ extension ColumnID {
     /// Whether the column shows resource usage, which must be requested from the nodes.
     var isUsage: Bool { Self.usage.contains(self) }
 
+    /// Whether only the nodes' own engines can fill the column.
+    var isMeasured: Bool { isUsage || self == .free }
+
     static let usage: [ColumnID] = [.cpuUsed, .memoryUsed, .traffic, .disk]
 }
 

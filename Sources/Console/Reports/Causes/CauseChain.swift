@@ -17,6 +17,7 @@ struct CauseChain {
     private var parents: [Int: (index: Int, source: String?)] = [:]
     /// The finding that explains why an object does not work, by the object's ID.
     private var outages: [String: Int] = [:]
+    private var fullDisks: [NodeID: Int] = [:]
     private lazy var links = ServiceLinks(cluster.store)
 
     private var store: Store { cluster.store }
@@ -39,6 +40,10 @@ struct CauseChain {
         where finding.isProblem && kinds.contains(finding.kind) {
             outages[finding.id] = outages[finding.id] ?? index
         }
+        for (index, finding) in findings.enumerated()
+        where finding.kind == .disk && finding.severity == .failure {
+            if let node = NodeID(finding.id) { fullDisks[node] = index }
+        }
     }
 
     private mutating func link() {
@@ -58,12 +63,22 @@ struct CauseChain {
             guard [.replicas, .rollout].contains(finding.kind),
                 let service = finding.service.flatMap({ store.service($0) })
             else { continue }
-            if finding.failedTask != nil {
+            if let cause = fullDisk(under: service) {
+                parents[index] = (cause, nil)
+            } else if finding.failedTask != nil {
                 linkToService(index, service)
             } else if let cause = infrastructure(of: service) {
                 parents[index] = (cause, nil)
             }
         }
+    }
+
+    /// Returns the finding of the full disk on which the service's latest failure occurred.
+    private func fullDisk(under service: Service) -> Int? {
+        guard !fullDisks.isEmpty else { return nil }
+        let failed = store.tasks(of: service.id).filter(\.hasFailed)
+        let latest = failed.max { $0.meta.createdAt < $1.meta.createdAt }
+        return latest?.nodeID.flatMap { fullDisks[$0] }
     }
 
     /// Returns the finding of a node or network that keeps the service's tasks from running.
@@ -131,12 +146,16 @@ struct CauseChain {
         }
         guard diagnosis.tasks == .scaledToZero, service.spec.marker == nil else { return nil }
         let count = max(1, service.previousSpec?.mode.replicas ?? 1)
+        var start: QuotedCommand = "skep scale \("\(service.name)=\(count)")"
+        if service.stoppedCount != nil, let stack = service.stack {
+            start = "skep stack start \(stack)"
+        }
         var finding = Finding(
             .stopped,
             .note,
             .of(service),
             "scaled to 0, but a failing service uses it",
-            fixes: [Fix("start it", .run("skep scale \("\(service.name)=\(count)")"))]
+            fixes: [Fix("start it", .run(start))]
         )
         finding.since = service.meta.updatedAt
         findings.append(finding)

@@ -30,6 +30,7 @@ package struct ClusterState: Sendable {
     private var uncounted: UInt64 = 0
     /// The images and disk usage that each node's engine reported.
     package var held = NodeStorageReports()
+    package var disks = NodeDisks()
     /// The volumes and standalone containers of the nodes whose own engines have responded.
     package var inventories: [NodeID: NodeInventory] = [:]
     /// What the log of each failing service has shown, as far as a reader has loaded it.

@@ -36,7 +36,7 @@ extension Finding.Kind {
         [
             contact, quorum, managers, caution, node, heartbeat, clock, availability, drain,
             maintenance, replicas, stopped, rollout, rebalance, marker, volume, socket, port,
-            deployment,
+            deployment, stoppedStack, disk,
             network, subnet, virtualIPs, ingressPorts, unchecked, unprobed,
         ] + SwarmCheck.all.map(\.kind).uniqued()
 
@@ -112,9 +112,17 @@ extension Finding.Kind {
         scope: .stack,
         resolution: "the deployment was resumed or undone"
     )
+    /// `skep stack stop` has scaled a stack's services to 0.
+    static let stoppedStack = Self(name: "stack-stopped", scope: .stack)
 
     // Only the nodes' own engines show the following kinds.
 
+    /// The disk with a node's Docker data is full or nearly full.
+    package static let disk = Self(
+        name: "disk",
+        scope: .node,
+        resolution: "the disk has free space again"
+    )
     /// Tasks cannot communicate between a node and others.
     package static let network = Self(
         name: "network",

@@ -14,6 +14,7 @@ extension Finding {
             cluster.clocks.finding(for: node, now: now),
             aboutDrain(of: node, in: cluster.store, now: now),
             aboutStatus(of: node, in: cluster),
+            aboutDisk(of: node, in: cluster),
         ].compactMap(\.self)
     }
 
@@ -64,7 +65,14 @@ extension Finding {
         case (.ready, .pause) where node.marker?.kind != .drain:
             return Finding(.availability, .note, .of(node), "paused (accepts no new tasks)")
         case (.ready, .drain):
-            return Finding(.availability, .note, .of(node), "drained (runs no tasks)")
+            let jobs = cluster.store.tasks(on: node.id).filter {
+                $0.isServing && $0.jobIteration != nil
+            }
+            .compactMap { cluster.store.service($0.serviceID)?.name }.uniqued()
+            let text: LocalizedText =
+                jobs.isEmpty
+                ? "drained (runs no tasks)" : "drained (still runs \(Amount.list(jobs, limit: 3)))"
+            return Finding(.availability, .note, .of(node), text)
         case (.ready, _): return nil
         }
     }

@@ -1,7 +1,7 @@
 package import Basics
 import Cells
 package import ClusterSession
-import Localization
+package import Localization
 import Operations
 import SwarmModel
 import SwarmStore
@@ -20,6 +20,9 @@ package struct FindingList: Sendable {
     /// The overall status, such as `3 of 3 nodes ready` and `3 managers, 3 reachable, tolerates 1
     /// failure`.
     package let summary: [String]
+
+    /// What the findings cannot show, because skep could not measure it.
+    package let unknown: LocalizedText?
 
     private let store: Store
 
@@ -43,6 +46,7 @@ package struct FindingList: Sendable {
         adding others: [Finding] = []
     ) {
         store = cluster.store
+        unknown = cluster.unknownDisksText
         let desired = store.taskTally.desired
         summary = [
             "\(cluster.readyNodes) of \(Amount.count(cluster.nodeOrder.count, "node")) ready",
@@ -70,6 +74,7 @@ package struct FindingList: Sendable {
             found += Finding.about(diagnosis, in: cluster, isBrief: trackers != nil)
         }
         found += Finding.aboutDeployments(in: cluster.store, now: context.now)
+        found += Finding.aboutStoppedStacks(in: cluster)
         found.addMaintenance(in: cluster.store, now: context.now)
         found.addOperations(in: cluster.store, now: context.now)
         return found

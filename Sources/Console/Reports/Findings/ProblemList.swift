@@ -20,6 +20,7 @@ package struct ProblemList: Sendable {
         package let chain: (services: [ServiceID], start: Moment?)
         /// Whether the row shows or hides the risks and notes.
         package var isFold = false
+        package var kind: Finding.Kind?
     }
 
     package private(set) var lines: [Line] = []
@@ -45,6 +46,9 @@ package struct ProblemList: Sendable {
             text.respond(others.isEmpty ? "No problems found" : "No current problems", .ok)
         }
         lines = text.lines
+        if let unknown = findings.unknown {
+            lines += Description.wrapped(Line("? " + unknown.safe, .dim), toWidth: width)
+        }
         for group in FindingGroup.all(of: urgent.filter { $0.origin == nil }) {
             let start =
                 group.first.followers > 0 ? (urgent.firstIndex(of: group.first) ?? 0) + 1 : 0
@@ -128,7 +132,8 @@ package struct ProblemList: Sendable {
                     : (
                         chain.compactMap(\.service),
                         chain.compactMap { $0.change?.start ?? $0.since }.min()
-                    )
+                    ),
+                kind: finding.kind
             )
         )
     }

@@ -1,5 +1,5 @@
 package import Basics
-package import Cells
+import Cells
 package import ClusterSession
 package import Localization
 package import Operations
@@ -14,18 +14,79 @@ package struct NodeLoss: Hashable, Sendable {
     /// The worst cause comes first.
     private static let order: [Risk.Cause] = [.outage, .unreplaced, .data, .pending, .socket]
 
-    /// The weaknesses, the worst first.
+    /// The label of a service, or of a manager for the quorum, that lists the accepted kinds.
+    private static let label = "skep.accept-weakness"
+
+    /// The weaknesses that the team has not accepted, the worst first.
     package let weaknesses: [Risk]
+    package let accepted: [Risk]
 
     package static func request(losing nodes: [NodeID]) -> ForecastRequest {
         ForecastRequest(nodes.map { .fault(.powerOff($0)) })
     }
 
     package init(of nodes: [NodeID], _ forecast: Forecast, before store: Store) {
-        if let weakness = Self.aboutSwarm(forecast, lostNodes: nodes.count, in: store) {
-            weaknesses = [weakness]
-            return
+        let swarm = Self.aboutSwarm(forecast, lostNodes: nodes.count, in: store)
+        let all = swarm.map { [$0] } ?? Self.aboutServices(forecast, losing: nodes, in: store)
+        accepted = all.filter { Self.isAccepted($0, losing: nodes, in: store) }
+        weaknesses = all.filter { !Self.isAccepted($0, losing: nodes, in: store) }
+    }
+
+    /// The name of a weakness in JSON output and in the label.
+    package static func kind(of weakness: Risk) -> String {
+        switch weakness.cause {
+        case .quorum: "quorum"
+        case .outage: "down"
+        case .unreplaced: "unreplaced"
+        case .data: "data"
+        case .unknown: "unknown"
+        default: "degraded"
         }
+    }
+
+    /// Returns the change that accepts a weakness, or `nil` if the forecast has not finished.
+    package static func acceptance(of weakness: Risk, losing nodes: [NodeID], in store: Store)
+        -> Fix?
+    {
+        func edit(_ labels: [String: String]) -> KeyEdit {
+            KeyEdit(
+                name: label,
+                value: (kinds(in: labels) + [kind(of: weakness)]).joined(separator: ",")
+            )
+        }
+        if let service = weakness.service.flatMap({ store.service(named: $0) }) {
+            return Fix("accept it", .change(service, .label(edit(service.spec.labels))))
+        }
+        guard weakness.cause == .quorum else { return nil }
+        let steps = managers(among: nodes, in: store).map {
+            Fix.Step.label(node: store.argument(for: $0.id), [edit($0.spec.labels)])
+        }
+        return Fix("accept it", steps)
+    }
+
+    private static func isAccepted(_ weakness: Risk, losing nodes: [NodeID], in store: Store)
+        -> Bool
+    {
+        let kind = kind(of: weakness)
+        if let service = weakness.service.flatMap({ store.service(named: $0) }) {
+            return kinds(in: service.spec.labels).contains(kind)
+        }
+        let managers = managers(among: nodes, in: store)
+        return weakness.cause == .quorum && !managers.isEmpty
+            && managers.allSatisfy { kinds(in: $0.spec.labels).contains(kind) }
+    }
+
+    private static func kinds(in labels: [String: String]) -> [String] {
+        (labels[label] ?? "").split { $0 == "," || $0 == " " }.map(String.init)
+    }
+
+    private static func managers(among nodes: [NodeID], in store: Store) -> [Node] {
+        nodes.compactMap { store.node($0) }.filter { $0.manager != nil }
+    }
+
+    private static func aboutServices(_ forecast: Forecast, losing nodes: [NodeID], in store: Store)
+        -> [Risk]
+    {
         let replicas = Dictionary(grouping: forecast.replicas, by: \.service)
         var found = forecast.services.flatMap { outlook -> [Risk] in
             guard let service = store.service(outlook.service) else { return [] }
@@ -47,7 +108,7 @@ package struct NodeLoss: Hashable, Sendable {
             let text: LocalizedText = "\(service.name) moves to a worker, but needs a manager"
             found.append(Risk(.socket, text, service: service.name, fixes: [fix]))
         }
-        weaknesses = Self.order.flatMap { cause in found.filter { $0.cause == cause } }.namingUsers(
+        return Self.order.flatMap { cause in found.filter { $0.cause == cause } }.namingUsers(
             in: store
         )
     }
@@ -67,12 +128,9 @@ package struct NodeLoss: Hashable, Sendable {
         return Risk(.quorum, "the swarm loses its quorum", fixes: fixes)
     }
 
-    /// The worst weakness, for a table cell.
-    package var summary: (text: LocalizedText, role: StyleRole) {
-        guard let worst = weaknesses.first else { return ("✓ recovers", .ok) }
-        if worst.cause == .unknown { return ("? \(worst.text)", .unknown) }
-        let more = weaknesses.count - 1
-        return (more == 0 ? "✗ \(worst.text)" : "✗ \(worst.text), and \(more) more", .bad)
+    /// One phrase for each weakness, the accepted ones last.
+    package var texts: [LocalizedText] {
+        weaknesses.map(\.text) + accepted.map { "accepted: \($0.text)" }
     }
 }
 

@@ -82,7 +82,7 @@ extension ServiceDiagnosis {
         switch tasks {
         case .running: return counts.lost > 0 ? "running, \(counts.lost) lost" : "running"
         case .complete: return "complete"
-        case .scaledToZero: return "scaled to 0"
+        case .scaledToZero: return service.stoppedCount == nil ? "scaled to 0" : "stopped"
         case .surplus:
             return counts.desired == 0 ? "stopping" : "\(counts.present - counts.desired) too many"
         case .starting: return isDown ? "starting" : "\(counts.missing) starting"

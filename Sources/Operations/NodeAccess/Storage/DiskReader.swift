@@ -11,26 +11,43 @@ import SwarmModel
 /// OS reports it for a local engine. Otherwise `df` is run in a container, whose root is on the
 /// disk of the images. Its `/etc/hosts` is on the disk of the volumes, which can be another one.
 struct DiskReader {
-    /// The number of containers to try, because not every image has `df`.
-    private static let attempts = 3
+    /// The number of images to try, because not every image has `df`.
+    private static let attempts = 5
     private static let timeout = Duration.seconds(3)
 
     let engine: EngineConnection
     var measuresVolumes = false
+    /// The image whose `df` has worked, which is tried first.
+    var image: String?
 
-    func space(_ diskUsage: NodeDiskUsage, runsCommands: Bool) async -> DiskSpace? {
-        guard let response = try? await engine.send(EngineRequest(.get, "/info")),
-            let info = try? JSONValue(bytes: response)
-        else { return nil }
+    /// Remembers the ``image`` for the next measurement.
+    mutating func space(runsCommands: Bool) async -> DiskSpace? {
+        guard let info = try? await engine.json(EngineRequest(.get, "/info")) else { return nil }
         if let space = DiskSpace(driverStatus: info["DriverStatus"]) ?? local(info) { return space }
         guard runsCommands else { return nil }
-        var tried: Set<String> = []
-        for container in diskUsage.containers where container.state == "running" {
-            guard tried.count < Self.attempts, !Task.isCancelled else { break }
-            guard tried.insert(container.image).inserted else { continue }
-            if let space = await askContainer(container.id) { return space }
+        for container in await candidates() where !Task.isCancelled {
+            guard let space = await askContainer(container.id) else { continue }
+            image = container.image
+            return space
         }
         return nil
+    }
+
+    /// Returns one running container of each image, unless a mount hides the engine's `/etc/hosts`.
+    private func candidates() async -> [(id: String, image: String)] {
+        let running = try? await engine.json(EngineRequest(.get, "/containers/json"))
+        var seen: Set<String> = []
+        let found = (running?.elements ?? []).compactMap {
+            summary -> (id: String, image: String)? in
+            let targets = (summary["Mounts"]?.elements ?? []).compactMap { $0["Destination"]?.text }
+            let image = summary["ImageID"]?.text ?? ""
+            guard let id = summary["Id"]?.text, summary["State"]?.text == "running",
+                !targets.contains("/etc/hosts"), seen.insert(image).inserted
+            else { return nil }
+            return (id, image)
+        }
+        let ordered = found.filter { $0.image == image } + found.filter { $0.image != image }
+        return Array(ordered.prefix(Self.attempts))
     }
 
     /// Returns the directory with an engine's images, or `nil` if containerd stores them in a
@@ -61,13 +78,14 @@ struct DiskReader {
     }
 
     private func askContainer(_ id: String) async -> DiskSpace? {
-        let size = TerminalExtent(columns: 200, rows: 24)
-        let terminal = try? await engine.openTerminal(
-            in: id,
-            command: ["df", "-Pk", measuresVolumes ? "/etc/hosts" : "/"],
-            size: size
-        )
-        guard let terminal else { return nil }
+        var options = ExecOptions(["df", "-Pk", measuresVolumes ? "/etc/hosts" : "/"])
+        options.hasTerminal = true
+        let terminal: EngineTerminal
+        do {
+            terminal = try await engine.start(options, in: id)
+        } catch {
+            return DiskSpace(df: error.message)
+        }
         let clock = Task {
             try await Task.sleep(for: Self.timeout)
             await terminal.close()
@@ -125,7 +143,13 @@ extension DiskSpace {
     }
 
     /// Parses the output of `df -Pk PATH`, counting columns from the end of the line.
+    ///
+    /// The runtime cannot start `df` if the node's temporary directory is on the full disk too.
     init?(df text: String) {
+        if text.contains("no space left on device") {
+            self = .exhausted
+            return
+        }
         let lines = text.split(whereSeparator: \.isNewline).map { $0.split(separator: " ") }
         guard let line = lines.last(where: { $0.count >= 6 && $0.last?.first == "/" }),
             let total = Int64(line[line.count - 5]), let free = Int64(line[line.count - 3]),

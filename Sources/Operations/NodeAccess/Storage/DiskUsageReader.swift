@@ -135,7 +135,7 @@ extension NodeDiskUsage {
 }
 
 extension NodeDiskUsage.Container {
-    fileprivate init(_ summary: JSONValue, _ budget: inout SizeBudget) {
+    init(_ summary: JSONValue, _ budget: inout SizeBudget) {
         let id = summary["Id"]?.text ?? ""
         let name = summary["Names"]?.elements.first?.text ?? String(id.prefix(12))
         self.init(
@@ -147,6 +147,7 @@ extension NodeDiskUsage.Container {
             task: summary["Labels"]?["com.docker.swarm.task.id"]?.text.flatMap { TaskID($0) },
             volumes: Self.names(of: "volume", in: summary)
         )
+        service = summary["Labels"]?["com.docker.swarm.service.id"]?.text.flatMap { ServiceID($0) }
         mountedImages = Self.names(of: "image", in: summary)
     }
 

@@ -43,8 +43,8 @@ extension NodeEngines {
         do throws(EngineError) {
             let reader = DiskUsageReader(engine: try await reachableEngine(of: node))
             var diskUsage = try await reader.diskUsage()
-            diskUsage.disk = await DiskReader(engine: reader.engine)
-                .space(diskUsage, runsCommands: query.runsCommands)
+            var disk = DiskReader(engine: reader.engine)
+            diskUsage.disk = await disk.space(runsCommands: query.runsCommands)
             report(.success(diskUsage))
             guard query.measuresVolumes, !diskUsage.volumes.isEmpty else { return }
             // Keep the first report if measuring the volumes fails or times out.

@@ -200,11 +200,8 @@ extension EngineConnection {
 
     /// Returns the space on the disk of the volumes, if skep can measure it.
     func volumeSpace() async -> DiskSpace? {
-        guard let usage = try? await DiskUsageReader(engine: self).diskUsage() else { return nil }
-        return await DiskReader(engine: self, measuresVolumes: true).space(
-            usage,
-            runsCommands: true
-        )
+        var reader = DiskReader(engine: self, measuresVolumes: true)
+        return await reader.space(runsCommands: true)
     }
 
     func requireSpace(

@@ -14,6 +14,7 @@ package enum ServiceEdit: Hashable, Sendable {
     case restartAlways, unlimitedRestarts, restartWindow(String)
     case updateOrder(UpdateConfig.Order)
     case registryAuth
+    case logRotation
 
     package static let toManager = addConstraint("node.role==manager")
 
@@ -35,6 +36,7 @@ package enum ServiceEdit: Hashable, Sendable {
         case .restartWindow(let time): "--restart-window \(time)"
         case .updateOrder(let order): "--update-order \(order.rawValue)"
         case .registryAuth: "--with-registry-auth"
+        case .logRotation: "--log-driver json-file --log-opt max-size=10m --log-opt max-file=3"
         }
     }
 
@@ -65,6 +67,8 @@ package enum ServiceEdit: Hashable, Sendable {
         case .unlimitedRestarts: "deploy: {restart_policy: {max_attempts: 0}}"
         case .restartWindow(let time): "deploy: {restart_policy: {window: \(time)}}"
         case .updateOrder(let order): "deploy: {update_config: {order: \(order.rawValue)}}"
+        case .logRotation:
+            #"logging: {driver: json-file, options: {max-size: 10m, max-file: "3"}}"#
         case .removeNetwork, .registryAuth: nil
         }
     }

@@ -22,6 +22,7 @@ extension Admission {
         try keepVolumes(of: service, &spec, &decision)
         try checkJob(service, spec, &decision)
         if let warning = discardWarning(for: service), stopsTasks(of: service, with: spec) {
+            try checkStop(of: service, spec, losing: warning)
             decision.warn(.data, warning, of: service)
         }
         decision.warn(.secondWriter, writersWarning(for: spec, replacing: service), of: service)
@@ -32,6 +33,16 @@ extension Admission {
         default: break
         }
         return decision
+    }
+
+    /// A user who stops a stack expects it to start again with its data.
+    private func checkStop(of service: Service, _ spec: ServiceSpec, losing data: LocalizedText)
+        throws(Refusal)
+    {
+        let label = spec.labels[Service.stoppedLabel]
+        guard label != nil, label != service.spec.labels[Service.stoppedLabel] else { return }
+        let refusal = Refusal(.data, data, service: service.name, remedy: "Nothing was stopped.")
+        if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
     }
 
     private func checkRelease(of service: Service, _ spec: ServiceSpec, _ decision: inout Decision)

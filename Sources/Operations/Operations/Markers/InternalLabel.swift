@@ -2,7 +2,9 @@ package import SwarmModel
 
 /// The labels in which skep stores its own state, which only a raw view shows.
 package enum InternalLabel {
-    private static let markers = Set(ServiceMarker.labels + [NodeMarker.runLabel])
+    private static let markers = Set(
+        ServiceMarker.labels + [NodeMarker.runLabel, Service.stoppedLabel]
+    )
     /// The labels of the configs that are skep's records.
     private static let records = [
         "skep.deploying", "skep.maintenance", "skep.volume", "skep.releases", "skep.deploy",

@@ -18,7 +18,10 @@ extension SafeDrain {
             return "moving\(open.isEmpty ? "" : " " + names): "
                 + "\(moved) of \(count) moved, \(healthy) healthy elsewhere"
         case .held: return "some services cannot move"
-        case .draining: return "draining the remaining tasks"
+        case .draining:
+            return "draining the remaining tasks"
+                + (jobs.isEmpty
+                    ? "" : ", and waiting for \(Amount.list(jobs, limit: 3)) to complete")
         case .canceling: return "restoring the services and the node"
         case .done:
             return isLost ? "the node went down before the drain finished" : "the node is drained"

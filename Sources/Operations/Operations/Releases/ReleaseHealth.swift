@@ -93,7 +93,7 @@ struct ReleaseHealth {
     private mutating func count(_ tasks: [SwarmTask], monitor: Duration, now: Moment) {
         let failures = tasks.count(where: isFailure)
         // A rejected task has never started, so it does not count as a crash.
-        let crashes = failures - tasks.count { $0.state == .rejected }
+        let crashes = tasks.count { isFailure($0) && $0.state != .rejected }
         slots += 1
         hasRunningTask = hasRunningTask || tasks.contains { $0.state == .running }
         if tasks.contains(where: { isStable($0, crashes, monitor: monitor, now: now) }) {
@@ -105,7 +105,8 @@ struct ReleaseHealth {
     }
 
     private func isFailure(_ task: SwarmTask) -> Bool {
-        task.hasFailed || (task.state == .complete && !workload.exits)
+        // An eviction shows nothing about the release.
+        (task.hasFailed && !task.isEvicted) || (task.state == .complete && !workload.exits)
     }
 
     private func isStable(

@@ -1,4 +1,5 @@
 import Basics
+import Localization
 package import SwarmModel
 package import SwarmStore
 
@@ -21,6 +22,11 @@ package enum FileObjectKind: String, Hashable, Sendable {
         let config = ConfigSpec(name: name, labels: labels, data: data, templating: templating)
         return self == .secret ? .createSecret(secret) : .createConfig(config)
     }
+
+    fileprivate func names(in spec: ServiceSpec) -> [String] {
+        let container = spec.task.container
+        return self == .secret ? container.secrets.map(\.name) : container.configs.map(\.name)
+    }
 }
 
 /// The replacement of a config or secret in every service that uses it.
@@ -30,6 +36,10 @@ package struct DataRotation: Hashable, Sendable {
     package var newName: String
     package var path: String
     package var accepted: [RiskAcceptance] = []
+    /// Whether jobs and migrations get the new object too, which runs them again.
+    package var rerunsJobs = false
+    /// The objects to which earlier rotations have moved the users of ``name``.
+    private var laterNames: [String] = []
 
     package init(kind: FileObjectKind, name: String, newName: String, path: String) {
         self.kind = kind
@@ -38,14 +48,80 @@ package struct DataRotation: Hashable, Sendable {
         self.path = path
     }
 
-    /// Returns the services that use the object, sorted by name.
-    package func users(in store: Store) -> [Service] {
-        store.services.filter { service in
-            let container = service.spec.task.container
-            return kind == .secret
-                ? container.secrets.contains { $0.name == name }
-                : container.configs.contains { $0.name == name }
+    /// Picks a free name unless one is given, as `deploy --renew` does.
+    package init(
+        kind: FileObjectKind,
+        name: String,
+        newName: String?,
+        path: String,
+        in store: Store
+    ) {
+        let all = kind == .secret ? store.secrets.map(\.name) : store.configs.map(\.name)
+        let versions = RotatedName.versions(of: name, in: all) { $0 }
+        let free = RotatedName.next(after: versions.last ?? name)
+        self.init(kind: kind, name: name, newName: newName ?? free, path: path)
+        // A name alone proves nothing, because `api-v2` can be the config of another service.
+        laterNames = versions.filter { version in
+            let users = store.services.filter { kind.names(in: $0.spec).contains(version) }
+            return version != name && !users.isEmpty
+                && users.allSatisfy { service in
+                    ReleaseHistory(of: service, in: store, now: store.now).releases.contains {
+                        kind.names(in: $0.spec).contains(name)
+                    }
+                }
         }
+    }
+
+    package func replaces(_ object: String) -> Bool {
+        object == name || laterNames.contains(object)
+    }
+
+    /// Returns the objects of a spec that the rotation replaces.
+    package func oldNames(in spec: ServiceSpec) -> [String] {
+        kind.names(in: spec).filter(replaces).uniqued()
+    }
+
+    /// Returns the services to update, in order.
+    ///
+    /// A service that is already failing comes after the others, so that it does not hold them up.
+    package func users(in store: Store) -> [Service] {
+        let (jobs, servers) = allUsers(in: store)
+        let isWorking = { (service: Service) in Readiness(of: service, in: store) >= .running }
+        return servers.filter(isWorking) + servers.filter { !isWorking($0) }
+            + (rerunsJobs ? jobs : [])
+    }
+
+    /// Returns the jobs and migrations that keep the old object.
+    package func skippedJobs(in store: Store) -> [Service] {
+        rerunsJobs ? [] : allUsers(in: store).jobs
+    }
+
+    private func allUsers(in store: Store) -> (jobs: [Service], servers: [Service]) {
+        var found: (jobs: [Service], servers: [Service]) = ([], [])
+        for service in store.services where !oldNames(in: service.spec).isEmpty {
+            let exits = Workload(of: service, in: store, now: store.now).exits
+            if exits, service.spec.mode.replicas != 0 {
+                found.jobs.append(service)
+            } else {
+                found.servers.append(service)
+            }
+        }
+        return found
+    }
+
+    /// Says which services have the new object.
+    package func summary(in store: Store) -> String {
+        let moved = store.services.filter { kind.names(in: $0.userSpec).contains(newName) }
+        return moved.isEmpty
+            ? "No service uses \(newName)."
+            : "Now using \(newName): \(Amount.list(moved.map(\.name), limit: 10))."
+    }
+
+    /// Returns the ID of the new object, if it exists.
+    func newID(in store: Store) -> String? {
+        kind == .secret
+            ? store.secret(named: newName)?.id.description
+            : store.config(named: newName)?.id.description
     }
 
     /// Returns the old object's labels.
@@ -85,14 +161,14 @@ package struct DataRotation: Hashable, Sendable {
         case .secret:
             guard let id = SecretID(id) else { return spec }
             for index in spec.task.container.secrets.indices
-            where spec.task.container.secrets[index].name == name {
+            where replaces(spec.task.container.secrets[index].name) {
                 spec.task.container.secrets[index].name = newName
                 spec.task.container.secrets[index].id = id
             }
         case .config:
             guard let id = ConfigID(id) else { return spec }
             for index in spec.task.container.configs.indices
-            where spec.task.container.configs[index].name == name {
+            where replaces(spec.task.container.configs[index].name) {
                 spec.task.container.configs[index].name = newName
                 spec.task.container.configs[index].id = id
             }

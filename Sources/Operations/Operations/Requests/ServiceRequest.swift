@@ -8,6 +8,10 @@ import SwarmStore
 package struct ServiceRequest: ChangeRequest {
     package enum Kind: Hashable, Sendable {
         case scale(UInt64)
+        /// Scales to 0 and remembers the count, as part of its stack.
+        case stop
+        /// Restores the count of a stopped service.
+        case start
         /// Pauses the update after the slots in progress.
         case pause
         case resume
@@ -49,6 +53,8 @@ package struct ServiceRequest: ChangeRequest {
         var spec = service.spec
         switch kind {
         case .scale(let replicas): draft.scale(service, to: replicas)
+        case .stop: draft.stop(service)
+        case .start: draft.start(service)
         case .pause: draft.pause(service, by: owner, in: snapshot.store)
         case .resume: draft.resume(service, in: snapshot)
         case .rollback(let number, let allAtOnce):
@@ -159,7 +165,7 @@ extension ChangeDraft {
             return
         }
         followsDocker = true
-        guard replicas != current else {
+        guard replicas != current || service.stoppedCount != nil else {
             // The count of a service that a volume move has stopped is temporary.
             resources = replicas == 0 ? [.service(service.id)] : []
             result = "\(service.name) is already scaled to \(replicas)"
@@ -167,8 +173,26 @@ extension ChangeDraft {
         }
         var spec = service.spec
         spec.mode = .replicated(replicas: replicas)
+        spec.labels[Service.stoppedLabel] = nil
         update(service, to: spec)
         result = "\(service.name) scaled to \(replicas)"
+    }
+
+    fileprivate mutating func stop(_ service: Service) {
+        resources = [.service(service.id)] + (service.stack.map { [.stack($0)] } ?? [])
+        guard let count = service.spec.mode.replicas, count > 0 else { return }
+        var spec = service.spec
+        spec.mode = .replicated(replicas: 0)
+        spec.labels[Service.stoppedLabel] = "\(count)@\(service.meta.version)"
+        update(service, to: spec)
+        result = "\(service.name) scaled from \(count) to 0"
+    }
+
+    fileprivate mutating func start(_ service: Service) {
+        guard let count = service.stoppedCount else { return }
+        scale(service, to: count)
+        // No docker command promises this, so an unknown location of the data is a refusal.
+        followsDocker = false
     }
 
     fileprivate mutating func pause(_ service: Service, by owner: OperationOwner?, in store: Store)

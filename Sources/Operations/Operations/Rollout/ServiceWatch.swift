@@ -303,7 +303,7 @@ extension ServiceWatch {
             return service.spec.marker == nil && status?.state.isActive != true
                 ? .failed("was rolled back: \(rollbackReason)") : .rollingBack(rollbackReason)
         }
-        if let status, isBehind(status, in: snapshot) {
+        if let status, isBehind(status, of: service, in: snapshot) {
             return .turning(up: up, desired: desired, obstacle: nil)
         }
         if let status, service.isRolledBackBySwarm, occasion != .rollback {
@@ -344,14 +344,19 @@ extension ServiceWatch {
         text?.cause(ofFailedUpdate: diagnosis) ?? ""
     }
 
-    /// Whether the task that stopped an update is still listed as active.
+    /// Whether the task that stopped an update is still listed as active, or is not listed yet.
     ///
     /// An engine's task list can lag behind its service list, so the watch waits briefly for the
     /// task's error.
-    private mutating func isBehind(_ status: UpdateStatus, in snapshot: ClusterSnapshot) -> Bool {
-        guard status.state.isPaused || status.state == .rollbackStarted,
-            let task = status.culprit.flatMap({ snapshot.store.task($0) }), task.isLive
-        else {
+    private mutating func isBehind(
+        _ status: UpdateStatus,
+        of service: Service,
+        in snapshot: ClusterSnapshot
+    ) -> Bool {
+        let task = ServiceDiagnosis.failedTask(ofUpdate: service, in: snapshot.store)
+        let hasStopped = status.state.isPaused || service.isRolledBackBySwarm
+        let isUnlisted = occasion == .change && snapshot.readAt != nil
+        guard hasStopped, task?.isLive ?? isUnlisted else {
             behindSince = nil
             return false
         }

@@ -40,6 +40,8 @@ package protocol ClusterOperation: Sendable {
         -> NextStep
     /// Whether a docker command makes the same change, so that skep only warns of Swarm's behavior.
     func followsDocker(_ command: ClusterCommand) -> Bool
+    /// Whether ``Admission`` checks the command as if the user had sent it alone.
+    func isUserChange(_ command: ClusterCommand) -> Bool
     /// Reports the result of one of the ``effects``.
     mutating func finish(_ effect: OperationEffect, _ result: OperationEffect.Result, now: Moment)
     /// Makes the operation end early. It can take further steps to leave the cluster safe.
@@ -57,6 +59,7 @@ extension ClusterOperation {
 
     package mutating func observe(_ snapshot: ClusterSnapshot) {}
     package func followsDocker(_ command: ClusterCommand) -> Bool { false }
+    package func isUserChange(_ command: ClusterCommand) -> Bool { false }
 
     package mutating func receive(
         _ result: Result<CommandOutcome, EngineError>,

@@ -71,7 +71,7 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
         var admitted: [AdmittedCommand] = []
         for command in commands {
             let requester = Requester(
-                operation.claim ?? .rollout,
+                operation.isUserChange(command) ? nil : operation.claim ?? .rollout,
                 accepting: accepted,
                 followsDocker: operation.followsDocker(command)
             )

@@ -141,10 +141,8 @@ package struct DataLocation: Sendable {
                 $0.desiredState != .remove && $0.nodeID != nil
             }
             let writers = tasks.filter { task in
-                guard task.wasStarted else { return false }
-                // An eviction shows nothing about the release, and the task has written its data.
-                if task.isEvicted { return mountsData(task.spec.value) }
-                return working.contains { $0.spec.task.runsSameContainers(as: task.spec.value) }
+                task.wasStarted
+                    && working.contains { $0.spec.task.runsSameContainers(as: task.spec.value) }
             }
             if let last = writers.max(by: { $0.meta.createdAt < $1.meta.createdAt }),
                 let node = last.nodeID

@@ -111,6 +111,11 @@ extension StackPlan.Item {
         case .leftOver(isPruned: true):
             return line("%@ %@ is removed because it is no longer in the file")
         case .leftOver: return line("%@ %@ is kept although it is no longer in the file")
+        case .refused(.dataChanged(_, _, let next)):
+            return line(
+                "%@ %@ has changed, and Docker cannot update it. Use --renew to create %@ as its replacement.",
+                next
+            )
         // Show Docker's error message unchanged.
         case .refused(let error):
             return StackPlanLine(message: "%@", kind: nil, values: [error.message])

@@ -8,6 +8,8 @@ import SwarmStore
 ///
 /// Named volumes are kept, because they are local to the nodes and have no owner in the swarm.
 package struct StackRemoval: Sendable {
+    private static let attempts = 8
+
     private let session: any ClusterSession
 
     package init(session: any ClusterSession) { self.session = session }
@@ -36,9 +38,7 @@ package struct StackRemoval: Sendable {
             }
             report(.removing(removal.kind, removal.name))
             do {
-                // The dialog has asked the user about the operations that are in the way.
-                let requester = Requester(accepting: [RiskAcceptance(.operation)])
-                _ = try await session.submitUnlessCanceled(removal.command, by: requester)
+                try await send(removal.command)
             } catch {
                 if error == .canceled {
                     let left = removals[(index + 1)...].map(\.line)
@@ -49,6 +49,26 @@ package struct StackRemoval: Sendable {
             }
         }
         if !isComplete { throw .incompleteRemoval(name) }
+    }
+
+    /// Swarm marks the tasks of a removed service a moment later, and protects their network until then.
+    ///
+    /// - Source: swarmkit: manager/controlapi/network.go (`removeNetwork`).
+    private func send(_ command: ClusterCommand) async throws(EngineError) {
+        // The front end has asked the user about the operations that are in the way.
+        let requester = Requester(accepting: [RiskAcceptance(.operation)])
+        for attempt in 1... {
+            do {
+                _ = try await session.submitUnlessCanceled(command, by: requester)
+                return
+            } catch {
+                // Another client has removed the object.
+                if error.status == 404 { return }
+                guard error.message.contains("in use by task"), attempt < Self.attempts,
+                    (try? await Task.sleep(for: .milliseconds(250))) != nil
+                else { throw error }
+            }
+        }
     }
 
     private struct Removal {

@@ -402,8 +402,6 @@ extension KoreanTexts {
             스웜이 쿼럼을 잃습니다
         ✓ recovers
             ✓ 복구됨
-        ✗ %@, and %@ more
-            ✗ %@ 외 %@건
         %@ is not replaced
             %@{이} 교체되지 않습니다
         %@ stays down: %@

@@ -266,5 +266,9 @@ extension KoreanTexts {
             ▲ %@: 중지됨
         ✗ %@: failed with exit code %@
             ✗ %@: 종료 코드 %@(으)로 실패
+        accept it
+            감수하기
+        accepted: %@
+            감수함: %@
         """#
 }

@@ -20,8 +20,6 @@ extension KoreanTexts {
             ? 엔진도 컨테이너도 디스크의 남은 공간을 알려 주지 않습니다
         Images
             이미지
-        Less than 10% of disk space is free: %@
-            디스크 여유 공간이 10%보다 적음: %@
         to fix: use prune to review and remove unused images and containers
             해결 방법: prune으로 쓰지 않는 것을 보고 제거
         No node reported its disk usage
@@ -216,5 +214,47 @@ extension KoreanTexts {
             %@ 복원을 마치는 데 필요
         To remove this copy, first choose another one with the service label skep.data=NODE.
             이 사본을 삭제하려면 먼저 서비스 레이블 skep.data=NODE로 다른 사본을 선택하세요.
+        disk is full
+            디스크가 가득 찼습니다
+        disk is nearly full
+            디스크가 거의 가득 찼습니다
+        %@; the largest log is that of %@ (%@)
+            %@. 가장 큰 로그는 %@의 것입니다(%@)
+        list the unused images and stopped containers
+            사용하지 않는 이미지와 중지된 컨테이너 보기
+        see what uses the space with :disks in the console
+            콘솔에서 :disks로 공간 사용 내역 보기
+        free disk space is unknown on %@
+            %@의 디스크 여유 공간을 알 수 없습니다
+        remove the stopped container with its log
+            중지된 컨테이너를 로그와 함께 제거
+        create the container again with --log-opt max-size=10m
+            --log-opt max-size=10m으로 컨테이너를 다시 생성
+        rotate its logs, and then prune the old container
+            로그 로테이션을 설정한 뒤 이전 컨테이너를 prune
+        the engine reports: no space left on device
+            엔진의 보고: no space left on device
+        %@ of %@ free
+            여유 %@ / 전체 %@
+        unknown; see :disks and :access
+            알 수 없음. :disks와 :access를 확인하세요
+        at %@
+            (%@ 기준)
+        DISK FREE
+            디스크 여유
+        LOGS
+            로그
+        OTHER
+            기타
+        ROTATED
+            로테이션
+        CONTAINER
+            컨테이너
+        ≥ skep has not read a log to its end, and the rest counts as OTHER
+            ≥ 끝까지 읽지 못한 로그가 있으며, 나머지는 기타에 포함됩니다
+        %@ has its images on another disk: %@
+            %@의 이미지는 다른 디스크에 있습니다: %@
+        Largest container logs
+            가장 큰 컨테이너 로그
         """#
 }

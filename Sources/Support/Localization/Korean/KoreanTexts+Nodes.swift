@@ -106,5 +106,7 @@ extension KoreanTexts {
             데이터를 다른 노드로 복사하는 동안 %@{이} 중단됩니다.
         %@ will be down until its replacement starts.
             대체 태스크가 시작될 때까지 %@{이} 중단됩니다.
+        drained (still runs %@)
+            드레인됨(%@ 실행 중)
         """#
 }

@@ -76,5 +76,13 @@ extension KoreanTexts {
             고정되지 않음
         no stack
             스택 없음
+        The services are updated one at a time. The first one that fails is rolled back, and ends the rotation.
+            서비스를 하나씩 업데이트합니다. 처음 실패한 서비스는 롤백되고 교체가 끝납니다.
+        Not updated, because an update would run them again: %@
+            업데이트하면 다시 실행되므로 제외합니다: %@
+        Include jobs
+            작업 포함
+        Jobs and migrations get the new file too, and run again.
+            작업과 마이그레이션도 새 파일을 받고 다시 실행됩니다.
         """#
 }

@@ -118,10 +118,6 @@ extension KoreanTexts {
             스택 %@ 배포를 마쳤습니다. 이제 Swarm이 태스크를 업데이트합니다
         %@ %@ is unchanged; its rollback status is cleared
             %@ %@: 변경 없음, 롤백 상태를 지웁니다
-        remove a stack, or write it as a Compose file
-            스택을 삭제하거나 Compose 파일로 내보내기
-        usage: stack rm|export NAME [DIR]
-            사용법: stack rm|export NAME [DIR]
         Export stack %@
             스택 %@ 내보내기
         Only skep deploy and :deploy record a stack's deployments. To undo the last deployment by another client, press ^l on the stack.
@@ -182,5 +178,23 @@ extension KoreanTexts {
             Swarm이 %@의 마지막 정상 릴리스를 잊었을 수 있습니다
         it has no earlier good deployment. Run skep rollout history %@, and choose one with --to.
             이전 정상 배포가 없습니다. skep rollout history %@ 명령을 실행한 뒤 --to로 선택하세요.
+        partly stopped (%@)
+            일부 중지됨(%@)
+        Nothing was stopped.
+            아무것도 중지하지 않았습니다.
+        scale a stack to 0 and back, remove it, or write it as a Compose file
+            스택을 0으로 줄이거나 되돌리기, 제거하기, Compose 파일로 쓰기
+        usage: stack stop|start|rm|export NAME [DIR]
+            사용법: stack stop|start|rm|export NAME [DIR]
+        Stop stack %@
+            스택 %@ 중지
+        Start stack %@
+            스택 %@ 시작
+        Stop: scale all services to 0, and remember the counts
+            중지: 모든 서비스를 0으로 줄이고 레플리카 수를 기억
+        Start: restore the counts of a stopped stack
+            시작: 중지된 스택의 레플리카 수를 복원
+        %@ %@ has changed, and Docker cannot update it. Use --renew to create %@ as its replacement.
+            %@ %@의 내용이 바뀌었지만 Docker는 이를 업데이트할 수 없습니다. --renew로 %@을(를) 만들어 교체하세요.
         """#
 }

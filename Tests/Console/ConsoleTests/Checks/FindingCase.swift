@@ -22,7 +22,7 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
 
     var testDescription: String { variant.isEmpty ? kind : "\(kind), \(variant)" }
 
-    static let all = swarm + nodes + services + operations + networks + reach + risks
+    static let all = swarm + nodes + everyday + services + operations + networks + reach + risks
 
     func cluster() throws -> LiveCluster {
         var live = try LiveCluster(managers: managers, workers: 3)

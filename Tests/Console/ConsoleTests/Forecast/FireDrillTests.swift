@@ -1,10 +1,12 @@
 import Basics
 import Cells
 import ClusterSession
+import Forecasting
 import Localization
 import Operations
 import SwarmModel
 import SwarmStore
+import SwarmWorld
 import Testing
 
 @testable import Console
@@ -54,6 +56,36 @@ struct FireDrillTests {
         #expect(live.text.contains("Weaknesses ✗ worker is not replaced"))
         #expect(live.text.contains("docker service update --restart-condition any worker"))
         #expect(live.text.contains("cache restarts with an empty volume"))
+    }
+
+    @Test func `an accepted weakness does not hide another one of the same service`() throws {
+        var live = try weakCluster()
+        func loss() throws -> NodeLoss {
+            let node = try live.node("node4").id
+            let request = NodeLoss.request(losing: [node])
+            let forecast = Forecaster.forecast(
+                request,
+                in: live.world,
+                at: live.world.now,
+                basis: .exact
+            )
+            return NodeLoss(of: [node], forecast, before: live.store)
+        }
+        try live.update("db") { $0.labels["skep.accept-weakness"] = "down" }
+        #expect(try loss().weaknesses.isEmpty && loss().accepted.map(\.service) == ["db"])
+        try live.update("db") { $0.task.placement.constraints = [] }
+        live.run(.seconds(30))
+        #expect(try loss().weaknesses.map(NodeLoss.kind) == ["data"])
+    }
+
+    @Test func `a maintenance accepts the outage that its dialog has announced`() throws {
+        var live = try weakCluster()
+        live.command("maintenance node5")
+        guard case .subcommand(let call)? = live.driver.dialog?.contents.action else {
+            Issue.record("the dialog starts no maintenance")
+            return
+        }
+        #expect(call.arguments == ["maintenance", "--accept=constraint:proxy", "node5"])
     }
 
     @Test func `the column is computed only while visible, and again only after a relevant change`()

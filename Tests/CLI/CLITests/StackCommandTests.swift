@@ -1,0 +1,67 @@
+import Foundation
+import ProgramKit
+import Testing
+
+struct StackCommandTests {
+    private let swarm: ServedSwarm
+    private let file: String
+
+    init() async throws {
+        swarm = try await ServedSwarm(nodes: 5, managers: 1, flags: ["--speed", "20"])
+        _ = try swarm.write("one", to: "site.conf")
+        file = try swarm.write(
+            """
+            services:
+              web: {image: "plain:1", configs: [site], deploy: {replicas: 3}}
+              db: {image: "plain:1", volumes: ["data:/data"]}
+              agent: {image: "plain:1", deploy: {mode: global}}
+              migrate: {image: "plain:oneshot", deploy: {restart_policy: {condition: none}}}
+            volumes: {data: {}}
+            configs: {site: {file: ./site.conf}}
+            """,
+            to: "s.yml"
+        )
+        try #require(try await swarm.skep("deploy", "-c", file, "s", "--wait").code == 0)
+    }
+
+    private func tasks(_ service: String, _ template: String) async throws -> String {
+        try await swarm.skep("ps", service, "--format", template).output
+    }
+
+    @Test func `a stack starts with its counts, at its data, and without a new migration`()
+        async throws
+    {
+        let node = try await tasks("s_db", "{{.Node}}")
+        let run = try await tasks("s_migrate", "{{.ID}}")
+        for _ in 1...2 {
+            let stop = try await swarm.skep("stack", "stop", "s", "--wait")
+            #expect(stop.code == 0, "\(stop.errors)")
+            #expect(
+                stop.errors.contains("s_agent is left alone")
+                    && stop.errors.contains("s_migrate is left alone")
+            )
+        }
+        #expect(try await tasks("s_web", "{{.ID}}") == "")
+        #expect(try await swarm.skep("status", "--exit-code").code == 0)
+        let start = try await swarm.skep("stack", "start", "s", "--wait")
+        #expect(start.code == 0, "\(start.errors)")
+        #expect(try await tasks("s_db", "{{.Node}}") == node)
+        #expect(try await tasks("s_migrate", "{{.ID}}") == run)
+        #expect(try await swarm.skep("plan", "-c", file, "s").code == 0)
+    }
+
+    @Test func `a removal has a dry run, and can be repeated`() async throws {
+        let dryRun = try await swarm.skep("stack", "rm", "s", "--dry-run")
+        #expect(dryRun.code == 0 && dryRun.errors.contains("s: 4 services"))
+        #expect(try await swarm.skep("services", "-q").output.split(separator: "\n").count == 4)
+        for _ in 1...2 { #expect(try await swarm.skep("stack", "rm", "s", "--wait").code == 0) }
+        #expect(try await swarm.skep("services", "-q").output == "")
+    }
+
+    @Test func `a plan names the option for a changed config`() async throws {
+        _ = try swarm.write("two", to: "site.conf")
+        let plan = try await swarm.skep("plan", "-c", file, "s")
+        #expect(plan.code == 1 && plan.output.contains("Use --renew to create s_site-v2"))
+        #expect(!plan.output.contains("rpc error"))
+    }
+}
