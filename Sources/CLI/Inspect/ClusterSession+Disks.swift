@@ -11,8 +11,13 @@ import Synchronization
 extension ClusterSession {
     /// Measures the nodes' disks for a command that must not wait long.
     ///
-    /// Unless it is thorough, it skips the nodes that have recently not responded.
-    func measureDisks(isThorough: Bool = false) async -> NodeDisks {
+    /// A node gets twice the time that the command has needed for the manager since `start`, so that
+    /// a slow network is not taken for a slow node. Unless the command is thorough, it skips the
+    /// nodes that have recently not responded.
+    func measureDisks(after start: ContinuousClock.Instant, isThorough: Bool = false) async
+        -> NodeDisks
+    {
+        let time = min(max((.now - start) * 2, .seconds(isThorough ? 5 : 1.5)), .seconds(6))
         guard await snapshot().hasDisks,
             isThorough || UserConfig.load().configuration.showsGauges != false
         else { return NodeDisks() }
@@ -21,7 +26,6 @@ extension ClusterSession {
             let nodes = await engines.measuredNodes().filter {
                 isThorough || !SilentNodes.contains($0)
             }
-            let time: Duration = isThorough ? .seconds(5) : .milliseconds(1_500)
             let silent = await engines.measureDisks(of: nodes, within: time) { node, disk in
                 disks.withLock { $0.note(disk, of: node) }
             }
@@ -35,7 +39,7 @@ extension ClusterSession {
 ///
 /// A frequent `skep status` would otherwise wait for them, and get its address banned by their sshd.
 private enum SilentNodes {
-    private static let lifetime: TimeInterval = 600
+    private static let lifetime: TimeInterval = 300
 
     private static var directory: URL? {
         let environment = ProcessInfo.processInfo.environment

@@ -48,8 +48,9 @@ struct StatusCommand: ScriptCommand {
             try output.print(report.status, after: progress)
             return .failed
         }
+        let start = ContinuousClock.now
         try await run.run { session in
-            async let disks = session.measureDisks(isThorough: looksForRisks)
+            async let disks = session.measureDisks(after: start, isThorough: looksForRisks)
             var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
             func end(_ severity: Finding.Severity?) -> SkepExitCode {

@@ -43,12 +43,13 @@ struct WhyCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
+        let start = ContinuousClock.now
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let question = try WhyQuestion(name, in: snapshot, at: .now)
             var cluster = ClusterState(snapshot, receivedAt: .now)
             if FindingList(cluster).problems.contains(where: { $0.service == question.service }) {
-                cluster.disks = await session.measureDisks()
+                cluster.disks = await session.measureDisks(after: start)
             }
             let findings = await session.findings(in: &cluster)
             let report = try await session.placement(of: question.question)

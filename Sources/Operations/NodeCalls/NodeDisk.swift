@@ -32,7 +32,7 @@ package struct NodeDisk: Hashable, Sendable {
 package struct ContainerLogSize: Hashable, Sendable {
     package let container: NodeDiskUsage.Container
     package var bytes: Int64
-    /// Whether the whole log was read. Otherwise it is larger than `bytes`.
+    /// Whether `bytes` is an estimate of the whole log, and not only a lower limit.
     package var isComplete: Bool
     /// Whether the engine deletes old lines.
     package let isRotated: Bool

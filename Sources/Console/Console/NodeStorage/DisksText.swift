@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import NodeCalls
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
@@ -41,15 +42,11 @@ struct DisksText {
     }
 
     private func respond(_ reported: [NodeID], of nodes: [NodeID], into text: inout Description) {
-        let scarce = nodes.compactMap { cluster.store.node($0) }.compactMap {
-            Finding.aboutDisk(of: $0, in: cluster)
-        }
+        let scarce = findings(on: nodes)
         let size = reported.reduce(0) { $0 + (held.nodes[$1]?.imageSize ?? 0) }
-        if !scarce.isEmpty {
+        if let first = scarce.first {
             for finding in scarce { text.line(finding.line) }
-            text.line(
-                Line("to fix: use prune to review and remove unused images and containers", .accent)
-            )
+            add(Array(first.fixes.prefix(1)), lead: "", to: &text)
         } else if reported.isEmpty {
             text.respond(
                 storage.call == nil ? "No node reported its disk usage" : "Loading disk usage …",
@@ -62,6 +59,19 @@ struct DisksText {
                 reported.count == nodes.count ? .ok : .text
             )
         }
+    }
+
+    private func findings(on nodes: [NodeID]) -> [Finding] {
+        nodes.compactMap { cluster.store.node($0) }.compactMap {
+            Finding.aboutDisk(of: $0, in: cluster)
+        }
+    }
+
+    /// Wraps the fixes, unlike the tables.
+    private func add(_ fixes: [Fix], lead: String, to text: inout Description) {
+        var advice = Description()
+        advice.add(fixes, lead: LocalizedText(named: lead))
+        for line in advice.lines(width: width) { text.line(line) }
     }
 
     private func table(of nodes: [NodeID]) -> TextColumns {
@@ -118,7 +128,7 @@ struct DisksText {
             notes.append("? free space is unknown: neither the engine nor a container reported it")
         }
         if nodes.contains(where: { cluster.disks[$0]?.logs?.allSatisfy(\.isComplete) == false }) {
-            notes.append("≥ skep has not read a log to its end, and the rest counts as OTHER")
+            notes.append("≥ a log is larger than skep has measured so far; the rest is in OTHER")
         }
         for id in nodes.filter(hasImageDisk) {
             guard let images = held.nodes[id]?.disk else { continue }
@@ -145,10 +155,9 @@ struct DisksText {
         }
         text.section("Largest container logs")
         for line in table.lines { text.line(line) }
-        text.add(
-            cluster.fixes(for: first.log),
-            lead: LocalizedText(named: cluster.name(of: first.log) + ":")
-        )
+        let shown = findings(on: nodes).first?.fixes.first
+        let fixes = cluster.fixes(for: first.log).filter { $0 != shown }
+        add(fixes, lead: cluster.name(of: first.log) + ":", to: &text)
     }
 
     /// Returns the reason that a node has no disk usage data.

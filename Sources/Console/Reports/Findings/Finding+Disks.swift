@@ -19,7 +19,7 @@ extension Finding {
             space.isFull ? "disk is full" : "disk is nearly full",
             cause: space.text
         )
-        // A log that skep could not read to its end may be any size.
+        // A log that skep could not measure in time may be any size.
         if let log = disk.logs?.first, log.bytes >= (log.isComplete ? space.total / 20 : 10 << 20) {
             let name = cluster.name(of: log)
             finding.cause = "\(space.text); the largest log is that of \(name) (\(log.sizeText))"

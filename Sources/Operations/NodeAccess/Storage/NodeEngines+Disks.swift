@@ -15,8 +15,8 @@ extension NodeEngines {
     private static let scarceDiskInterval = Duration.seconds(15)
     /// Frequent failed logins could get the user's address banned, and reading logs loads a node.
     private static let longDiskInterval = Duration.seconds(600)
-    private static let briefLogTime = Duration.seconds(2)
-    private static let fullLogTime = Duration.seconds(30)
+    private static let briefLogTime = Duration.seconds(5)
+    private static let fullLogTime = Duration.seconds(60)
     /// With more nodes, only the logs on nearly full disks are read.
     private static let mostNodesWithLogs = 20
 
@@ -70,7 +70,9 @@ extension NodeEngines {
         }
     }
 
-    /// Measures until the task is canceled. Each node has its own task, so that none delays another.
+    /// Measures until the task is canceled.
+    ///
+    /// Each node has its own task, so that none delays another.
     package nonisolated func watchDisks(report: @escaping DiskReport) async {
         await withDiscardingTaskGroup { group in
             var watched: Set<NodeID> = []

@@ -2,7 +2,7 @@ package import SwarmModel
 
 // `skep stack stop` stores the replica count in a label, in the same update that scales to 0.
 extension Service {
-    /// The value is `COUNT@VERSION`. The service's version tells one stop from the next.
+    /// The value is `COUNT@VERSION`, in which the service's version tells one stop from the next.
     static let stoppedLabel = "skep.stopped"
 
     /// The replica count that `skep stack start` restores, or `nil` if the service was not stopped.

@@ -20,8 +20,6 @@ extension KoreanTexts {
             ? 엔진도 컨테이너도 디스크의 남은 공간을 알려 주지 않습니다
         Images
             이미지
-        to fix: use prune to review and remove unused images and containers
-            해결 방법: prune으로 쓰지 않는 것을 보고 제거
         No node reported its disk usage
             응답한 노드가 없습니다
         Loading disk usage …
@@ -250,11 +248,11 @@ extension KoreanTexts {
             로테이션
         CONTAINER
             컨테이너
-        ≥ skep has not read a log to its end, and the rest counts as OTHER
-            ≥ 끝까지 읽지 못한 로그가 있으며, 나머지는 기타에 포함됩니다
         %@ has its images on another disk: %@
             %@의 이미지는 다른 디스크에 있습니다: %@
         Largest container logs
             가장 큰 컨테이너 로그
+        ≥ a log is larger than skep has measured so far; the rest is in OTHER
+            ≥ 지금까지 측정한 것보다 큰 로그가 있으며, 나머지는 기타에 포함됩니다
         """#
 }

@@ -37,7 +37,7 @@ struct RotationTests {
         DataRotation(kind: .config, name: "site", newName: nil, path: "/x", in: live.store)
     }
 
-    /// Runs a rotation whose file crashes one service. With a seed, requests and responses get lost.
+    /// Runs a rotation whose file crashes one service, and with a seed, loses requests and responses.
     private mutating func run(
         _ rotation: DataRotation,
         crashing: String? = nil,
