@@ -2,7 +2,7 @@
 #
 # A problem applies from the version in `from` up to, but not including, the version in `before`.
 # Distributions backport fixes, so a patched package can differ.
-updated: 2027-01-01
+updated: 2027-01-04
 
 problems:
   - from: 20.10.0
@@ -57,6 +57,12 @@ problems:
     problem: Service names can stay unresolvable after a short network partition.
     advice: Choose 29.8.0 or later. To repair a service, run `docker service update --force`.
     source: https://github.com/moby/moby/issues/53141
+
+  - from: 29.6.0
+    before: 29.7.0
+    problem: If the registry denies a pull as unauthorized, the task is rejected even if the node already has the image.
+    advice: Choose 29.7.0 or later. Otherwise, deploy private images with `--with-registry-auth` and a login that stays valid.
+    source: https://github.com/moby/moby/pull/53212
 
   - before: 29.9.0
     problem: A restarted engine can drop out of the other nodes' service discovery.
