@@ -29,7 +29,9 @@ struct StackRunner: Sendable {
         while !wait.isStopped() {
             let left = StoppingStackTasks(of: stack, in: await session.snapshot().store).count
             if left == 0 { return }
-            progress.show("stack \(stack) is still being removed: \(left) tasks left to stop")
+            progress.show(
+                "stack \(stack) is still being removed: \(Amount.count(left, "task")) left to stop"
+            )
             try await Task.sleep(for: .milliseconds(250))
         }
     }

@@ -11,26 +11,24 @@ import Synchronization
 extension ClusterSession {
     /// Measures the nodes' disks for a command that must not wait long.
     ///
-    /// A node gets twice the time that the command has needed for the manager since `start`, so that
-    /// a slow network is not taken for a slow node. Unless the command is thorough, it skips the
-    /// nodes that have recently not responded.
-    func measureDisks(after start: ContinuousClock.Instant, isThorough: Bool = false) async
-        -> NodeDisks
-    {
-        let time = min(max((.now - start) * 2, .seconds(isThorough ? 5 : 1.5)), .seconds(6))
+    /// A node gets four times as long as the command has needed for the manager since `start`, so
+    /// that a slow network is not taken for a slow node. Unless the command is thorough, it skips
+    /// the nodes that have recently not responded.
+    func measureDisks(
+        with engines: NodeEngines,
+        after start: ContinuousClock.Instant,
+        isThorough: Bool = false
+    ) async -> NodeDisks {
+        let time = min(max((.now - start) * 4, .seconds(isThorough ? 5 : 1.5)), .seconds(8))
         guard await snapshot().hasDisks,
             isThorough || UserConfig.load().configuration.showsGauges != false
         else { return NodeDisks() }
         let disks = Mutex(NodeDisks())
-        await NodeEngines.using(self) { engines in
-            let nodes = await engines.measuredNodes().filter {
-                isThorough || !SilentNodes.contains($0)
-            }
-            let silent = await engines.measureDisks(of: nodes, within: time) { node, disk in
-                disks.withLock { $0.note(disk, of: node) }
-            }
-            for node in nodes { SilentNodes.mark(node, isSilent: silent.contains(node)) }
+        let nodes = await engines.measuredNodes().filter { isThorough || !SilentNodes.contains($0) }
+        let silent = await engines.measureDisks(of: nodes, within: time) { node, disk in
+            disks.withLock { $0.note(disk, of: node) }
         }
+        for node in nodes { SilentNodes.mark(node, isSilent: silent.contains(node)) }
         return disks.withLock { $0 }
     }
 }

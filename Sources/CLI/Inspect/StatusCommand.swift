@@ -50,7 +50,6 @@ struct StatusCommand: ScriptCommand {
         }
         let start = ContinuousClock.now
         try await run.run { session in
-            async let disks = session.measureDisks(after: start, isThorough: looksForRisks)
             var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
             func end(_ severity: Finding.Severity?) -> SkepExitCode {
@@ -58,11 +57,17 @@ struct StatusCommand: ScriptCommand {
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
             if looksForRisks {
-                let (network, inventories) = await NodeEngines.using(session) { engines in
-                    (try? await engines.check(NetworkCall()), await engines.inventories())
+                let (network, inventories, disks) = await NodeEngines.using(session) { engines in
+                    async let disks = session.measureDisks(
+                        with: engines,
+                        after: start,
+                        isThorough: true
+                    )
+                    let network = try? await engines.check(NetworkCall())
+                    return (network, await engines.inventories(), await disks)
                 }
                 cluster.inventories = inventories
-                cluster.disks = await disks
+                cluster.disks = disks
                 let others = network.map { NetworkText($0, store: snapshot.store).findings }
                 let checks = await session.findings(
                     in: &cluster,
@@ -76,7 +81,9 @@ struct StatusCommand: ScriptCommand {
                 )
                 return end(checks.severity)
             }
-            cluster.disks = await disks
+            cluster.disks = await NodeEngines.using(session) {
+                await session.measureDisks(with: $0, after: start)
+            }
             let findings = await session.findings(in: &cluster)
             var report = Self.response(findings)
             if snapshot.hasDisks { report.facts.append(Self.disks(of: cluster)) }

@@ -49,7 +49,9 @@ struct WhyCommand: ScriptCommand {
             let question = try WhyQuestion(name, in: snapshot, at: .now)
             var cluster = ClusterState(snapshot, receivedAt: .now)
             if FindingList(cluster).problems.contains(where: { $0.service == question.service }) {
-                cluster.disks = await session.measureDisks(after: start)
+                cluster.disks = await NodeEngines.using(session) {
+                    await session.measureDisks(with: $0, after: start)
+                }
             }
             let findings = await session.findings(in: &cluster)
             let report = try await session.placement(of: question.question)

@@ -160,7 +160,7 @@ struct PruneRunner: Sendable {
         let query = StorageQuery(
             nodes: nodes,
             measuresVolumes: !volumes.isEmpty,
-            runsCommands: false
+            runsCommands: await session.writeGate.rejection == nil
         )
         let engines = NodeEngines.ofUser(session)
         await engines.ask(.storage(.list(query))) { [progress] reply in

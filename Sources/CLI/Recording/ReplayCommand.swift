@@ -193,7 +193,7 @@ struct ReplayCommand: AsyncParsableCommand {
             idle: idle,
             speed: options.cluster.speed
         )
-        let error = SystemEnvironment.create(cast, text)
+        let error = SystemEnvironment.create(cast, text, mode: 0o600)
         guard error == 0 else {
             throw CLIError("cannot write \(cast): \(String(cString: strerror(error)))")
         }

@@ -1,5 +1,6 @@
 package import Basics
 package import SwarmModel
+package import SwarmStore
 
 /// The disk usage of one node's engine.
 package struct NodeDiskUsage: Hashable, Sendable {
@@ -73,6 +74,12 @@ package struct NodeDiskUsage: Hashable, Sendable {
 
         /// Whether the container is stopped, so that `docker container prune` would remove it.
         package var isStopped: Bool { ["created", "exited", "dead"].contains(state) }
+
+        /// On a full disk, an engine keeps listing the container of an ended task as running.
+        package func hasEnded(in store: Store) -> Bool {
+            guard let task = task.flatMap({ store.task($0) }) else { return isStopped }
+            return !task.isLive && (isStopped || task.state != .orphaned)
+        }
     }
 
     package struct Volume: Hashable, Sendable {
@@ -113,6 +120,16 @@ package struct NodeDiskUsage: Hashable, Sendable {
     }
 
     package var volumeSize: Int64 { volumes.reduce(0) { $0 + ($1.size ?? 0) } }
+
+    /// Counts the logs in the sizes of their containers, which an engine does not do.
+    package mutating func add(_ logs: [ContainerLogSize]) {
+        for log in logs {
+            guard let index = containers.firstIndex(where: { $0.id == log.container.id }) else {
+                continue
+            }
+            containers[index].size += log.bytes
+        }
+    }
 
     /// Returns the names of the running and stopped containers that mount a volume.
     package func users(ofVolume name: String) -> [String] {

@@ -143,11 +143,12 @@ package struct PrunePlan: Hashable, Sendable {
             share.spared = [KeptItem(name: "everything", reason: refusal.reason)]
             return share
         }
-        let failures = lastFailures(on: node, store)
+        // The log of the last failure can be what fills the disk.
+        let failures = held.disk?.isScarce == true ? [] : lastFailures(on: node, store)
         var staying: [NodeDiskUsage.Container] = []
         for container in held.containers {
             let task = container.task.flatMap { store.task($0) }
-            guard container.isStopped, task?.isLive != true else {
+            guard container.hasEnded(in: store) else {
                 staying.append(container)
                 continue
             }

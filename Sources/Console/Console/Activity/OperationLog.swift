@@ -46,7 +46,7 @@ extension Change {
     var isAsynchronous: Bool {
         switch self {
         case .removeService: return false
-        case .deployStack, .rollBackStack, .rotateData, .role, .availability(_, .drain): return true
+        case .deployStack, .rollBackStack, .role, .availability(_, .drain): return true
         case .docker(let change):
             if case .deployStack = change.question { return true }
             return change.commands.contains { command in

@@ -18,6 +18,7 @@ struct UrgentRows: Equatable, Sendable {
 
     subscript(object: ObjectReference) -> Urgency { objects[object] ?? .normal }
 
+    fileprivate var hasFailure: Bool { objects.values.contains { $0 <= .failing } }
     fileprivate var causes: Set<ObjectReference> { Set(objects.filter { $1 == .likelyCause }.keys) }
 }
 
@@ -75,9 +76,12 @@ struct UrgencyFeature: ConsoleFeature {
         }
         model.refreshLists()
         let hasNewCause = !new.causes.isEmpty && new.causes != old?.causes
+        let isFirstFailure = new.hasFailure && old?.hasFailure == false
         model.forEachVisibleTable { table, height in
             // A selection that the user never made must not scroll the urgent rows out of view.
-            if !table.hasChosenRow, old == nil || hasNewCause || table.index >= height {
+            if !table.hasChosenRow,
+                old == nil || hasNewCause || isFirstFailure || table.index >= height
+            {
                 table.resetSelection()
             }
         }

@@ -313,6 +313,13 @@ extension ConsoleModel {
                 reportSuccess(of: operation)
             }
             if !warnings.isEmpty { toast(warnings.safe, .warning) }
+        case .failure(.outOfSequence) where isReported:
+            // An operation reads the object again, and sends whatever is still needed.
+            _ = operations.finish(
+                id,
+                .done(localized("skipped: the object had changed").safe),
+                at: now
+            )
         case .failure(let error):
             let message =
                 (error == .outOfSequence

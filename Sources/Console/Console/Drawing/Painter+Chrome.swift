@@ -49,7 +49,11 @@ extension Painter {
         let others =
             totals + condition + [operations] + (rect.rows == 1 ? identity + pastBanner : [])
         let taken = others.filter { !$0.isEmpty }.reduce(0) { $0 + $1.width + 3 }
-        let problems = problems(width: rect.columns - taken)
+        var problems = problems(width: rect.columns - taken)
+        // The name of the first problem matters more than the number of operations.
+        if problems == self.problems(), !operations.isEmpty {
+            problems = self.problems(width: rect.columns - taken + operations.width + 3)
+        }
         let second = totals + [problems]
         if rect.rows == 1 {
             drawParts(
@@ -207,8 +211,14 @@ extension Painter {
         ]
     }
 
-    /// Names a service whose update is proceeding normally.
+    /// Names a service whose update an operator has paused, or else one that is proceeding normally.
     private func updating(in cluster: ClusterState) -> Line {
+        let paused = model.findings.all.first { finding in
+            guard finding.kind == .rollout, !finding.isProblem else { return false }
+            return finding.service.flatMap { cluster.store.service($0) }?.spec.marker?.kind
+                == .pause
+        }
+        if let paused { return Line("\(paused.name) is paused", .warn) }
         let active = model.rollouts.trackers.values.filter { $0.state == .updating }.map(\.service)
         let first = active.sorted { $0.name < $1.name }.first {
             cluster.isUpdatingNormally($0, model.rollouts, model.clusterNow)

@@ -61,6 +61,12 @@ struct FireDrillFeature: ConsoleFeature {
         return []
     }
 
+    /// Whether the cluster has changed since the node's result was computed.
+    func isOutdated(_ node: NodeID) -> Bool {
+        results[node] != nil
+            && (refreshAt != nil || !current.contains(node) || request?.node == node)
+    }
+
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.fireDrill.refreshAt }
 
     /// Returns the cells for some rows, or `nil` if the screen does not have the column.

@@ -26,6 +26,11 @@ extension ActionContext {
             ]
         }
         if let service { return steps(for: service) }
+        if case .stack(let name)? = selection, let cluster {
+            let ids = cluster.stacks.members[name]?.services ?? []
+            let isStopped = ids.contains { cluster.store.service($0)?.stoppedCount != nil }
+            return isStopped ? ["stack.start"] : []
+        }
         if let node {
             if node.spec.availability != .active { return ["node.activate"] }
             return node.status.state == .ready ? [] : ["node.logs", "node.remove"]
@@ -41,7 +46,9 @@ extension ActionContext {
         guard let cluster else { return [] }
         let health = cluster.diagnosis(of: service)
         if UpdatePause.isPaused(service), health.update != nil {
-            return ["service.rollout", "service.rollback", "service.resume"]
+            return health.update == .paused
+                ? ["service.rollback", "service.rollout", "service.resume"]
+                : ["service.rollout", "service.rollback", "service.resume"]
         }
         if service.updateStatus?.state.isActive == true {
             return ["service.rollout", "service.rollback", "service.pause"]

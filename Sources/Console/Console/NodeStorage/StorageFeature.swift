@@ -201,22 +201,16 @@ extension ConsoleModel {
             volumes: volumes,
             asked: nodes
         )
-        let query = StorageQuery(
-            nodes: nodes,
-            measuresVolumes: !volumes.isEmpty,
-            runsCommands: false
-        )
+        let query = StorageQuery(nodes: nodes, measuresVolumes: !volumes.isEmpty)
         return openText(.storage(.prune)) + [.askNodes(.storage(.list(query)), call)]
     }
 
     private mutating func planPrune() -> [ConsoleEffect] {
         guard let cluster, let prune = storage.memory.prune else { return [] }
         let asked = Set(prune.asked)
-        let plan = PrunePlan(
-            storage.memory.held.nodes.filter { asked.contains($0.key) },
-            volumes: prune.volumes,
-            in: cluster.store
-        )
+        var usage = storage.memory.held.nodes.filter { asked.contains($0.key) }
+        for node in usage.keys { usage[node]?.add(cluster.disks[node]?.logs ?? []) }
+        let plan = PrunePlan(usage, volumes: prune.volumes, in: cluster.store)
         storage.memory.prune?.plan = plan
         storage.memory.prune?.phase = .planned
         guard !plan.isEmpty, situation.stallReason(needsQuorum: false) == nil else { return [] }

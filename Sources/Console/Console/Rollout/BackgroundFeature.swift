@@ -9,7 +9,7 @@ import SwarmStore
 /// The operations that run without a page of their own: supervising rollouts and reverting
 /// temporary spec changes.
 struct BackgroundFeature: ConsoleFeature {
-    fileprivate var supervisor = TrackedOperation(RolloutSupervisor())
+    fileprivate var supervisor = TrackedOperation(RolloutSupervisor(), origin: "skep")
     fileprivate var cleanup: TrackedOperation<MarkerCleanup>?
 
     var isActive: Bool { !supervisor.runner.isOver || cleanup != nil }
@@ -59,7 +59,10 @@ struct BackgroundFeature: ConsoleFeature {
 extension ConsoleModel {
     mutating func beginCleanup(of node: NodeID?) -> [ConsoleEffect] {
         guard let cluster, background.cleanup == nil else { return [] }
-        background.cleanup = TrackedOperation(MarkerCleanup(node, in: cluster.store))
+        background.cleanup = TrackedOperation(
+            MarkerCleanup(node, in: cluster.store),
+            origin: "skep"
+        )
         return stepBackgroundOperations()
     }
 

@@ -13,7 +13,13 @@ struct LatestUpdate: Sendable {
         /// A deployment has added the service to its stack.
         case creation
         case update
-        case rollback(afterFailure: Bool)
+        case rollback(RollbackReason)
+    }
+
+    enum RollbackReason: Hashable, Sendable {
+        case automatic
+        /// A person has rolled back a release that had failed, or one that had not.
+        case afterFailure, onRequest
     }
 
     /// How long a finished update is listed.
@@ -58,13 +64,14 @@ struct LatestUpdate: Sendable {
         self.start = start
         end = service.updateStatus?.completedAt ?? markerTime ?? tracker?.lastRunning ?? start
 
-        let isAutomatic = service.isRolledBackBySwarm || tracker?.kind == .automaticRollback
+        let isAutomatic =
+            service.isRolledBackBySwarm || release?.isAutomatic == true
+            || tracker?.kind == .automaticRollback
         let isRollback =
             isAutomatic || service.isRollingBackOrRolledBack || release?.restores != nil
             || tracker?.kind == .manualRollback
-        kind =
-            isRollback
-            ? .rollback(afterFailure: isAutomatic || previous?.outcome == .failed) : .update
+        let manual: RollbackReason = previous?.outcome == .failed ? .afterFailure : .onRequest
+        kind = isRollback ? .rollback(isAutomatic ? .automatic : manual) : .update
     }
 }
 

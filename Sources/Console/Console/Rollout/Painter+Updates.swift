@@ -15,7 +15,10 @@ extension Painter {
             return drawText(page, in: layout.content)
         }
         drawText(page, in: panes.list)
-        if let rollout = model.shownRollout?.page {
+        // A new service has no rollout, so its tasks show more about a failure.
+        let isNew = subject.service.flatMap { model.updates[$0]?.kind } == .creation
+        let isFailing = model.findings.problems.contains { $0.subject.reference == subject }
+        if let rollout = model.shownRollout?.page, !(isNew && isFailing) {
             return drawRollout(rollout, in: panes.details)
         }
         drawDetails(of: subject, in: panes.details)

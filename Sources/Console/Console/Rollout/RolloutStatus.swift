@@ -34,12 +34,13 @@ struct RolloutStatus {
         }
         self = Self.ofUpdate(diagnosis, kind)
         hasProblem = hasProblem || diagnosis.hasProblem || hasNewErrors
+        if kind == .creation, diagnosis.hasProblem { isFinished = false }
         // The tasks of a crash loop are running at times, but they do not serve.
         let isCrashing = diagnosis.tasks == .restarting && diagnosis.taskHealth == .failing
         if diagnosis.taskHealth >= .degraded, diagnosis.counts.present == 0 || isCrashing {
             word = "\(word), SERVICE DOWN"
             role = .bad
-        } else if diagnosis.hasProblem, [.ok, .off].contains(role) {
+        } else if diagnosis.hasProblem, role != .bad, isFinished || kind == .creation {
             word = "\(word), \(diagnosis.status.word.uppercased())"
             role = diagnosis.status.role
         } else if hasNewErrors, role != .bad {
@@ -79,7 +80,7 @@ struct RolloutStatus {
 
     private static func ofUpdate(_ diagnosis: ServiceDiagnosis, _ kind: LatestUpdate.Kind?) -> Self
     {
-        let hasFailed = kind == .rollback(afterFailure: true)
+        let hasFailed = [.rollback(.automatic), .rollback(.afterFailure)].contains(kind)
         switch (diagnosis.update, kind) {
         case (.updating, _): return Self("UPDATING", .progress)
         case (.rollingBack, _): return Self("ROLLING BACK", hasFailed ? .bad : .progress)
@@ -89,7 +90,13 @@ struct RolloutStatus {
         case (.paused, _): return Self("PAUSED", .bad)
         case (.stalled(let reason), _): return Self("STALLED", reason == .blocked ? .bad : .warn)
         case (.rolledBack, _), (nil, .rollback):
-            return Self("ROLLED BACK", hasFailed ? .bad : .ok, isFinished: true)
+            // A person who has rolled a failure back has already dealt with it.
+            let handled: StyleRole = hasFailed ? .warn : .ok
+            return Self(
+                "ROLLED BACK",
+                kind == .rollback(.automatic) ? .bad : handled,
+                isFinished: true
+            )
         case (nil, .update): return Self("UPDATED", .ok, isFinished: true)
         case (nil, .creation): return Self("CREATED", .ok, isFinished: true)
         case (nil, nil): return Self("NO UPDATE", .off, isFinished: true)

@@ -104,9 +104,7 @@ extension ConsoleModel {
             .sorted { NaturalOrder.isLess($0.name, $1.name) }
             .movingToEnd { updates[$0.id]?.kind == .creation }
         return services.map { UpdateRow(of: $0, in: cluster, self) }
-            .movingToEnd {
-                !$0.status.hasProblem && $0.status.isFinished && urgency(of: $0) == .normal
-            }
+            .movingToEnd { !$0.status.hasProblem && $0.status.isFinished }
             .sorted { urgency(of: $0) < urgency(of: $1) }
     }
 
@@ -115,6 +113,8 @@ extension ConsoleModel {
         guard let id = row.service else { return .normal }
         let hasNewErrors = errorSample.errors[id]?.isWarning == true
         let own: Urgency = row.status.role == .progress ? .updating : .normal
+        // The dashboard holds the position of a finished update, but here the running one comes first.
+        if row.status.isFinished, !row.status.hasProblem { return .normal }
         return min(urgency.shown[.service(id)] ?? .normal, hasNewErrors ? .degraded : own)
     }
 }

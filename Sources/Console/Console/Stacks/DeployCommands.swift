@@ -39,7 +39,7 @@ enum DeployCommands {
             if verb != "export" {
                 return try model.run(
                     subcommand: ["stack", verb, "--wait", "--", name],
-                    title: verb == "stop" ? "Stop stack \(name)" : "Start stack \(name)",
+                    title: verb == "stop" ? "Scale stack \(name) to 0" : "Start stack \(name)",
                     line: call.line
                 )
             }

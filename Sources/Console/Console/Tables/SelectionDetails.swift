@@ -36,7 +36,9 @@ struct SelectionDetails {
             lines += field("Next", [model.keyHints([MainView.problems.actionID, "node.tasks"])])
         }
         if cluster.snapshot.hasDisks { lines += field("Disk", [disk(of: node)]) }
-        lines += field("If lost", losses.map { Line($0) })
+        let age =
+            model.fireDrill.isOutdated(node.id) ? Line("(outdated)", .dim) + Line(" ".safe) : Line()
+        lines += field("If lost", losses.map { age + Line($0) })
         lines += field("Labels", [labels.isEmpty ? Line("none", .dim) : Line(labels)])
         let tasks = cluster.store.tasks(on: node.id).filter { $0.isLive && !$0.isServiceless }
             .sorted { NaturalOrder.isLess($0.rowName, $1.rowName) }

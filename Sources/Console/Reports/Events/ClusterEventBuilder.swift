@@ -225,8 +225,12 @@ extension ClusterEventBuilder {
         guard let status = after.updateStatus, status.state != before.updateStatus?.state else {
             return
         }
+        // Swarm pauses an update whose task exits, even if that is what the task is for.
+        let task = ServiceDiagnosis.failedTask(ofUpdate: after, in: cluster.store)
+        let isRun = task?.state == .complete && cluster.diagnosis(of: after).workload.exits
         let role: StyleRole =
             switch status.state {
+            case .paused where isRun: .ok
             case .updating: .progress
             case .completed, .rollbackCompleted: .ok
             case .rollbackStarted: .warn
@@ -234,7 +238,10 @@ extension ClusterEventBuilder {
             }
         var attributes = ["name": name, "updatestate.new": status.state.rawValue]
         attributes["updatestate.old"] = before.updateStatus?.state.rawValue
-        add("\(name): \(cluster.updateText(of: after))", about: subject, role, attributes)
+        let text =
+            role == .ok && isRun
+            ? localized("the new task has completed") : cluster.updateText(of: after)
+        add("\(name): \(text)", about: subject, role, attributes)
     }
 
     /// Returns the changed service fields that Docker includes in its events.

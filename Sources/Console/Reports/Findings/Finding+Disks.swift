@@ -55,7 +55,7 @@ extension ClusterState {
     package func fixes(for log: ContainerLogSize) -> [Fix] {
         let service = log.container.service.flatMap { store.service($0) }
         var fixes: [Fix] = []
-        if log.container.isStopped {
+        if log.container.hasEnded(in: store) {
             fixes.append(Fix("remove the stopped container with its log", .run("skep prune")))
         }
         guard !log.isRotated else { return fixes }

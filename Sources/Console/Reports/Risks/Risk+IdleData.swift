@@ -1,6 +1,7 @@
 import Basics
 import Localization
 import Operations
+import Scheduling
 import SwarmModel
 import SwarmStore
 
@@ -21,6 +22,13 @@ extension Risk {
             nodes.contains(node) && !DataUse(of: service, on: node, in: store).localVolumes.isEmpty
         }
         guard isLost else { return nil }
+        // The same weakness as while it runs, so that an accepted one stays accepted.
+        let others = store.nodes.filter { !nodes.contains($0.id) }
+        guard others.contains(where: service.parsedConstraints.allMatch) else {
+            let reason: LocalizedText = "no other node matches its constraint"
+            self.init(.outage, "\(service.name) stays down: \(reason)", service: service.name)
+            return
+        }
         self.init(
             .data,
             "\(service.name) loses its data",

@@ -39,7 +39,14 @@ extension ServiceDiagnosis {
         case .restartAlways:
             return [Fix("restart it after every exit", .change(service, .restartAlways))]
         case .handleError(let error): return [advice(for: error).fix ?? logs]
-        case .inspect(let task): return [task.fix(service: name)]
+        case .inspect(let task):
+            // An agent that could not save an assignment does not start that task later.
+            let restart = Fix(
+                "if the node's disk was full, replace the task",
+                .restart(service: name)
+            )
+            return [task.fix(service: name)]
+                + (task.state == .accepted ? [restart.needingInput()] : [])
         case .restoreNode:
             return [Fix("restore the node"), Fix("rerun the job", .restart(service: name))]
         }

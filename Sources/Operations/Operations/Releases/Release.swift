@@ -69,7 +69,7 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     package var outcome = ReleaseOutcome.inProgress
     package var restores: Int?
     /// Set if Swarm or skep returned to this release after a failure, without being asked to.
-    var isAutomatic: Bool?
+    package internal(set) var isAutomatic: Bool?
     /// The labels, replica count and update settings that the release began with, if skep saw them.
     var initialSettings: ServiceSettings?
     /// The time at which the release began.

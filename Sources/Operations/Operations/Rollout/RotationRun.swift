@@ -178,12 +178,12 @@ package struct RotationRun: RolloutFollowing {
             if let outcome = watch.outcome { end(outcome, returningTo: before, in: snapshot.store) }
             return events
         case .watchingRollback:
-            let events = watch.look(at: snapshot)
-            if watch.outcome == .done { phase = .over }
+            _ = watch.look(at: snapshot)
+            if watch.outcome == .done { fail("it was rolled back") }
             if let reason = watch.failureReason(in: snapshot.store) {
                 fail("the rollback failed too: \(reason)")
             }
-            return events
+            return []
         case .creating, .choosing, .sending, .rollingBack, .over: return []
         }
     }

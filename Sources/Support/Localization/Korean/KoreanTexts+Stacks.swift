@@ -186,8 +186,6 @@ extension KoreanTexts {
             스택을 0으로 줄이거나 되돌리기, 제거하기, Compose 파일로 쓰기
         usage: stack stop|start|rm|export NAME [DIR]
             사용법: stack stop|start|rm|export NAME [DIR]
-        Stop stack %@
-            스택 %@ 중지
         Start stack %@
             스택 %@ 시작
         Stop: scale all services to 0, and remember the counts
@@ -196,5 +194,7 @@ extension KoreanTexts {
             시작: 중지된 스택의 레플리카 수를 복원
         %@ %@ has changed, and Docker cannot update it. Use --renew to create %@ as its replacement.
             %@ %@의 내용이 바뀌었지만 Docker는 이를 업데이트할 수 없습니다. --renew로 %@을(를) 만들어 교체하세요.
+        Scale stack %@ to 0
+            스택 %@을(를) 0으로 줄이기
         """#
 }

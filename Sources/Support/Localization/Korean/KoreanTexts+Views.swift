@@ -42,5 +42,13 @@ extension KoreanTexts {
             본문 더 보기
         more keys
             다른 키
+        (outdated)
+            (이전 결과)
+        skipped: the object had changed
+            건너뜀: 객체가 이미 바뀌었습니다
+        the new task has completed
+            새 태스크가 완료되었습니다
+        if the node's disk was full, replace the task
+            노드의 디스크가 가득 찼었다면 태스크 교체
         """#
 }

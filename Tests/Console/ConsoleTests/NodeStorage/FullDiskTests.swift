@@ -98,6 +98,20 @@ struct FullDiskTests {
         #expect(live.driver.model.cluster?.disks[node]?.logs == nil)
     }
 
+    @Test
+    func `a prune removes an ended task's container that a full disk keeps listed as running`()
+        throws
+    {
+        var live = try realCluster()
+        var usage = NodeDiskUsage(containers: [try log(of: live, bytes: 1).container])
+        usage.disk = DiskSpace(total: 100, free: 0)
+        let node = try live.node("node2").id
+        #expect(PrunePlan([node: usage], in: live.store).isEmpty)
+        try live.update("web") { $0.task.forceUpdate += 1 }
+        live.run(.seconds(30))
+        #expect(PrunePlan([node: usage], in: live.store).count == 1)
+    }
+
     @Test func `a service that crashes on a full disk follows from it`() throws {
         var live = try realCluster()
         try live.create("db", image: "plain:crash") {

@@ -38,7 +38,7 @@ struct UpdatesViewTests {
         live.run(.seconds(20))
         #expect(try live.service("shop_web").updateStatus == nil)
         if isNewConsole { live.attachToEngine() }
-        let verdict = fails ? "✗ ROLLED BACK crash → v1" : "● UPDATED v1 → v2"
+        let verdict = fails ? "ROLLED BACK crash → v1" : "● UPDATED v1 → v2"
         live.type("5")
         #expect(live.text.contains("Stack shop 1 of 1 finished"))
         #expect(live.text.contains(verdict))
@@ -94,6 +94,40 @@ struct UpdatesViewTests {
         live.run(.seconds(15))
         #expect(live.text.contains("1 with a problem shop_web v1 → crash"))
         #expect(live.driver.model.situation.service?.name == (isChosen ? "shop_api" : "shop_web"))
+    }
+
+    @Test func `the selection moves on when an update finishes`() throws {
+        var live = try shop()
+        try live.update("shop_api") { $0.task.container.image = "shop/api:v2" }
+        try live.update("shop_web") { spec in
+            spec.task.container.image = "shop/web:v2"
+            spec.update?.delay = .seconds(120)
+        }
+        live.type("5")
+        for _ in 0..<60 where try live.service("shop_api").updateStatus?.state != .completed {
+            live.run(.seconds(1))
+        }
+        live.run(.seconds(2))
+        #expect(live.driver.model.situation.service?.name == "shop_web")
+    }
+
+    @Test func `a failure that the user has rolled back is no problem, as in status`() throws {
+        var live = try shop()
+        try live.update("shop_web") { $0.task.container.image = "shop/web:crash" }
+        live.run(.seconds(30))
+        live.type("5^l<enter>")
+        live.run(.seconds(90))
+        #expect(live.findings.filter(\.isProblem).isEmpty)
+        #expect(live.text.contains("ROLLED BACK") && !live.text.contains("with a problem"))
+    }
+
+    @Test func `the header names a paused update`() throws {
+        var live = try shop()
+        try live.update("shop_web") { $0.task.container.image = "shop/web:v2" }
+        live.run(.seconds(5))
+        live.type("5p<enter>")
+        live.run(.seconds(20))
+        #expect(live.text.contains("shop_web is paused"))
     }
 
     @Test func `a stalled update shows its reason`() throws {
