@@ -3,6 +3,7 @@ import ClusterSession
 import Operations
 import Reports
 import SwarmModel
+import SwarmStore
 
 /// Suggests actions based on the status of the selected object.
 extension ActionContext {

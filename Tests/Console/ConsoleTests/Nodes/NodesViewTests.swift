@@ -45,7 +45,7 @@ struct NodesViewTests {
         live.run(.seconds(90))
         live.type("2jjj")
         live.run(.seconds(5))
-        #expect(live.text.contains("If lost db loses its data"))
+        #expect(live.text.contains("If lost db stays down"))
         #expect(live.text.ranges(of: "✓ recovers").count == 4)
         #expect(live.text.contains("CPUS TOTAL MEM IF LOST"))
         let grid = live.driver.grid()
