@@ -86,6 +86,10 @@ struct StackNames: ParsableArguments {
     @Argument(help: ArgumentHelp("Names of stacks.", valueName: "stack"), completion: .stacks)
     var names: [String]
 
+    func validate() throws {
+        if names.contains("") { throw ValidationError("the name of a stack is empty") }
+    }
+
     func services(in store: Store) throws(CLIError) -> [Service] {
         var found: [Service] = []
         for name in names.uniqued() {

@@ -171,6 +171,14 @@ struct PruneRunner: Sendable {
             }
             progress.show("loaded the disk usage of \(count) of \(nodes.count) nodes")
         }
+        let scarce = reported.withLock { $0 }.filter { (try? $1.get())?.disk?.isScarce == true }
+        _ = await engines.measureDisks(of: Array(scarce.keys), within: .seconds(10)) { node, disk in
+            reported.withLock { reported in
+                guard var usage = try? reported[node]?.get() else { return }
+                usage.add(disk.logs ?? [])
+                reported[node] = .success(usage)
+            }
+        }
         await engines.close()
         try Task.checkCancellation()
         let responses = reported.withLock { $0 }

@@ -196,7 +196,7 @@ import UncheckedWrites
         "drain NODE --safe", "label s_db a=1", "label NODE a=1", "maintenance SIDE -- true",
         "maintenance NODE -- true", "promote SIDE", "prune --yes", "pull plain:1.0", "rebalance",
         "recover", "restart s", "restore BACKUP", "rollout pause s", "rollout restart s",
-        "scale s_db=1", "volume move s_db --to SIDE --yes",
+        "scale s_db=1", "stack start s", "volume move s_db --to SIDE --yes",
         "volume backup s_db -o BACKUP --yes", "volume restore s_db BACKUP --replace --yes",
     ]
     /// These commands ask for another release, or for the rest of this one.
@@ -208,9 +208,12 @@ import UncheckedWrites
         "rollout resume", "rollout undo", "set",
     ]
 
+    /// These commands are meant to stop every task.
+    private static let stopping = ["stack rm", "stack stop"]
+
     @Test func `every command that changes a cluster is covered`() {
         let missing = Subcommands.changing.filter { name in
-            !Self.releasing.contains(name)
+            !(Self.releasing + Self.stopping).contains(name)
                 && !Self.bystanders.contains { "\($0) ".hasPrefix("\(name) ") }
         }
         #expect(missing == [])

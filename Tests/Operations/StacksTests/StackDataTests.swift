@@ -20,18 +20,15 @@ import Testing
         try stack(Self.text, files: ["key.txt": key, "conf.txt": conf])
     }
 
-    private static func refused(_ kind: String, _ name: String) -> String {
-        "failed to update \(kind) \(name): Error response from daemon: rpc error: "
-            + "code = InvalidArgument desc = only updates to Labels are allowed"
-    }
-
-    @Test func `rejects a changed file with Docker's message, even if its size is unchanged`()
+    @Test func `rejects a changed file with the remedy, even if its size is unchanged`()
         async throws
     {
         let session = StubSession()
         _ = try await session.deploy(keyed(), as: "s")
         #expect(
-            try await session.plan(keyed(key: "new"), as: "s") == [Self.refused("secret", "s_key")]
+            try await session.plan(keyed(key: "new"), as: "s") == [
+                "secret s_key has changed, and Docker cannot update it. Use --renew to create s_key-v2 as its replacement."
+            ]
         )
         let request = try await StackRequest(keyed(key: "new", conf: "new"), as: "s")
             .lookedUp(in: session)

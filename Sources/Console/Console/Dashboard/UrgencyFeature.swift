@@ -63,8 +63,8 @@ struct UrgencyFeature: ConsoleFeature {
             return
         }
         var new = model.urgency.rows(of: kind)
-        // The keys of a lesson's solution count the rows in the order of their names.
-        if model.lessons.run != nil { new.objects = [:] }
+        // The Services view and the keys of a lesson's solution rely on the order of the names.
+        if model.lessons.run != nil || model.surface == .services { new.objects = [:] }
         guard new != old else { return }
         model.forEachVisibleTable { table, _ in
             guard table.kind == kind else { return }
@@ -76,11 +76,13 @@ struct UrgencyFeature: ConsoleFeature {
         }
         model.refreshLists()
         let hasNewCause = !new.causes.isEmpty && new.causes != old?.causes
-        let isFirstFailure = new.hasFailure && old?.hasFailure == false
         model.forEachVisibleTable { table, height in
-            // A selection that the user never made must not scroll the urgent rows out of view.
+            // A selection that the user never made must not hide the urgent rows, or take their keys.
+            let missesFailure =
+                kind.surface != .tasks && new.hasFailure
+                && table.selection.map { new[$0] > .failing } == true
             if !table.hasChosenRow,
-                old == nil || hasNewCause || isFirstFailure || table.index >= height
+                old == nil || hasNewCause || missesFailure || table.index >= height
             {
                 table.resetSelection()
             }

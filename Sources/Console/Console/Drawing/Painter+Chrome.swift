@@ -49,11 +49,7 @@ extension Painter {
         let others =
             totals + condition + [operations] + (rect.rows == 1 ? identity + pastBanner : [])
         let taken = others.filter { !$0.isEmpty }.reduce(0) { $0 + $1.width + 3 }
-        var problems = problems(width: rect.columns - taken)
-        // The name of the first problem matters more than the number of operations.
-        if problems == self.problems(), !operations.isEmpty {
-            problems = self.problems(width: rect.columns - taken + operations.width + 3)
-        }
+        let problems = problems(width: rect.columns - taken)
         let second = totals + [problems]
         if rect.rows == 1 {
             drawParts(

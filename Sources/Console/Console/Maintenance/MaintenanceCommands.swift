@@ -242,17 +242,16 @@ extension DialogBuilder {
         for name in stopped {
             contents.warn("\(name) stays with its data, and is down until its node is back")
         }
-        var accepted = nodes.flatMap { addOutages(duringMaintenanceOf: $0, to: &contents) }
+        var options = stopped.map { "--stop-in-place=\($0)" }
+        options += nodes.flatMap { addOutages(duringMaintenanceOf: $0, to: &contents) }
         for node in nodes {
             for risk in Risk.quorum(without: node, cluster.snapshot.managers) {
                 contents.warn(risk.text)
                 contents.needsAcceptance = true
-                accepted.append(risk.acceptance(on: node.displayName))
+                options.append("--accept=\(risk.acceptance(on: node.displayName))")
             }
         }
-        let options =
-            stopped.map { "--stop-in-place=\($0)" } + accepted.map { "--accept=\($0)" }
-            + nodes.map { store.argument(for: $0.id) }
+        options += nodes.map { store.argument(for: $0.id) }
         let call = SubcommandCall(
             ["maintenance"] + options + (command.isEmpty ? [] : ["--"] + command),
             title: contents.title

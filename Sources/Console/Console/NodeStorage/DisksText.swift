@@ -56,7 +56,8 @@ struct DisksText {
             text.respond(
                 "\(reported.count) of \(Amount.count(nodes.count, "node")) reported: "
                     + "\(Amount.bytes(size)) of images",
-                reported.count == nodes.count ? .ok : .text
+                nodes.allSatisfy { space(of: $0) != nil } && reported.count == nodes.count
+                    ? .ok : .text
             )
         }
     }

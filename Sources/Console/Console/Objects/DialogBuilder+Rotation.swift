@@ -34,6 +34,12 @@ extension DialogBuilder {
                 "The services are updated one at a time. The first one that fails is rolled back, and ends the rotation."
             )
         }
+        let idle = users.filter { $0.spec.mode.replicas == 0 }.map(\.name)
+        if !idle.isEmpty {
+            contents.warn(
+                "No task tests the new file in the services that are scaled to 0: \(Amount.list(idle))"
+            )
+        }
         let jobs = rotation.skippedJobs(in: store)
         if !jobs.isEmpty { offer(jobs, in: rotation, &contents) }
         if users.isEmpty, jobs.isEmpty {

@@ -90,7 +90,7 @@ struct RolloutStatus {
         case (.paused, _): return Self("PAUSED", .bad)
         case (.stalled(let reason), _): return Self("STALLED", reason == .blocked ? .bad : .warn)
         case (.rolledBack, _), (nil, .rollback):
-            // A person who has rolled a failure back has already dealt with it.
+            // A manual rollback shows that the user already knows of the failure.
             let handled: StyleRole = hasFailed ? .warn : .ok
             return Self(
                 "ROLLED BACK",

@@ -167,11 +167,11 @@ extension DialogBuilder {
 
     /// Names the services that a maintenance takes down although they have no local volume.
     ///
-    /// - Returns: The risks that the user accepts by confirming these warnings.
+    /// - Returns: The options with which the maintenance does what these warnings announce.
     func addOutages(duringMaintenanceOf node: Node, to contents: inout DialogContent)
-        -> [RiskAcceptance]
+        -> [String]
     {
-        var accepted: [RiskAcceptance] = []
+        var options: [String] = []
         let stopped = servicesWithData(on: node).map(\.id)
         let ids = store.tasks(on: node.id).filter(\.isServing).map(\.serviceID).uniqued()
         for service in ids.compactMap({ store.service($0) }).sorted(by: { $0.name < $1.name })
@@ -181,14 +181,16 @@ extension DialogBuilder {
                 contents.warn(
                     "\(service.name) can run only on \(node.displayName), so it will be down until the node returns."
                 )
-                if !service.isGlobal {
-                    accepted.append(RiskAcceptance(.constraint, name: service.name))
-                }
+                if service.isGlobal { continue }
+                // A pin also marks the outage as planned, and protects the waiting task.
+                let canPin = (try? PinnedService.pin(service, to: node.id, in: store)) != nil
+                let outage = RiskAcceptance(.constraint, name: service.name)
+                options.append(canPin ? "--stop-in-place=\(service.name)" : "--accept=\(outage)")
             } else if isOnlyTask, !DataUse(of: service, on: node.id, in: store).allowsOverlap {
                 contents.warn("\(service.name) will be down until its replacement starts.")
             }
         }
-        return accepted
+        return options
     }
 
     func servicesWithData(on node: Node) -> [Service] {

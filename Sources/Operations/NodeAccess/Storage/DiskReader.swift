@@ -11,8 +11,8 @@ import SwarmModel
 /// OS reports it for a local engine. Otherwise `df` is run in a container, whose root is on the
 /// disk of the images. Its `/etc/hosts` is on the disk of the volumes, which can be another one.
 struct DiskReader {
-    /// The number of images to try, because not every image has `df`.
-    private static let attempts = 5
+    /// The number of containers to try, because not every image has `df`.
+    private static let attempts = 8
     private static let timeout = Duration.seconds(3)
 
     let engine: EngineConnection
@@ -25,29 +25,32 @@ struct DiskReader {
         guard let info = try? await engine.json(EngineRequest(.get, "/info")) else { return nil }
         if let space = DiskSpace(driverStatus: info["DriverStatus"]) ?? local(info) { return space }
         guard runsCommands else { return nil }
-        for container in await candidates() where !Task.isCancelled {
-            guard let space = await askContainer(container.id) else { continue }
-            image = container.image
-            return space
+        var failures: [String] = []
+        for container in await candidates()
+        where !Task.isCancelled && failures.count < Self.attempts {
+            // On a full disk, an engine lists dead containers as running, so an image gets two tries.
+            guard failures.count(where: { $0 == container.image }) < 2 else { continue }
+            if let space = await askContainer(container.id) {
+                image = container.image
+                return space
+            }
+            failures.append(container.image)
         }
         return nil
     }
 
-    /// Returns one running container of each image, unless a mount hides the engine's `/etc/hosts`.
+    /// Returns the running containers, except those in which a mount hides the engine's `/etc/hosts`.
     private func candidates() async -> [(id: String, image: String)] {
         let running = try? await engine.json(EngineRequest(.get, "/containers/json"))
-        var seen: Set<String> = []
         let found = (running?.elements ?? []).compactMap {
             summary -> (id: String, image: String)? in
             let targets = (summary["Mounts"]?.elements ?? []).compactMap { $0["Destination"]?.text }
-            let image = summary["ImageID"]?.text ?? ""
             guard let id = summary["Id"]?.text, summary["State"]?.text == "running",
-                !targets.contains("/etc/hosts"), seen.insert(image).inserted
+                !targets.contains("/etc/hosts")
             else { return nil }
-            return (id, image)
+            return (id, summary["ImageID"]?.text ?? "")
         }
-        let ordered = found.filter { $0.image == image } + found.filter { $0.image != image }
-        return Array(ordered.prefix(Self.attempts))
+        return found.filter { $0.image == image } + found.filter { $0.image != image }
     }
 
     /// Returns the directory with an engine's images, or `nil` if containerd stores them in a

@@ -16,13 +16,13 @@ extension Admission {
         }
         if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
         try checkRelease(of: service, spec, &decision)
+        try checkStop(of: service, spec)
         if requester.operation == nil, !requester.isVerbatim, command.spec != nil {
             adjustToUnfinishedUpdate(of: service, &spec, &decision)
         }
         try keepVolumes(of: service, &spec, &decision)
         try checkJob(service, spec, &decision)
         if let warning = discardWarning(for: service), stopsTasks(of: service, with: spec) {
-            try checkStop(of: service, spec, losing: warning)
             decision.warn(.data, warning, of: service)
         }
         decision.warn(.secondWriter, writersWarning(for: spec, replacing: service), of: service)
@@ -35,14 +35,33 @@ extension Admission {
         return decision
     }
 
-    /// A user who stops a stack expects it to start again with its data.
-    private func checkStop(of service: Service, _ spec: ServiceSpec, losing data: LocalizedText)
-        throws(Refusal)
-    {
+    /// A user who stops a stack expects it to start again with its data and its working release.
+    private func checkStop(of service: Service, _ spec: ServiceSpec) throws(Refusal) {
         let label = spec.labels[Service.stoppedLabel]
-        guard label != nil, label != service.spec.labels[Service.stoppedLabel] else { return }
-        let refusal = Refusal(.data, data, service: service.name, remedy: "Nothing was stopped.")
-        if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
+        guard label != nil, service.spec.mode.replicas != 0, spec.mode.replicas == 0,
+            label != service.spec.labels[Service.stoppedLabel]
+        else { return }
+        var refusals: [Refusal] = []
+        if let data = discardWarning(for: service) {
+            refusals.append(
+                Refusal(.data, data, service: service.name, remedy: "Nothing was stopped.")
+            )
+        }
+        if UpdatePause.isPaused(service) || service.spec.canary != nil,
+            store.hasOutdatedTasks(service)
+        {
+            refusals.append(
+                Refusal(
+                    .release,
+                    "The update of \(service.name) is unfinished, so a start would give its release to every task.",
+                    service: service.name,
+                    remedy: "Finish the update or roll it back first."
+                )
+            )
+        }
+        for refusal in refusals {
+            if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
+        }
     }
 
     private func checkRelease(of service: Service, _ spec: ServiceSpec, _ decision: inout Decision)

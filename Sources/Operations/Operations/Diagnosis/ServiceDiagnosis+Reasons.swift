@@ -123,12 +123,17 @@ extension ServiceDiagnosis {
             .max { $0.meta.createdAt < $1.meta.createdAt }
     }
 
+    /// Whether a full disk, and not the release, has paused an update whose tasks now run.
+    private var wasPausedByFullDisk: Bool {
+        !counts.isMissing && Self.failedTask(ofUpdate: service, in: store)?.hasHitFullDisk == true
+    }
+
     /// The remedy for the update, or `nil` if it needs none.
     package var updateRemedy: Remedy? {
         switch update {
         case .pausedByOperator: .resume
         case .canary: .promote
-        case .paused where runs?.needsResume == true: .resume
+        case .paused where runs?.needsResume == true || wasPausedByFullDisk: .resume
         case .paused: service.updateStatus?.state == .paused ? .rollBack : failedUpdateRemedy
         case .stalled(.blocked): rollout?.stranded.isEmpty == false ? .forceUpdate : .checkPlacement
         case .stalled: .forceUpdate

@@ -105,8 +105,9 @@ struct ReleaseHealth {
     }
 
     private func isFailure(_ task: SwarmTask) -> Bool {
-        // An eviction shows nothing about the release.
-        (task.hasFailed && !task.isEvicted) || (task.state == .complete && !workload.exits)
+        // These show nothing about the release.
+        if task.isEvicted || task.hasHitFullDisk { return false }
+        return task.hasFailed || (task.state == .complete && !workload.exits)
     }
 
     private func isStable(
@@ -139,4 +140,9 @@ extension SwarmTask {
         guard state == .complete else { return state == .failed || state == .rejected }
         return jobIteration == nil && (spec.value.restart?.condition ?? .any) == .any
     }
+}
+
+extension SwarmTask {
+    /// Whether the node has rejected the task because it could not write to its disk.
+    var hasHitFullDisk: Bool { status.error.hasSuffix("no space left on device") }
 }

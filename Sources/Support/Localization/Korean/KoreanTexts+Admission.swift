@@ -92,5 +92,9 @@ extension KoreanTexts {
             stop-first를 사용하세요. 데이터는 유지되지만 이전 태스크가 먼저 중지됩니다.
         %@ It uses stop-first, so each task is down while it is replaced.
             %@ stop-first를 사용하므로 각 태스크는 교체되는 동안 중단됩니다.
+        The update of %@ is unfinished, so a start would give its release to every task.
+            %@의 업데이트가 끝나지 않아, 다시 시작하면 모든 태스크가 그 릴리스를 받습니다.
+        Finish the update or roll it back first.
+            먼저 업데이트를 끝내거나 롤백하세요.
         """#
 }

@@ -84,5 +84,7 @@ extension KoreanTexts {
             작업 포함
         Jobs and migrations get the new file too, and run again.
             작업과 마이그레이션도 새 파일을 받고 다시 실행됩니다.
+        No task tests the new file in the services that are scaled to 0: %@
+            레플리카가 0인 서비스에서는 새 파일을 시험할 태스크가 없습니다: %@
         """#
 }

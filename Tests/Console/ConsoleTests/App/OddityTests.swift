@@ -45,6 +45,7 @@ import Testing
         driver.send(.snapshot(snapshot))
         driver.pass(.seconds(60))
         driver.command("messages")
-        #expect(driver.text.split(separator: "use a newer skep").count == 2)
+        let belowHeader = driver.text.split(separator: "\n").dropFirst(2)
+        #expect(belowHeader.count { $0.contains("use a newer skep") } == 1)
     }
 }

@@ -110,6 +110,7 @@ extension LiveCluster {
     /// Selects a finding in the problems view, presses Enter and confirms the dialog.
     fileprivate mutating func confirmFix(of finding: Finding) throws {
         let fix = try #require(finding.dialogFix)
+        if !finding.needsAttention { type("G<enter>") }
         for _ in 0..<10 where driver.model.selectedProblem?.fix != fix { type("j") }
         type("<enter>")
         if let command = fix.command, command.text.hasPrefix("docker ") {

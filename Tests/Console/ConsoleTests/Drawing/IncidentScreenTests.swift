@@ -73,7 +73,7 @@ struct IncidentScreenTests {
     @Test func `failing services come first, unless the user sorts`() throws {
         var live = try cluster(.nodeDown)
         #expect(names(in: live).prefix(3) == ["shop_db", "shop_api", "app1"])
-        #expect(live.driver.model.situation.service?.name == "app1")
+        #expect(live.driver.model.situation.service?.name == "shop_db")
         #expect(live.text.contains("shop_db 0/1 ✗ down node4 is down"))
         live.type("N")
         #expect(names(in: live).first == "app1")

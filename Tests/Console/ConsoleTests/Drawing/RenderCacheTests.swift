@@ -44,7 +44,7 @@ import Testing
 
     @Test func `a cursor move rebuilds no rows and changes only the names`() {
         var driver = ConsoleDriver()
-        driver.type(":tasks<enter>g")
+        driver.type(":tasks shop_web<enter>g")
         var memory = RenderCache()
         let before = frame(driver.model, &memory)
         driver.type("j")

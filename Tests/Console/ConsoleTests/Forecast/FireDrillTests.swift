@@ -46,10 +46,10 @@ struct FireDrillTests {
         let rows = try #require(live.driver.model.table).list.entries
         #expect(
             FireDrillFeature.cells(for: rows, in: live.driver.model)?.map(\.text.string) == [
-                "✗ the swarm loses its quorum", "✗ worker is not replaced, and 1 more",
+                "the swarm loses its quorum", "worker is not replaced, and 1 more",
                 "✓ recovers",
-                "✗ db stays down: no other node matches its constraint",
-                "✗ proxy stays down: no other node matches its constraint",
+                "db stays down: no other node matches its constraint",
+                "proxy stays down: no other node matches its constraint",
             ]
         )
         live.type("jw")
@@ -85,7 +85,7 @@ struct FireDrillTests {
             Issue.record("the dialog starts no maintenance")
             return
         }
-        #expect(call.arguments == ["maintenance", "--accept=constraint:proxy", "node5"])
+        #expect(call.arguments == ["maintenance", "--stop-in-place=proxy", "node5"])
     }
 
     @Test func `the column is computed only while visible, and again only after a relevant change`()

@@ -30,7 +30,8 @@ struct LessonFitTests {
             let whole = driver.model.lessonStatusLines(in: Size(columns: 10_000, rows: 24))
             let goal = whole.map(\.text.string).joined().filter { $0 != " " }
             #expect(driver.text.filter { !$0.isWhitespace }.contains(goal), "\(step.name)")
-            #expect(driver.model.layout.content.rows >= 10, "\(step.name)")
+            // A table of five nodes takes eight rows.
+            #expect(driver.model.layout.content.rows >= 8, "\(step.name)")
 
             let small = Size(columns: 60, rows: 16)
             driver.send(.input(.resize(small)))

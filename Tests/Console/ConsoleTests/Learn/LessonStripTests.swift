@@ -82,7 +82,9 @@ import Testing
 
     @Test func `shows live progress toward the goal and advice after a mistake`() throws {
         var live = try Self.open()
-        #expect(live.text.contains("1 The title step 1 of 2 Make web run."))
+        #expect(
+            live.text.contains("1 The title step 1 of 2 F3 hint 0/3 F2 more keys Make web run.")
+        )
         #expect(live.text.contains("◐ service web must exist"))
         try live.perform(.createService(Self.spec("wob")))
         live.run(.seconds(2))
@@ -92,7 +94,7 @@ import Testing
         #expect(live.text.contains("◐ web has 0 replicas running, 2 starting, but the goal is 2"))
         live.run(.seconds(20))
         #expect(live.text.contains("It runs: that is web."))
-        #expect(live.text.contains("✔ goal reached F4 continue"))
+        #expect(live.text.contains("✔ goal reached") && live.text.contains("F4 continue"))
         #expect(live.lessonRequests == [.note(step: "web", of: "first")])
     }
 
@@ -216,7 +218,7 @@ import Testing
         let line = "docker service create --name web nginx"
         lesson.steps[0].solution.docker = [.shell(line)]
         lesson.steps[0].solution.keys = [.keys(":\(line)<enter>"), .keys("<enter>")]
-        var live = try LiveCluster(workers: 1, size: Size(columns: 80, rows: 24))
+        var live = try LiveCluster(workers: 1, size: Size(columns: 80, rows: 30))
         live.send(.lesson(.begin(lesson, step: 0)))
         #expect(live.text.contains("F2 then s solution k skip u undo"))
         try live.perform(.createService(Self.spec("web")))

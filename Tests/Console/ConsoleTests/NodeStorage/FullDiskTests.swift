@@ -14,7 +14,7 @@ import Testing
 struct FullDiskTests {
     private func realCluster() throws -> LiveCluster {
         var live = try LiveCluster(workers: 2)
-        live.distortion = { $0.source = .live(name: "production") }
+        live.distortion = { $0.source = .live(context: "production") }
         try live.create("web") { $0.task.placement.constraints = ["node.hostname==node2"] }
         live.run(.seconds(30))
         return live
@@ -110,6 +110,22 @@ struct FullDiskTests {
         try live.update("web") { $0.task.forceUpdate += 1 }
         live.run(.seconds(30))
         #expect(PrunePlan([node: usage], in: live.store).count == 1)
+    }
+
+    @Test func `an update that a full disk has paused is resumed, not rolled back`() throws {
+        var live = try realCluster()
+        let fault = TaskFault(
+            node: try live.node("node2").id,
+            error: "mkdir /x: no space left on device"
+        )
+        try live.perform(.fault(.rejectTasks(fault)))
+        try live.update("web") { $0.task.container.environment = ["A=1"] }
+        live.run(.seconds(20))
+        try live.perform(.fault(.heal))
+        live.run(.seconds(20))
+        #expect(live.findings.first?.fixes.first?.command?.text == "skep rollout resume web")
+        try live.request(.resume, of: "web")
+        #expect(live.findings.filter(\.isProblem).isEmpty)
     }
 
     @Test func `a service that crashes on a full disk follows from it`() throws {

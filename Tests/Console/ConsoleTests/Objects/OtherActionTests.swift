@@ -12,11 +12,12 @@ struct TaskActionTests {
 
     /// Opens the worker service's tasks.
     ///
-    /// Slot 4 is the fourth row, followed by its old tasks.
+    /// `row` counts the slots in their order, followed by the old tasks of slot 4.
     func driver(at row: Int) -> ConsoleDriver {
         var driver = ConsoleDriver(demo.builder)
         driver.command("tasks worker")
-        driver.type(String(repeating: "j", count: row - 1))
+        let id = (try? task(slot: min(row, 4), max(0, row - 4)))?.id
+        for _ in 0..<6 where driver.model.selection != id.map({ .task($0) }) { driver.type("j") }
         _ = driver.takeAllEffects()
         return driver
     }

@@ -55,7 +55,11 @@ struct RotationTests {
                 )
                 if luck > 0 {
                     let response = Result { try live.perform(admitted.command) }
-                    if luck > 1 { result = response.mapError { $0 as? EngineError ?? .canceled } }
+                    if luck > 1 {
+                        result = response.mapError {
+                            $0 as? EngineError ?? EngineError(status: 500, message: "\($0)")
+                        }
+                    }
                 }
                 runner.receive(result, now: live.world.now)
             }

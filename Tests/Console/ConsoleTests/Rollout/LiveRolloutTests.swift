@@ -65,7 +65,7 @@ struct LiveRolloutTests {
         #expect(live.text.contains("tasks 5/6 running") && !live.text.contains("one 5/6"))
         try live.update("one") { $0.mode = .replicated(replicas: 7) }
         live.run(.seconds(20))
-        #expect(live.text.contains("one 5/7"))
+        #expect(live.text.contains("one update stalled") && live.text.contains("5/7 ready"))
     }
 
     @Test func `shows an update that no node can accept as stalled, with the cause and fixes`()

@@ -21,7 +21,8 @@ struct RolloutChartTests {
                 $0.update?.order = order
             }
         }
-        live.run(.seconds(20))
+        // An update soon after the creation would belong to the same deployment.
+        live.skip(.seconds(120))
         try live.update("shop_web") { $0.task.container.image = image }
         return live
     }
@@ -62,7 +63,7 @@ struct RolloutChartTests {
             streams[id] = live.store.task(task)?.image
         }
         #expect(Array(streams.values) == Array(repeating: "myapp:v2", count: 6))
-        #expect(live.text.contains("1 of 1 updates finished"))
+        #expect(live.text.contains("1 of 1 finished"))
         live.driver.type("<esc>")
         let effects = live.driver.takeAllEffects()
         #expect(streams.keys.allSatisfy { effects.contains(.closeLogs($0)) })

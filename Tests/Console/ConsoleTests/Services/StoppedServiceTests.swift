@@ -45,6 +45,14 @@ struct StoppedServiceTests {
         #expect(count == nil)
     }
 
+    @Test mutating func `a service with a failed update is not stopped`() throws {
+        try live.request(.start, of: "shop_web")
+        try live.update("shop_web") { $0.task.container.image = "plain:crash" }
+        live.run(.seconds(30))
+        let refusal = #expect(throws: Refusal.self) { try live.request(.stop, of: "shop_web") }
+        #expect(refusal?.override == RiskAcceptance(.release, name: "shop_web"))
+    }
+
     @Test mutating func `a database without a named volume is not stopped`() throws {
         try live.create("db", image: "postgres:16")
         live.run(.seconds(60))

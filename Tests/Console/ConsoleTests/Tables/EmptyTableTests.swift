@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import SwarmModel
+import SwarmStore
 import Testing
 
 @testable import Console
@@ -44,8 +45,12 @@ struct EmptyTableTests {
         #expect(driver.text.contains("press esc to clear the filter"))
     }
 
-    @Test func `an empty problem list notes that finished tasks are hidden`() {
-        var driver = ConsoleDriver(DemoCluster().builder)
+    @Test func `an empty problem list notes that finished tasks are hidden`() throws {
+        var demo = DemoCluster()
+        let restarting = try #require(demo.builder.store.tasks(of: demo.worker, in: .slot(4)).last)
+        demo.builder.change(restarting.id) { $0.status.state = .running }
+        var driver = ConsoleDriver(demo.builder)
+        driver.pass(.seconds(3_600))
         driver.command("tasks")
         driver.type("^z")
         #expect(driver.text.contains("no active tasks have problems; t shows finished tasks"))

@@ -145,7 +145,11 @@ struct FilterTests {
             let entries = try #require(driver.model.table?.list.entries)
             let errors = entries.compactMap { entry -> String? in
                 guard case .task(let id) = entry.reference else { return nil }
-                return driver.model.cluster?.store.task(id)?.status.error
+                guard let cluster = driver.model.cluster, let task = cluster.store.task(id) else {
+                    return nil
+                }
+                // The row of a restarting slot shows the error of its previous task.
+                return (cluster.failure(before: task) ?? task).status.error
             }
             #expect(errors.count == entries.count && errors.count > 4)
             let blanks = errors.count { $0.isEmpty }

@@ -8,7 +8,7 @@ import Testing
 /// Tests tables with more columns than fit on the screen.
 struct WideTableTests {
     /// All columns except the usage columns, which require querying the nodes.
-    private static let usual = TableKind.nodes.columns.filter { !$0.id.isUsage }
+    private static let usual = TableKind.nodes.columns.filter { !$0.id.isMeasured }
 
     /// Returns the header's words and whether the border shows a scroll indicator on each side.
     func heading(_ driver: ConsoleDriver) -> (titles: [String], left: Bool, right: Bool) {
