@@ -63,7 +63,11 @@ extension Measurement {
 
     /// The cursor's row in the task list, which an update can shift by inserting rows above it.
     private static func cursorRow(on screen: TerminalPicture) -> Int? {
-        screen.text(ofRow: screen.rows - 2).firstMatch(of: /row (\d+) of/).flatMap { Int($0.1) }
+        // A short list ends above the details of its selected row.
+        let border = (0..<screen.rows - 1).reversed().lazy.map(screen.text(ofRow:)).first {
+            $0.contains("─ row ")
+        }
+        return border?.firstMatch(of: /row (\d+) of/).flatMap { Int($0.1) }
     }
 
     private static func millisecondsToMove(_ session: TerminalSession) throws -> Double {

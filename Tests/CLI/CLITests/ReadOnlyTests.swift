@@ -12,6 +12,7 @@ struct ReadOnlyTests {
     static let writers: [String: [[String]]] = [
         "deploy": [["-c", "FILE", "other"], ["-c", "FILE", "other", "--pull-first"]],
         "scale": [["shop_web=5"]],
+        "stack stop": [["shop"]], "stack start": [["idle"]], "stack rm": [["shop"]],
         "rollout undo": [["shop"], ["slow_web"]],
         "set image": [["shop_web=plain:2.0"]],
         "rollout restart": [["shop"]], "restart": [["shop"]], "rollback": [["shop"]],
@@ -90,6 +91,8 @@ struct ReadOnlyTests {
             try await run("deploy", "-c", try stack(3, 2, "delay: 10h"), name)
         }
         try await run("rollout", "pause", "paused_web")
+        try await run("deploy", "-c", try stack(3, 1, "delay: 0s"), "idle", "--wait")
+        try await run("stack", "stop", "idle", "--wait")
         try await run("deploy", "-c", try stack(3, 1, "delay: 0s"), "canary", "--wait")
         try await run("deploy", "-c", try stack(3, 2, "delay: 0s"), "canary", "--canary", "1")
         for version in 1...2 {
@@ -116,8 +119,9 @@ struct ReadOnlyTests {
             "volume restore": ["missing", "data.tar"],
             "volume move": ["missing", "--to", "node2"],
         ]
-        // `exec` has no dry run, and nothing refuses a cleanup or a prune.
-        for path in Set(Self.writers.keys).subtracting(["exec", "cleanup", "prune"]).sorted() {
+        // `exec` has no dry run, nothing refuses a cleanup or a prune, and a missing stack is removed.
+        let exempt = ["exec", "cleanup", "prune", "stack rm"]
+        for path in Set(Self.writers.keys).subtracting(exempt).sorted() {
             let words = path.split(separator: " ").map(String.init) + (special[path] ?? ["missing"])
             let dryRun = try await swarm.skep(words + ["--dry-run"])
             let real = try await swarm.skep(words + ["--yes"])

@@ -33,16 +33,16 @@ extension EndToEndTests {
             let skep = try Skep.quietCluster(in: home, size: .large)
             try skep.command("drain node4")
             try skep.agree(to: "Drain")
-            try skep.open("tasks")
+            try skep.open("replicas")
             try skep.wait(for: "24 tasks that run") { screen in
-                let running = screen.lines.filter { $0.contains("● running") }
+                let running = screen.tableLines.filter { $0.contains("● running") }
                 return running.count == 24 && !running.contains { $0.contains("node4") }
             }
             let before = skep.picture.taskRows
             skep.terminal.send(signal: SIGKILL)
             _ = try skep.waitForEnd()
             let again = try Skep.quietCluster(in: home, size: .large)
-            try again.open("tasks")
+            try again.open("replicas")
             try again.wait(for: "the same tasks") { $0.taskRows == before }
             try again.leave()
         }
@@ -210,10 +210,13 @@ extension TerminalPicture {
 
     /// The running tasks and their nodes from the tasks table.
     fileprivate var taskRows: [String] {
-        lines.filter { $0.contains("running") }.map { line in
+        tableLines.filter { $0.contains("running") }.map { line in
             let fields = line.split(separator: " ")
             let node = fields.first { $0.hasPrefix("node") } ?? "nowhere"
             return "\(fields.first ?? "") on \(node)"
         }
     }
+
+    /// The lines above the details of the selected row.
+    fileprivate var tableLines: [String] { Array(lines.prefix { !$0.contains("─ row ") }) }
 }
