@@ -55,6 +55,12 @@ extension EndToEndTests {
             let start = try #require(page.range(of: "## Commands\n")).upperBound
             let usages = page[start...].matches(of: /\| `(.*?)` \|/)
                 .flatMap { $0.output.1.split(separator: ", ") }
+                .flatMap { usage -> [String] in
+                    // `stack stop|start|rm NAME` stands for three commands.
+                    let words = usage.split(separator: " ")
+                    let verbs = words.dropFirst().first?.split(separator: #"\|"#) ?? []
+                    return [String(usage)] + verbs.map { "\(words[0]) \($0)" }
+                }
             let gone = try recorded("commands.txt").filter { command in
                 !usages.contains { $0 == command || $0.hasPrefix(command + " ") }
             }
