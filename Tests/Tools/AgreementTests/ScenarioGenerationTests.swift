@@ -18,12 +18,12 @@ struct ScenarioGenerationTests {
     }
 
     @Test(arguments: [1, 201, 7_777] as [UInt64])
-    func `any 240 seeds cover every ordered pair on five nodes`(first: UInt64) {
-        let rounds = Self.scenarios(first...first + 239).filter { $0.nodeCount == 5 }.flatMap(
+    func `any 260 seeds cover every ordered pair on five nodes`(first: UInt64) {
+        let rounds = Self.scenarios(first...first + 259).filter { $0.nodeCount == 5 }.flatMap(
             \.rounds
         )
         #expect(Set(rounds.compactMap(\.pair)) == Set(OperationPair.all))
-        #expect(OperationPair.all.count == 27 * 27 - 5 * 5)
+        #expect(OperationPair.all.count == 30 * 30 - 5 * 5)
     }
 
     @Test func `the first 1,000 seeds use every action, overlap and disturbance`() {

@@ -20,7 +20,8 @@ package struct RobustnessAction: Sendable {
 
     var name: String { "\(operation).\(variant)" }
 
-    static let all = deployments + canaries + rollouts + nodeChanges + dataChanges + otherClients
+    static let all =
+        deployments + canaries + rollouts + stackChanges + nodeChanges + dataChanges + otherClients
     static let operations = Set(all.map(\.operation)).sorted()
 
     /// Whether the operation is another client's.
@@ -215,6 +216,12 @@ package struct RobustnessAction: Sendable {
         Self("cleanup", "records") { _ in
             ShellStep("skep cleanup --records history", .deletesHistory).withDryRun
         },
+    ]
+
+    private static let stackChanges: [Self] = [
+        Self("stop", "stack") { $0.stopStack },
+        Self("start", "stack", after: { [$0.stopStack] }) { $0.startStack },
+        Self("remove", "stack") { $0.removeStack },
     ]
 
     private static let nodeChanges: [Self] = [

@@ -130,6 +130,30 @@ struct RoundSetting {
         .adding(.mustSucceed, if: subject == .web)
     }
 
+    // MARK: - Whole stacks
+
+    var stopStack: ShellStep {
+        ShellStep("skep stack stop -q shop --wait", .waits, .mustSucceed, .staysOpen).withDryRun
+            .with {
+                $0.mayChange = startStack.mayChange
+                $0.cancel = [startStack]
+            }
+    }
+
+    var startStack: ShellStep {
+        let start = ShellStep("skep stack start -q shop --wait", .waits, .mustSucceed).withDryRun
+            .with { $0.mayChange = Set(ShopService.subjects.map(ClusterFact.replicas)) }
+        return start.with { $0.cancel = [start] }
+    }
+
+    var removeStack: ShellStep {
+        ShellStep("skep stack rm -q shop --wait", .waits, .mustSucceed, .actsLikeDocker, .staysOpen)
+            .withDryRun.with {
+                $0.mayChange = ClusterFact.specs(of: ShopService.subjects)
+                $0.cancel = [deploy("--wait", .waits)]
+            }
+    }
+
     // MARK: - Nodes and volumes
 
     var activate: ShellStep {

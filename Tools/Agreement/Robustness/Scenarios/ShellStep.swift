@@ -89,7 +89,7 @@ struct ShellStep: Sendable {
 
     /// The skep subcommand, such as `rollout undo`, or `nil` for another client.
     var subcommand: String? {
-        command.firstMatch(of: #/\bskep ((?:rollout |volume )?[a-z]+)/#).map { String($0.1) }
+        command.firstMatch(of: #/\bskep ((?:rollout |stack |volume )?[a-z]+)/#).map { String($0.1) }
     }
 
     func has(_ trait: Trait) -> Bool { traits.contains(trait) }
