@@ -215,6 +215,13 @@ extension Store {
         return all
     }
 
+    /// Returns a service's tasks that are meant to run but are still new or pending, oldest first.
+    ///
+    /// O(these tasks).
+    package func waitingTasks(of service: ServiceID) -> [SwarmTask] {
+        resolve(Array(tasks.services[service]?.waiting ?? [])).sorted(by: Self.isOlder)
+    }
+
     /// Returns the tasks on a node, sorted by ID.
     ///
     /// O(tasks of the node).
@@ -233,6 +240,9 @@ extension Store {
 
     /// The sorted IDs of the services that have tasks, including removed services.
     package var servicesWithTasks: [ServiceID] { tasks.services.ids }
+
+    /// The sorted IDs of the nodes that have tasks, including removed nodes.
+    package var nodesWithTasks: [NodeID] { tasks.nodes.ids }
 
     /// Adds a task, unless a task with its ID exists.
     package mutating func create(_ task: consuming SwarmTask) {

@@ -30,7 +30,7 @@ struct TaskIndexes: Sendable {
             removeFromService(old, at: position)
             addToService(new, at: position)
         } else if let index = index(of: new.serviceID) {
-            services[position: index]?.tally += change
+            services[position: index]?.apply(change, at: position)
         }
         if old.nodeID != new.nodeID {
             if let node = old.nodeID { remove(old, at: position, from: node) }
@@ -83,7 +83,9 @@ struct ServiceTasks: TableObject {
     /// The tasks' positions in the task table by slot number, in copy-on-write chunks.
     private var slots: [[SlotPositions]] = []
     private(set) var slotKeys: TreeDictionary<NodeID, [Int32]> = [:]
-    var tally = TaskTally()
+    private(set) var tally = TaskTally()
+    /// The positions of the tasks that the tally counts as waiting.
+    private(set) var waiting: TreeSet<Int32> = []
 
     init(id: ServiceID) { self.id = id }
 
@@ -112,8 +114,14 @@ struct ServiceTasks: TableObject {
         return slots[chunk][slot % Self.slotChunk].only
     }
 
+    mutating func apply(_ change: TaskTally, at position: Int) {
+        tally += change
+        if change.waiting > 0 { waiting.insert(Int32(position)) }
+        if change.waiting < 0 { waiting.remove(Int32(position)) }
+    }
+
     mutating func add(_ task: SwarmTask, at position: Int) {
-        tally += TaskTally(of: task)
+        apply(TaskTally(of: task), at: position)
         switch task.slotKey {
         case .node(let node): slotKeys[node, default: []].append(Int32(position))
         case .slot(let slot):
@@ -125,7 +133,9 @@ struct ServiceTasks: TableObject {
     }
 
     mutating func remove(_ task: SwarmTask, at position: Int) {
-        tally -= TaskTally(of: task)
+        var change = TaskTally()
+        change -= TaskTally(of: task)
+        apply(change, at: position)
         switch task.slotKey {
         case .node(let node):
             slotKeys[node, default: []].removeAll { $0 == Int32(position) }

@@ -348,11 +348,14 @@ extension StorePair {
         )
         #expect(StoreModel.Counts(store.taskTally) == StoreModel.Counts(model.tasks.values))
         #expect(store.servicesWithTasks == Set(model.tasks.values.map(\.serviceID)).sorted())
+        #expect(store.nodesWithTasks == Set(model.tasks.values.compactMap(\.nodeID)).sorted())
     }
 
     private func checkTasks(of service: ServiceID) {
         let tasks = model.tasks(of: service)
         #expect(store.tasks(of: service) == tasks)
+        let waiting = tasks.filter { $0.isDesired && $0.state <= .pending }.map(\.id)
+        #expect(store.waitingTasks(of: service).map(\.id).sorted() == waiting.sorted())
         #expect(StoreModel.Counts(store.tally(of: service)) == StoreModel.Counts(tasks))
         let slots = Set(tasks.map(\.slotKey)).sorted()
         #expect(store.slotKeys(of: service) == slots)

@@ -122,10 +122,10 @@ extension SwarmCheck {
         message: "has tasks on a node that no longer exists",
         cause: "Swarm counts these tasks as running, but their actual state is unknown"
     ) { context in
-        let nodes = Set(context.nodes.map(\.id))
+        let store = context.store
+        let tasks = store.nodesWithTasks.filter { store.node($0) == nil }.flatMap(store.tasks(on:))
         var counts: [ServiceID: Int] = [:]
-        for task in context.store.allTasks where task.isLive && !task.isServiceless {
-            guard let node = task.nodeID, !nodes.contains(node) else { continue }
+        for task in tasks where task.isLive && !task.isServiceless {
             counts[task.serviceID, default: 0] += 1
         }
         return context.services.compactMap { service in
@@ -145,8 +145,7 @@ extension SwarmCheck {
             + "tasks from an older spec version even when nodes have room"
     ) { context in
         context.services.compactMap { service in
-            guard context.store.tally(of: service.id).waiting > 0 else { return nil }
-            let count = context.store.tasks(of: service.id).count {
+            let count = context.store.waitingTasks(of: service.id).count {
                 service.needsForcedUpdate(for: $0)
             }
             return count == 0

@@ -244,8 +244,8 @@ package struct ServiceDiagnosis: Sendable {
 
     /// The number of pending tasks that the scheduler will not retry without intervention.
     package var passedOver: Int {
-        guard counts.tally.waiting > 0, service.previousSpec != nil else { return 0 }
-        return store.tasks(of: service.id).count { service.needsForcedUpdate(for: $0) }
+        guard service.previousSpec != nil else { return 0 }
+        return store.waitingTasks(of: service.id).count { service.needsForcedUpdate(for: $0) }
     }
 
     private var isReplacingTasks: Bool { [.updating, .rollingBack, .canary].contains(update) }
