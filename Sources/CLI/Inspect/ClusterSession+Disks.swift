@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import ConfigFile
+import EngineClient
 import FoundationEssentials
 import NodeAccess
 import NodeCalls
@@ -40,11 +41,7 @@ private enum SilentNodes {
     private static let lifetime: TimeInterval = 300
 
     private static var directory: URL? {
-        let environment = ProcessInfo.processInfo.environment
-        let cache = [environment["XDG_CACHE_HOME"], environment["HOME"].map { $0 + "/.cache" }]
-        return cache.compactMap(\.self).first { $0.hasPrefix("/") }.map {
-            URL(filePath: $0).appending(path: "skep/silent-nodes")
-        }
+        UserCache.file("silent-nodes", in: ProcessInfo.processInfo.environment)
     }
 
     static func contains(_ node: NodeID) -> Bool {

@@ -80,6 +80,40 @@ import Testing
         await served.stop()
     }
 
+    @Test func `sends the first lists together in the session that is already open`() async throws {
+        let served = try await ServedEngine.start()
+        let id = try await served.createService("web", replicas: 0)
+        let requests = served.directory.appending(path: "requests")
+        let script = served.directory.appending(path: "relay.pl")
+        // Each line has the process of a session, and the paths that it has read at once.
+        let log = #"""
+            if ($h != $s) { open(my $log, '>>', $ARGV[1]);
+              print $log join(' ', $$, $b =~ m{^GET (?:/v[\d.]+)?/(\w+)}mg), "\n" }
+            """#
+        try Self.relay.replacing("my $to =", with: log + "my $to =")
+            .write(to: script, atomically: true, encoding: .utf8)
+        let environment = try environment(
+            """
+            case "$*" in -G*) echo "controlpath own"; exit;; esac
+            exec perl \(script.path) \(served.socket) \(requests.path)
+
+            """,
+            in: served.directory
+        )
+        let address = try EngineAddress("ssh://manager")
+        let session = try await EngineSession.attach(
+            to: EngineTarget(address: address, name: "far", environment: environment)
+        )
+        #expect(await session.snapshot().store.service(id)?.name == "web")
+        await session.close()
+        await served.stop()
+
+        let trips = try String(contentsOf: requests, encoding: .utf8).split(separator: "\n")
+        let first = try #require(trips.first?.split(separator: " ").first)
+        let lists = "swarm nodes services networks secrets configs volumes containers tasks swarm"
+        #expect(trips.prefix(3) == ["\(first) _ping", "\(first) info", "\(first) \(lists)"])
+    }
+
     @Test func `shows ssh's error output to the user`() async throws {
         let directory = FileManager.default.temporaryDirectory
             .appending(path: "skep-\(UInt32.random(in: 0 ... .max))")

@@ -144,11 +144,16 @@ package struct EngineConnection: Sendable {
         return try await timed(head(.GET, path), body: nil, timeout: timeout)
     }
 
-    private func timed(_ head: HTTPRequestHead, body: [UInt8]?, timeout: TimeAmount?) async throws
+    private func timed(
+        _ head: HTTPRequestHead,
+        body: [UInt8]?,
+        timeout: TimeAmount?,
+        reuses: Bool = true
+    ) async throws
         -> HTTPReply
     {
         let start = ContinuousClock.now
-        let response = try await calls.send(head, body: body, timeout: timeout)
+        let response = try await calls.send(head, body: body, timeout: timeout, reuses: reuses)
         use.note(responseTime: .now - start)
         return response
     }
@@ -258,14 +263,33 @@ extension EngineConnection {
         }
     }
 
+    /// Whether reads share a connection, because each new one starts `docker` on the SSH host.
+    var pipelines: Bool { relay != nil }
+
+    /// Sends reads without waiting for their responses, and returns `nil` unless all succeed.
+    ///
+    /// - Source: the engine responds in order (RFC 9112, 9.3.2; Go: net/http, `backgroundRead`).
+    func sendPipelined(_ requests: [EngineRequest]) async -> [[UInt8]]? {
+        guard pipelines, requests.allSatisfy({ $0.method == .get && $0.credentials == nil })
+        else { return nil }
+        let heads = requests.map { head(.GET, "/v\(version)\($0.target)") }
+        let bodies = await calls.bodies(of: heads, timeout: limit, atMost: Self.largestResponse)
+        if bodies != nil { use.note(hasFailed: false) }
+        return bodies
+    }
+
     /// Opens a byte stream that stays open until either side closes it.
     ///
+    /// A stream that is not urgent leaves the open SSH session to the next request.
+    ///
     /// - Throws: ``EngineError`` as ``send(_:)`` does.
-    package func stream(_ request: EngineRequest) async throws(EngineError) -> EngineStream {
+    package func stream(_ request: EngineRequest, isUrgent: Bool = true) async throws(EngineError)
+        -> EngineStream
+    {
         try await admit(request)
         do {
             // Streams may be idle for hours.
-            let response = try await send(request, timeout: nil)
+            let response = try await send(request, timeout: nil, reuses: isUrgent || !pipelines)
             guard (200..<300).contains(response.status) else {
                 throw Self.rejection(
                     response.status,
@@ -284,7 +308,8 @@ extension EngineConnection {
 
     private func send(
         _ request: EngineRequest,
-        timeout: TimeAmount?
+        timeout: TimeAmount?,
+        reuses: Bool = true
     ) async throws -> HTTPReply {
         let method = HTTPMethod(rawValue: request.method.rawValue)
         var head = head(method, "/v\(version)\(request.target)")
@@ -300,7 +325,7 @@ extension EngineConnection {
             body = archive
         }
         if let body { head.headers.add(name: "Content-Length", value: "\(body.count)") }
-        return try await timed(head, body: body, timeout: timeout)
+        return try await timed(head, body: body, timeout: timeout, reuses: reuses)
     }
 
     /// The value of the Host header, which is a placeholder for a socket because engines reject a

@@ -67,6 +67,7 @@ extension EngineSession {
     ///
     /// An error is verified too, because another swarm's "not found" is just as misleading.
     func verifiedResponse(to request: EngineRequest) async throws(EngineError) -> [UInt8] {
+        if let response = await verifiedResponses(to: [request])?.first { return response }
         let connection = connection
         let response: [UInt8]
         do throws(EngineError) {
@@ -77,5 +78,15 @@ extension EngineSession {
         }
         try await pin.verify(connection)
         return response
+    }
+
+    /// Reads and verifies in one round trip, or returns `nil` unless all of that succeeds.
+    func verifiedResponses(to requests: [EngineRequest]) async -> [[UInt8]]? {
+        let connection = connection
+        let swarm = EngineRead.list(.cluster).request
+        guard var responses = await connection.sendPipelined(requests + [swarm]),
+            (try? pin.verify(responses.removeLast(), from: connection.target.address)) != nil
+        else { return nil }
+        return responses
     }
 }

@@ -36,18 +36,20 @@ final class HTTPConnections: Sendable {
     ///   - head: the request line and headers.
     ///   - body: the request body, or `nil`.
     ///   - timeout: the read timeout, or `nil` for no timeout.
+    ///   - reuses: whether the request may take an idle connection.
     /// - Returns: the response, as soon as its head arrives.
     /// - Throws: the connection's error, or ``HTTPError``.
     func send(
         _ head: HTTPRequestHead,
         body: [UInt8]?,
-        timeout: TimeAmount?
+        timeout: TimeAmount?,
+        reuses: Bool = true
     ) async throws -> HTTPReply {
         func call(on loop: any EventLoop) -> HTTPCall {
             let response = loop.makePromise(of: HTTPReply.self)
             return HTTPCall(head: head, body: body, timeout: timeout, response: response)
         }
-        if let channel = idleConnection() {
+        if reuses, let channel = idleConnection() {
             let call = call(on: channel.eventLoop)
             channel.writeAndFlush(call).whenFailure { call.response.fail($0) }
             do {
@@ -65,6 +67,38 @@ final class HTTPConnections: Sendable {
             call.response.fail(error)
             throw error
         }
+    }
+
+    /// Pipelines requests on an idle connection, and returns `nil` unless each gets the status 200.
+    func bodies(of heads: [HTTPRequestHead], timeout: TimeAmount, atMost limit: Int) async
+        -> [[UInt8]]?
+    {
+        guard let channel = idleConnection() else { return nil }
+        let calls = heads.map {
+            HTTPCall(
+                head: $0,
+                body: nil,
+                timeout: timeout,
+                response: channel.eventLoop.makePromise()
+            )
+        }
+        // One turn of the loop queues them all, so that no response frees the connection in between.
+        channel.eventLoop.execute {
+            for call in calls { channel.write(call).whenFailure { call.response.fail($0) } }
+            channel.flush()
+        }
+        var bodies: [[UInt8]] = []
+        for call in calls {
+            guard let reply = try? await Self.response(to: call, on: channel), reply.status == 200,
+                let body = try? await reply.bytes(atMost: limit)
+            else {
+                _ = letGo(channel)
+                channel.close(promise: nil)
+                return nil
+            }
+            bodies.append(body)
+        }
+        return bodies
     }
 
     private static func isSilence(_ error: any Error) -> Bool {
@@ -220,7 +254,7 @@ private struct HTTPCall: Sendable {
     let response: EventLoopPromise<HTTPReply>
 }
 
-/// Performs requests on one connection, one at a time.
+/// Performs requests on one connection, whose responses arrive in the same order.
 private final class HTTPCallHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias InboundOut = Never
@@ -239,6 +273,8 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
     private var number = 0
     /// The current request, until its response starts.
     private var call: HTTPCall?
+    /// The pipelined requests after the current one.
+    private var queued: [HTTPCall] = []
     /// The current response body, until it ends.
     private var body: HTTPReply.Body.Source?
     /// The read timeout or the idle timeout.
@@ -272,11 +308,7 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
         _ context: ChannelHandlerContext,
         _ promise: EventLoopPromise<Void>?
     ) {
-        number += 1
-        self.call = call
-        lastHeard = .now()
-        timer = nil
-        if let timeout = call.timeout { watch(context, timeout) }
+        if self.call == nil, body == nil { expect(call, context) } else { queued.append(call) }
         context.write(wrapOutboundOut(.head(call.head)), promise: nil)
         if let body = call.body {
             context.write(
@@ -285,6 +317,14 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
             )
         }
         context.write(wrapOutboundOut(.end(nil)), promise: promise)
+    }
+
+    private func expect(_ call: HTTPCall, _ context: ChannelHandlerContext) {
+        number += 1
+        self.call = call
+        lastHeard = .now()
+        timer = nil
+        if let timeout = call.timeout { watch(context, timeout) }
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -326,7 +366,9 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
         let body = body
         self.body = nil
         isReaderBusy = false
-        if staysOpen {
+        if staysOpen, !queued.isEmpty {
+            expect(queued.removeFirst(), context)
+        } else if staysOpen {
             owner.keep(context.channel)
             let number = number
             timer = context.eventLoop.assumeIsolated().scheduleTask(in: Self.idleTime) {
@@ -356,9 +398,9 @@ private final class HTTPCallHandler: ChannelDuplexHandler {
 
     private func fail(_ error: any Error, _ context: ChannelHandlerContext) {
         // A proxy can fail before the first request is sent.
-        let (call, body) = (call ?? first, body)
-        (self.call, first, self.body, timer) = (nil, nil, nil, nil)
-        call?.response.fail(error)
+        let (calls, body) = ([call ?? first].compactMap(\.self) + queued, body)
+        (call, first, queued, self.body, timer) = (nil, nil, [], nil, nil)
+        for call in calls { call.response.fail(error) }
         body?.finish(error)
         context.close(promise: nil)
     }

@@ -4,9 +4,11 @@ import SwarmModel
 
 /// A list from an engine, decoded object by object so that an invalid object does not affect the
 /// rest.
-struct EngineListing<Value: Decodable> {
+struct EngineListing<Value: Decodable & Sendable>: Sendable {
     private(set) var values: [Value] = []
     private(set) var unreadable: [UnreadableObject] = []
+    /// The objects by their JSON, because most of a large list is the same in the next response.
+    private var decoded: [Data: Value] = [:]
 
     /// Decodes the list.
     ///
@@ -14,18 +16,21 @@ struct EngineListing<Value: Decodable> {
     /// - Parameters:
     ///   - bytes: the response body.
     ///   - kind: Docker's name for the object type.
+    ///   - previous: an earlier response, whose unchanged objects are not decoded again.
     ///   - reference: converts an ID into an object reference.
     init(
         _ bytes: [UInt8],
         of kind: String,
+        after previous: Self? = nil,
         reference: (String) -> ObjectReference?
     ) throws {
-        // An engine may encode an empty list as null.
-        let entries = try JSONDecoder().decode([Entry]?.self, from: Data(bytes)) ?? []
-        values.reserveCapacity(entries.count)
-        for entry in entries {
-            switch entry {
-            case .read(let value): values.append(value)
+        let decoder = JSONDecoder()
+        for json in try Self.elements(of: bytes) {
+            let known = previous?.decoded[json].map(Entry.read)
+            switch try known ?? decoder.decode(Entry.self, from: json) {
+            case .read(let value):
+                values.append(value)
+                decoded[json] = value
             case .failed(let outline, let reason):
                 let object = UnreadableObject(
                     reference: reference(outline.id),
@@ -36,6 +41,15 @@ struct EngineListing<Value: Decodable> {
                 unreadable.append(object)
             }
         }
+    }
+
+    private static func elements(of bytes: [UInt8]) throws -> [Data] {
+        var scanner = JSONScanner(bytes)
+        var elements: [Data] = []
+        // An engine may encode an empty list as null.
+        if !scanner.takesNull() { try scanner.elements { elements.append(Data(try $0.skip())) } }
+        try scanner.expectEnd()
+        return elements
     }
 
     private enum Entry: Decodable {
@@ -92,8 +106,7 @@ extension Error {
             case .keyNotFound(let key, let context): (context, key)
             @unknown default: (.init(codingPath: [], debugDescription: "\(error)"), nil)
             }
-        // The first component is the object's index in the list.
-        var path = context.codingPath.drop { $0.intValue != nil }.map { part in
+        var path = context.codingPath.map { part in
             part.intValue.map { "\($0)" } ?? part.stringValue
         }
         if let key {

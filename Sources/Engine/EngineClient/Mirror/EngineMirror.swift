@@ -23,6 +23,8 @@ struct EngineMirror: Sendable {
     private(set) var singleContainers: [StandaloneContainerInfo] = []
     /// The last raw response for each list, so that an identical response is not decoded again.
     private var bytes: [EngineRead: [UInt8]] = [:]
+    /// The last ``EngineListing`` of each list.
+    private var listings: [EngineList: any Sendable] = [:]
     private var counts: [ServiceID: EngineServiceCounts] = [:]
     /// The objects in each list that could not be decoded.
     private var unreadableObjects: [EngineList: [UnreadableObject]] = [:]
@@ -212,7 +214,7 @@ struct EngineMirror: Sendable {
     /// Merges a partial task list, which replaces the `known` tasks.
     mutating func merge(tasks bytes: [UInt8], insteadOf known: [TaskID]) throws -> Bool {
         let before = unreadableObjects[.tasks] ?? []
-        let listed = try tasks(in: bytes, reusing: store)
+        let listed = try tasks(in: bytes)
         // Keep the unreadable tasks that this list did not cover. The next full list updates them.
         let named = Set(listed.map { ObjectReference.task($0.id) })
         let new = unreadableObjects[.tasks] ?? []
@@ -225,22 +227,25 @@ struct EngineMirror: Sendable {
         return differs || before != unreadableObjects[.tasks]
     }
 
-    /// Decodes a task list, except for the tasks that have the same version in `known`.
-    ///
-    /// The full list reuses no tasks, because versions can repeat after a swarm is restored.
-    private mutating func tasks(in bytes: [UInt8], reusing known: Store? = nil) throws
-        -> [SwarmTask]
-    {
+    /// Decodes a task list, except for the tasks that have not changed.
+    private mutating func tasks(in bytes: [UInt8]) throws -> [SwarmTask] {
         var tasks: [SwarmTask]
         do {
             // Looking up a name copies the service, so do it once for each service.
             var names: [ServiceID: String] = [:]
-            tasks = try TaskListReader.tasks(in: bytes) {
-                known?.task($0)
-            } lookup: { service, json in
-                let name = names[service] ?? name(of: service)
+            let mirror = self
+            func name(of service: ServiceID) -> String {
+                let name = names[service] ?? mirror.name(of: service)
                 names[service] = name
-                return (name, try shared(json, of: service))
+                return name
+            }
+            tasks = try TaskListReader.tasks(in: bytes) { id in
+                // A task that was read before its service has no proper name yet.
+                mirror.store.task(id).flatMap {
+                    $0.serviceName == name(of: $0.serviceID) ? $0 : nil
+                }
+            } lookup: { service, json in
+                (name(of: service), try shared(json, of: service))
             }
             unreadableObjects[.tasks] = nil
         } catch {
@@ -293,12 +298,14 @@ struct EngineMirror: Sendable {
     }
 
     /// Returns the objects of a list that can be decoded, and records the others.
-    private mutating func read<Value: Decodable>(
+    private mutating func read<Value: Decodable & Sendable>(
         _ list: EngineList,
         _ bytes: [UInt8],
         reference: (String) -> ObjectReference?
     ) throws -> [Value] {
-        let listing = try EngineListing<Value>(bytes, of: list.word, reference: reference)
+        let previous = listings[list] as? EngineListing<Value>
+        let listing = try EngineListing(bytes, of: list.word, after: previous, reference: reference)
+        if list != .tasks { listings[list] = listing }
         unreadableObjects[list] = listing.unreadable.isEmpty ? nil : listing.unreadable
         return listing.values
     }

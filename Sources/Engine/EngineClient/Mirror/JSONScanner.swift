@@ -6,7 +6,9 @@ import SwarmModel
 /// Skipped values are only checked for balanced brackets and quotes.
 struct JSONScanner {
     /// The input is not what the caller expects.
-    struct Mismatch: Error {}
+    struct Mismatch: Error, CustomStringConvertible {
+        let description = "it is incomplete, or not the expected JSON"
+    }
 
     private let bytes: [UInt8]
     private var position = 0
@@ -111,7 +113,7 @@ struct JSONScanner {
         return isEscaped
     }
 
-    private mutating func takesNull() -> Bool {
+    mutating func takesNull() -> Bool {
         skipSpace()
         guard position < bytes.count, bytes[position] == UInt8(ascii: "n"),
             bytes[position...].starts(with: "null".utf8)

@@ -48,11 +48,7 @@ struct KnownManagers: Hashable, Codable, Sendable {
     }
 
     private static func file(for target: EngineTarget) -> URL? {
-        let directories = [
-            target.environment["XDG_CACHE_HOME"], target.environment["HOME"].map { $0 + "/.cache" },
-        ]
         let name = percentEncoded("\(target.address)")
-        return directories.compactMap(\.self).first { $0.hasPrefix("/") }
-            .map { URL(filePath: "\($0)/skep/managers/\(name).json") }
+        return UserCache.file("managers/\(name).json", in: target.environment)
     }
 }

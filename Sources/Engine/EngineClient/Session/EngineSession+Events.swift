@@ -11,7 +11,10 @@ extension EngineSession {
         var newest = start?.nanoseconds
         var isFirst = start != nil
         while !Task.isCancelled {
-            if let stream = try? await connection.stream(Self.events(after: newest)) {
+            if let stream = try? await connection.stream(
+                Self.events(after: newest),
+                isUrgent: false
+            ) {
                 // Reload everything, because events may have been missed while the stream was
                 // closed.
                 if !isFirst { schedule.missedEvents(until: .now) }

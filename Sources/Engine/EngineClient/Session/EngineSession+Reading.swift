@@ -28,6 +28,8 @@ extension EngineSession {
         if failure != nil { await greetAgain() }
         var differs = false
         let reads = schedule.due(at: .now)
+        // Each write of a large deployment wakes this loop, also during a pause.
+        if reads.isEmpty, hasLoaded { return }
         let listsNodes = !hasLoaded || reads.contains(.list(.nodes))
         let batch = await responsesOverSlowLink(to: reads)
         var next: Task<Response, Never>?
@@ -112,11 +114,13 @@ extension EngineSession {
         publisher.publish(current)
     }
 
-    /// Rereads whether a simulated engine can save its cluster, for which there is no event.
-    private func readStorageFailure() async {
-        guard let status = try? await EngineStatus(of: connection.unverified),
-            status.storageFailure != storageFailure
-        else { return }
+    /// Rereads what a simulated engine has no event for: its clock, which can run fast, and whether
+    /// it can save its cluster.
+    private func readSimulatedStatus() async {
+        guard let status = try? await EngineStatus(of: connection.unverified) else { return }
+        let before = now
+        if let reading = status.clock { clock.hear(of: reading.time, at: reading.responded) }
+        guard status.storageFailure != storageFailure || now - before > .seconds(1) else { return }
         storageFailure = status.storageFailure
         publisher.publish(current)
     }
@@ -137,7 +141,7 @@ extension EngineSession {
         }
         if difference.isAnnounced, schedule.sawChange(at: .now) { listenAgain() }
         lastContact = Self.wallNow
-        if isSimulated, hasLoaded, read == .list(.cluster) { Task { await readStorageFailure() } }
+        if isSimulated, hasLoaded, read == .list(.cluster) { Task { await readSimulatedStatus() } }
         guard failure != nil else { return }
         failure = nil
         endLeaderCheck()
@@ -165,8 +169,10 @@ extension EngineSession {
 
     /// Sends the requests together and then verifies the swarm once, or returns `nil` on a fast link.
     private func responsesOverSlowLink(to reads: [EngineRead]) async -> [Response]? {
+        guard reads.count > 1 else { return nil }
+        if let responses = await pipelinedResponses(to: reads) { return responses }
         let limit = connection.concurrentRequests
-        guard limit > 1, reads.count > 1 else { return nil }
+        guard limit > 1 else { return nil }
         var responses: [Response] = []
         while responses.count < reads.count {
             // Tasks are read after their services.
@@ -182,6 +188,19 @@ extension EngineSession {
             return responses.map { _ in responses[0] }
         }
         return responses
+    }
+
+    /// Returns `nil` if the requests must be sent separately, which also reports any error.
+    private func pipelinedResponses(to reads: [EngineRead]) async -> [Response]? {
+        guard connection.pipelines, failure == nil, deniedLists.isEmpty else { return nil }
+        let (start, time) = (ContinuousClock.now, now)
+        let watch = watchForSilence(reads.contains(.list(.tasks)) ? timeout * 4 : timeout)
+        defer { watch.cancel() }
+        requestCount += reads.count + 1
+        if reads.contains(.list(.tasks)) { fullListings += 1 }
+        return await verifiedResponses(to: reads.map(\.request))?.map {
+            Response(start: start, engineTime: time, took: .now - start, result: .success($0))
+        }
     }
 
     /// Returns the body of a response, or a substitute for a list that a socket proxy denies.
