@@ -205,15 +205,24 @@ extension RolloutResult {
         isRolledBack = !rollback.isSuperseded
         var summary = rollback.summary.map(\.english)
         let stack = rollback.scope.stack
-        let failing = snapshot.store.services(of: .stack(stack)).filter { service in
-            let isUntouched =
-                rollback.scope.kept[service.name] == nil && rollback.sent[service.name] == nil
-            return isUntouched
-                && ReleaseVerdict(of: service, in: snapshot.store, now: snapshot.now) == .failing
+        let untouched = snapshot.store.services(of: .stack(stack)).filter {
+            rollback.scope.kept[$0.name] == nil && rollback.sent[$0.name] == nil
         }
+        let failing = untouched.filter {
+            ReleaseVerdict(of: $0, in: snapshot.store, now: snapshot.now) == .failing
+        }
+        let canaries = untouched.filter { $0.spec.canary != nil }
+        let ended = "The deployment of stack \(stack) has ended."
         if !failing.isEmpty {
-            summary[0] =
-                "The deployment of stack \(stack) has ended. Still on a failed release: \(Amount.list(failing.map(\.name)))"
+            summary[0] = "\(ended) Still on a failed release: \(Amount.list(failing.map(\.name)))"
+        } else if !canaries.isEmpty {
+            summary[0] = ended
+        }
+        if !canaries.isEmpty {
+            summary.append(
+                "An earlier canary of \(Amount.list(canaries.map(\.name))) is still in progress. "
+                    + "To end it too, run skep rollout abort \(stack)."
+            )
         }
         notes += summary
     }

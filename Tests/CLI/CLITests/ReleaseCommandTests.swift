@@ -234,6 +234,21 @@ struct ReleaseCommandTests {
         #expect(try await status("{{.Image}}") == "myapp:v1\nmyapp:v1\n")
     }
 
+    @Test func `the undo of a deployment names the earlier canary that it keeps`() async throws {
+        func stack(api: String, web: String) -> String {
+            """
+              api: {image: "myapp:\(api)"}
+              web: {image: "myapp:\(web)", deploy: {replicas: 2}, depends_on: [api]}
+
+            """
+        }
+        _ = try await deploy(stack(api: "v1", web: "v1"), "--wait")
+        _ = try await swarm.skep("set", "image", "s_web=myapp:v2", "--canary", "1")
+        let result = try await deploy(stack(api: "crash", web: "v2"), "--ordered", "--atomic")
+        #expect(result.errors.contains("An earlier canary of s_web is still in progress"))
+        #expect(!result.errors.contains("is back at its last good release"))
+    }
+
     @Test func `the undo of a first deployment does not claim a good release`() async throws {
         let result = try await deploy(web("crash"), "--atomic")
         #expect(result.code == 1 && result.errors.contains("The deployment of stack s has ended."))

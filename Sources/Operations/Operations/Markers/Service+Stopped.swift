@@ -9,7 +9,7 @@ extension Service {
     ///
     /// A deployment removes the label. docker's scale keeps it, so the previous spec is checked too.
     package var stoppedCount: UInt64? {
-        guard spec.mode.replicas == 0, let text = spec.labels[Self.stoppedLabel],
+        guard spec.isStopped, let text = spec.labels[Self.stoppedLabel],
             let count = UInt64(text.prefix { $0 != "@" }),
             (1...ServiceMode.maximumReplicas).contains(count)
         else { return nil }
@@ -17,4 +17,9 @@ extension Service {
             previousSpec?.labels[Self.stoppedLabel] == text && previousSpec?.mode.replicas != 0
         return wasScaledSince ? nil : count
     }
+}
+
+extension ServiceSpec {
+    /// Whether this is a spec that `skep stack stop` has written.
+    var isStopped: Bool { mode.replicas == 0 && labels[Service.stoppedLabel] != nil }
 }

@@ -72,6 +72,8 @@ package struct Rollback: Sendable {
             if history.current.outcome == .failed, !store.hasOutdatedTasks(service) {
                 throw .onlyFailingRelease
             }
+            // Nobody who rolls a service back means to stop it again.
+            if previous.isStopped, !service.spec.isStopped { throw .neverUpdated }
             var unforced = previous
             unforced.task.forceUpdate = service.spec.task.forceUpdate
             // A rollback can still stop a restart, and keep the remaining old tasks.

@@ -33,6 +33,15 @@ struct StoppedServiceTests {
         #expect(count == 3)
     }
 
+    @Test mutating func `a rollback after the start does not stop the service again`() throws {
+        try live.request(.start, of: "shop_web")
+        live.run(.seconds(30))
+        let (store, service) = (live.store, try #require(live.store.service(named: "shop_web")))
+        #expect(throws: Rollback.Rejection.neverUpdated) {
+            try Rollback(of: service, in: store, now: store.now)
+        }
+    }
+
     @Test mutating func `a later scale wins, even to 0`() throws {
         for replicas in [3, 0] as [UInt64] {
             try live.update("shop_web") { $0.mode = .replicated(replicas: replicas) }
