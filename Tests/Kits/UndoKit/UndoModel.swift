@@ -29,6 +29,8 @@ package struct UndoModel: Sendable {
         let sent: Stack
         let isRecorded: Bool
         let isComplete: Bool
+        /// Whether skep deployed it, and Swarm rolled one of its releases back.
+        let isAttempt: Bool
         /// The services whose release the next deployment replaced before it had run.
         var overtaken: Set<String> = []
 
@@ -58,13 +60,15 @@ package struct UndoModel: Sendable {
         from before: Stack,
         to sent: Stack,
         isRecorded: Bool,
-        isComplete: Bool = true
+        isComplete: Bool = true,
+        isRolledBackBySwarm: Bool = false
     ) {
         let entry = Entry(
             before: before,
             sent: sent,
             isRecorded: isRecorded,
-            isComplete: isComplete
+            isComplete: isComplete,
+            isAttempt: isRecorded && isRolledBackBySwarm
         )
         if running == .deployment, let last = entries.indices.last {
             entries[last].overtaken = Set(entries[last].released).intersection(entry.released)
@@ -84,7 +88,7 @@ package struct UndoModel: Sendable {
     ///
     /// An entry has also failed if it ran with a crashing release that the undo must skip. The undo
     /// changes nothing during a rollback, after an automatic one, or if a service would skip a
-    /// release that worked.
+    /// release that worked. The releases of a single attempt do not count.
     package func predictUndo(of live: Stack) -> Prediction {
         let unchanged = Prediction(stack: live, involvesOtherClient: false, count: 0)
         if running == .undo || isRolledBack { return unchanged }
@@ -107,7 +111,8 @@ package struct UndoModel: Sendable {
                 stack[name] = service
             }
         }
-        for entry in taken {
+        let hasOneFailure = taken.count(where: \.hasFailed) == 1
+        for entry in taken where !(entry.isAttempt && hasOneFailure) {
             for name in entry.released where !entry.overtaken.contains(name) && live[name] != nil {
                 let kept = ["crash", live[name]?.tag, stack[name]?.tag]
                 if !kept.contains(entry.sent[name]?.tag) { return unchanged }

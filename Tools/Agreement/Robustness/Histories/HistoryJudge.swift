@@ -261,7 +261,10 @@ struct HistoryJudge {
                 from: before,
                 to: after,
                 isRecorded: step.isSkep && step.isDeployment,
-                isComplete: isComplete
+                isComplete: isComplete,
+                isRolledBackBySwarm: seen.after.services.contains {
+                    step.releases[$0.shortName] == "crash" && $0.update == "rollback_completed"
+                }
             )
         }
     }

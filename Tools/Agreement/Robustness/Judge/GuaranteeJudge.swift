@@ -27,6 +27,7 @@ final class GuaranteeJudge {
         var restoresVolume = false
         var updatedByDocker: Set<ShopService> = []
         var hasCrashingRelease = false
+        var hasStoppedStack = false
         var lostNode: String?
     }
 
@@ -76,6 +77,7 @@ final class GuaranteeJudge {
         }
         conditions.updatedByDocker.formUnion(step.updatedByDocker)
         if step.goals.values.contains("crash") { conditions.hasCrashingRelease = true }
+        if step.has(.stopsStack) { conditions.hasStoppedStack = true }
         for index in jobs.indices { jobs[index].begin(step, in: cluster) }
         for index in releases.indices {
             releases[index].begin(
@@ -238,6 +240,8 @@ final class GuaranteeJudge {
         {
             return
         }
+        // The abort of a deployment leaves an earlier canary alone, and says so (G6).
+        if after.image == before.image, running.output.contains("An earlier canary of") { return }
         try releases[index].checkRollback(
             by: running.step,
             from: before.image,
@@ -287,10 +291,12 @@ final class GuaranteeJudge {
             if let change, !current.isUpdating || current.isHeld {
                 throw GuaranteeViolation(.leftoverChange, by: step, "\(service.name) has \(change)")
             }
-            // Swarm stops scheduling a pending task when any client updates its service.
+            // Swarm stops scheduling a pending task when any client updates its service, and
+            // docker's rollback can return to the spec of a stopped service.
             let isStuck =
                 conditions.updatedByDocker.contains(service)
-                && cluster.tasks(of: service).contains(where: \.isPending)
+                && (cluster.tasks(of: service).contains(where: \.isPending)
+                    || current.replicas == 0)
             let isExcused = conditions.hasCrashingRelease || conditions.hasFault || isStuck
             if cluster.liveTasks(of: service).isEmpty, !isExcused {
                 throw GuaranteeViolation(.serviceLeftDown, by: step, "\(service.name) has no task")

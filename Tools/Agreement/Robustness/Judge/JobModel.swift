@@ -53,7 +53,8 @@ struct JobModel {
         running = Set(tasks.filter(\.isServing).map(\.id))
 
         let isExcused = steps.contains {
-            $0.step.subcommand == nil || $0.hasWarned(about: job, naming: "run", "job")
+            $0.step.subcommand == nil || $0.step.has(.removesStack)
+                || $0.hasWarned(about: job, naming: "run", "job")
         }
         guard !steps.isEmpty, !isExcused, !hasLostNode else { return }
         if wasStopped, !isReplaced {

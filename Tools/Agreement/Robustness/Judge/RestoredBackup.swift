@@ -21,7 +21,9 @@ struct RestoredBackup {
         }
         if let original = judge.originals?[service] {
             if let change = copy.temporaryChange(comparedTo: original) { return "has \(change)" }
-            if copy.replicas == 0, original.replicas != 0 { return "has no replicas" }
+            if copy.replicas == 0, original.replicas != 0, !judge.conditions.hasStoppedStack {
+                return "has no replicas"
+            }
         }
         let model = judge.releases.first { $0.service == service }
         guard model?.isCanary(copy.release) == true else { return nil }

@@ -133,7 +133,8 @@ struct RoundSetting {
     // MARK: - Whole stacks
 
     var stopStack: ShellStep {
-        ShellStep("skep stack stop -q shop --wait", .waits, .mustSucceed, .staysOpen).withDryRun
+        ShellStep("skep stack stop -q shop --wait", .waits, .mustSucceed, .staysOpen, .stopsStack)
+            .withDryRun
             .with {
                 $0.mayChange = startStack.mayChange
                 $0.cancel = [startStack]
@@ -148,7 +149,7 @@ struct RoundSetting {
 
     var removeStack: ShellStep {
         ShellStep("skep stack rm -q shop --wait", .waits, .mustSucceed, .actsLikeDocker, .staysOpen)
-            .withDryRun.with {
+            .adding(.removesStack).withDryRun.with {
                 $0.mayChange = ClusterFact.specs(of: ShopService.subjects)
                 $0.cancel = [deploy("--wait", .waits)]
             }

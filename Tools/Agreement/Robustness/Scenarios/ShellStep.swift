@@ -51,6 +51,9 @@ struct ShellStep: Sendable {
         /// From now on, skep knows where the data of the round's databases is.
         case pinsData
         case deletesHistory
+        /// The user asks for the services of the stack to stop.
+        case stopsStack
+        case removesStack
         case rollsBack
         case rollsBackOnFailure
         case startsCanary
