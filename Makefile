@@ -1,7 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
-.PHONY: fuzz-parsers build-tests build-all test-system test-long test-sockets test-simulator test-real test-smoke
-.PHONY: test-undo robustness robustness-cluster random-user
+.PHONY: fuzz-parsers build-tests build-all test-system test-sockets test-agreement test-real test-smoke
+.PHONY: test-nightly test-undo robustness robustness-cluster random-user
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -50,6 +50,7 @@ SYSTEM := $(SYSTEM)|^CLITests.([A-Za-z]*Command|ReadOnly|Webhook)|^ComposeTests.
 LONG := /Long/
 # This suite runs serially, because deriving a class code in one test delays the heartbeats of the others.
 CLASSROOM := ^ClassroomTests
+MAIN_KEYS := ^LabTests.MainKeysTests
 # The part of SYSTEM that `make test` runs instead: compatibility with the releases, and a few journeys.
 QUICK := /Quick/|^EndToEndTests.[A-Za-z/]*Released|^HostingTests.(StoredState|Recovery)
 # The scripts limit the number of their engines themselves. All other tests on real engines run serially.
@@ -97,7 +98,7 @@ demo: run ## alias for run
 
 test: TOOLS := curl shellcheck
 lint: TOOLS := shellcheck
-test-system test-smoke robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish zstd
+test-system test-smoke test-nightly robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish zstd
 test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 build-tests: deps
@@ -111,32 +112,36 @@ build-all: deps
 test: build-tests lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
 	@Tests/run.sh --filter '$(QUICK)' $(FEW)
 
-test-system: build-all ## test sockets, terminals, the simulator, agreement and robustness (needs the docker CLI)
+test-system: build-all ## test sockets, terminals, agreement and robustness (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
-	$(MAKE) test-long
-	$(MAKE) -j2 test-sockets test-simulator
+	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
+	$(MAKE) -j2 test-sockets test-agreement
 	$(MAKE) robustness SEEDS=1..4
 	$(MAKE) random-user SEEDS=1..8
 
 test-real: contract lab-test ## run the contract and lab tests on real engines (needs root and an idle machine)
 
-test-smoke: build-all ## run a short test on one real engine (needs root)
+# The installed engine needs no download, and does not change from one day to the next.
+test-smoke: build-all ## test one real engine, and the console's main keys on three real nodes (needs root)
 	Tests/run.sh --filter ^ContractTests.SmokeTests
+	LAB_ENGINE=$${LAB_ENGINE:-installed} Tests/run.sh --filter '$(MAIN_KEYS)'
+
+test-nightly: build-all ## run the long randomized tests, the fuzzer and more seeds of robustness (needs the docker CLI)
+	Tests/run.sh --filter '$(LONG)' --skip UndoRuleTests
+	.build/release/skep-simulate --steps $(STEPS) --seeds $(SEEDS)
+	$(MAKE) robustness SEEDS=5..30
+	$(MAKE) robustness SEEDS=1..10 HISTORIES=1
 
 test-undo: build-all ## compare the undo of every history of up to four actions with its model
 	Tests/run.sh --filter UndoRuleTests
-
-test-long:
-	Tests/run.sh --filter '$(LONG)' --skip UndoRuleTests
-	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
 
 test-sockets:
 	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)' $(FEW)
 
 # The low priority lets the socket tests beside it meet their timeouts.
-test-simulator:
-	nice -n 19 $(MAKE) simulate
+test-agreement:
+	nice -n 19 $(MAKE) agreement
 
 fuzz: simulate ## alias for simulate
 
@@ -193,7 +198,8 @@ endif
 
 lab-test: build-all ## test the console and the operations on real five-node swarms (needs root)
 	@command -v traefik >/dev/null || lab/fetch.sh apps .build/lab-apps
-	PATH="$$PATH:$(CURDIR)/.build/lab-apps/usr/bin" Tests/run.sh --filter ^LabTests
+	PATH="$$PATH:$(CURDIR)/.build/lab-apps/usr/bin" Tests/run.sh --filter ^LabTests --skip '$(MAIN_KEYS)'
+	Tests/run.sh --filter '$(MAIN_KEYS)'
 
 contract: build-all ## compare skep with a real dockerd (needs root)
 	Tests/run.sh --filter '$(SCRIPTS)'

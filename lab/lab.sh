@@ -39,7 +39,7 @@
 # Environment variables (defaults in parentheses): LAB_STATE (/var/lib/skep-lab), LAB_NAME (skl; the prefix of
 # namespace and link names), LAB_NET (192.168.97), LAB_STORAGE (vfs, or overlay2 with --apps; dockerd's storage
 # driver), LAB_SSHD (/usr/sbin/sshd), LAB_CACHE (/var/cache/skep-lab; downloaded programs). `up` also reads LAB_NODES
-# (5, or 1 for m1 alone) and LAB_ENGINE (installed, or current with --apps).
+# (5, 3 for m1 w1 w2, or 1 for m1 alone) and LAB_ENGINE (installed, or current with --apps).
 set -u -o pipefail
 
 STATE=${LAB_STATE:-/var/lib/skep-lab}
@@ -52,7 +52,7 @@ APPS=$CACHE/apps
 LAYERS=$CACHE/layers
 LIBRARIES=$APPS/usr/lib/$(uname -m)-linux-gnu
 NODES=(m1 m2 m3 w1 w2)
-[ -e "$STATE/single" ] && NODES=(m1)
+[ -e "$STATE/nodes" ] && read -ra NODES <"$STATE/nodes"
 export PATH=$PATH:/usr/sbin:/sbin
 unset DOCKER_HOST DOCKER_CONTEXT DOCKER_TLS_VERIFY
 
@@ -367,10 +367,12 @@ command_up() {
   local node option engine=installed
   umask 077; mkdir -p "$STATE" || die "cannot create $STATE"
   case ${LAB_NODES:-5} in
-    1) touch "$STATE/single"; NODES=(m1) ;;
+    1) NODES=(m1) ;;
+    3) NODES=(m1 w1 w2) ;;
     5) ;;
-    *) die "LAB_NODES must be 1 or 5" ;;
+    *) die "LAB_NODES must be 1, 3 or 5" ;;
   esac
+  echo "${NODES[*]}" >"$STATE/nodes"
   for option; do
     case $option in
       --tcp) touch "$STATE/tcp" ;;

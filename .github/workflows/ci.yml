@@ -14,7 +14,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     container:
       image: swift:6.3-bookworm
       # The contract tests start Docker engines in their own namespaces.
@@ -33,7 +33,7 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: make test-real && make image-test
+      - run: make test-real && make image-test && make test-nightly
         if: github.event_name == 'schedule'
 
   package:

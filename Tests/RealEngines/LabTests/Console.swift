@@ -100,7 +100,7 @@ final class Console {
                 .map { $0.trimmingCharacters(in: .whitespaces).lowercased() }
                 .map { $0.replacingOccurrences(of: " drain", with: " drained") }
         } where: {
-            $0.count == 5 && isDesired($0)
+            $0.count == lab.nodes.count && isDesired($0)
         } isSeen: { line, picture in
             let texts = line.split(separator: " ").map(String.init)
             guard let row = picture.framedLines.first(where: { $0.hasPrefix("│" + texts[0]) })

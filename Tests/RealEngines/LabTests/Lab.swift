@@ -10,6 +10,9 @@ final class Lab: Sendable {
     private static let script = root.appending(path: "lab/lab.sh").path
     private static let number = Int(ProcessInfo.processInfo.processIdentifier) % 100
 
+    static let fiveNodes = ["m1", "m2", "m3", "w1", "w2"]
+    static let threeNodes = ["m1", "w1", "w2"]
+
     enum Engine: String {
         case installed, current
 
@@ -20,6 +23,7 @@ final class Lab: Sendable {
 
     let directory: String
     private let engine: Engine
+    let nodes: [String]
     private let name: String
     /// The first three bytes of the nodes' addresses.
     private let network: String
@@ -43,8 +47,12 @@ final class Lab: Sendable {
     }
 
     /// Runs a test that destroys its swarm on a lab of its own.
-    static func disposable(engine: Engine = .chosen, _ test: (Lab) throws -> Void) throws {
-        let lab = Lab(prefix: "skd", network: "10.197.\(number)", engine: engine)
+    static func disposable(
+        engine: Engine = .chosen,
+        nodes: [String] = fiveNodes,
+        _ test: (Lab) throws -> Void
+    ) throws {
+        let lab = Lab(prefix: "skd", network: "10.197.\(number)", engine: engine, nodes: nodes)
         defer { _ = try? lab.script("down") }
         try lab.script("up", "--tls")
         try test(lab)
@@ -53,9 +61,10 @@ final class Lab: Sendable {
     private init(
         prefix: String = "skt",
         network: String = "192.168.\(100 + Lab.number)",
-        engine: Engine = .chosen
+        engine: Engine = .chosen,
+        nodes: [String] = Lab.fiveNodes
     ) {
-        self.engine = engine
+        (self.engine, self.nodes) = (engine, nodes)
         directory = "/tmp/\(prefix)-lab-\(ProcessInfo.processInfo.processIdentifier)"
         (name, self.network) = ("\(prefix)\(Self.number)", network)
     }
@@ -68,7 +77,7 @@ final class Lab: Sendable {
             "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "HOME": "/nonexistent",
             "XDG_CACHE_HOME": directory + "/cache",
             "LAB_STATE": directory, "LAB_NAME": name, "LAB_NET": network,
-            "LAB_ENGINE": engine.rawValue,
+            "LAB_ENGINE": engine.rawValue, "LAB_NODES": "\(nodes.count)",
         ]) { $1 }
         return own
     }
@@ -78,7 +87,7 @@ final class Lab: Sendable {
     func tcp(_ node: String) -> String { "tcp://\(address(node)):2376" }
 
     func address(_ node: String) -> String {
-        let index = ["m1", "m2", "m3", "w1", "w2"].firstIndex(of: node) ?? 0
+        let index = nodes.firstIndex(of: node) ?? 0
         return "\(network).\(index + 1)"
     }
 
