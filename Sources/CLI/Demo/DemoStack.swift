@@ -6,7 +6,7 @@ import Stacks
 import SwarmModel
 import SwarmStore
 
-/// The user's own stack for the demo, and the stand-ins for what it expects of a cluster.
+/// The user's own stack for the demo, and placeholders for what it expects of a cluster.
 struct DemoStack: Sendable {
     private static let usualFileNames = ["stack", "docker-stack", "compose", "docker-compose"]
     private static let placeholder = Array("simulated".utf8)

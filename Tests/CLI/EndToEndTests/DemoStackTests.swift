@@ -20,7 +20,7 @@ extension EndToEndTests {
             configs: {site: {external: true}}
             """
 
-        @Test func `a stack runs with stand-ins for its external objects and nodes`() throws {
+        @Test func `a stack runs with placeholders for its external objects and nodes`() throws {
             let home = try Home()
             let file = home.directory.path + "/shop.yml"
             try Self.stack.write(toFile: file, atomically: true, encoding: .utf8)

@@ -88,3 +88,15 @@ extension ClusterState {
         }
     }
 }
+
+extension KnownTaskError {
+    /// Returns the entry for a container's last log lines.
+    ///
+    /// Only the last error and the last few records count, because the process survived the others.
+    static func matching(log: [String]) -> KnownTaskError? {
+        let readings = LogClassifier.readings(of: log)
+        let start = readings.suffix(4).map(\.first).min() ?? 0
+        let lines = Crash.lastError(in: readings).map { log[$0] } + log[start...].reversed()
+        return lines.compactMap(matching).first(where: \.isInLog)
+    }
+}

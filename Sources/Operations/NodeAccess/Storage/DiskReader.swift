@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import EngineClient
@@ -149,7 +150,7 @@ extension DiskSpace {
     ///
     /// The runtime cannot start `df` if the node's temporary directory is on the full disk too.
     init?(df text: String) {
-        if text.contains("no space left on device") {
+        if KnownTaskError.isFullDisk(text) {
             self = .exhausted
             return
         }

@@ -144,5 +144,5 @@ extension SwarmTask {
 
 extension SwarmTask {
     /// Whether the node has rejected the task because it could not write to its disk.
-    var hasHitFullDisk: Bool { status.error.hasSuffix("no space left on device") }
+    var hasHitFullDisk: Bool { KnownTaskError.isFullDisk(status.error) }
 }

@@ -3,26 +3,26 @@ import YAMLText
 
 /// An entry of `catalogs/task-errors.yml`, which describes the fields.
 package struct KnownTaskError: Sendable {
-    struct Sample: Sendable {
-        let text: String
-        let source: String
+    package struct Sample: Sendable {
+        package let text: String
+        package let source: String
     }
 
     /// The command that follows the text of a fix.
-    enum Action: String {
+    package enum Action: String, Sendable {
         case restart, manager, why, logs
         case registryAuth = "registry-auth"
     }
 
-    let group: String
-    let title: String
+    package let group: String
+    package let title: String
     package let name: String
-    let cause: String
-    let fix: String
-    let action: Action?
-    let fixWithMemoryLimit: String?
-    let isInLog: Bool
-    let samples: [Sample]
+    package let cause: String
+    package let fix: String
+    package let action: Action?
+    package let fixWithMemoryLimit: String?
+    package let isInLog: Bool
+    package let samples: [Sample]
     private let phrases: [ErrorPhrase]
     private let required: [ErrorPhrase]
     private let excluded: [ErrorPhrase]
@@ -39,22 +39,17 @@ package struct KnownTaskError: Sendable {
     package var example: String { samples.first?.text ?? title }
 
     /// Returns the only entry that matches, because a choice between two entries would be a guess.
-    static func matching(_ error: String) -> KnownTaskError? {
+    package static func matching(_ error: String) -> KnownTaskError? {
         let found = all.filter { $0.matches(error) }
         return found.count == 1 ? found.first : nil
     }
 
-    /// Returns the entry for a container's last log lines.
-    ///
-    /// Only the last error and the last few records count, because the process survived the others.
-    static func matching(log: [String]) -> KnownTaskError? {
-        let readings = LogClassifier.readings(of: log)
-        let start = readings.suffix(4).map(\.first).min() ?? 0
-        let lines = Crash.lastError(in: readings).map { log[$0] } + log[start...].reversed()
-        return lines.compactMap(matching).first(where: \.isInLog)
+    /// Whether an error reports a full disk, and not another limit that has the same error code.
+    package static func isFullDisk(_ error: String) -> Bool {
+        !error.isEmpty && all.first { $0.name == "disk-full" }?.matches(error) == true
     }
 
-    func matches(_ error: String) -> Bool {
+    package func matches(_ error: String) -> Bool {
         let bytes = Array(error.utf8)
         func hasAny(_ phrases: [ErrorPhrase]) -> Bool { phrases.contains { $0.occurs(in: bytes) } }
         return hasAny(phrases) && (required.isEmpty || hasAny(required)) && !hasAny(excluded)
