@@ -221,7 +221,7 @@ struct ReadSchedule: Sendable {
     /// Schedules a changed service's tasks to be read now and polled for a while.
     mutating func touch(_ service: ServiceID, at now: Instant) {
         touched.insert(service)
-        warm[service] = now + Self.warmth
+        warm[service] = max(warm[service] ?? now, now + Self.warmth)
         hurry(from: now)
     }
 

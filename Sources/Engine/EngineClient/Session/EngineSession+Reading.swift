@@ -56,6 +56,9 @@ extension EngineSession {
                 guard generation == self.generation else { return }
                 let took = batch == nil ? .now - start : response.took
                 readTimes.record(read, at: response.engineTime, changed: difference.services)
+                // The tasks of a batch were requested after its services, and so show their changes.
+                let seen = batch == nil ? .now : start
+                for service in difference.services { schedule.touch(service, at: seen) }
                 record(difference, of: read, at: start, took: took)
                 if hasLoaded {
                     schedule.rest(after: read, bytes: bytes.count, took: took, at: .now)
@@ -132,7 +135,6 @@ extension EngineSession {
         took: Duration
     ) {
         schedule.wasRead(read, at: start, took: took, differs: difference.isThere)
-        for service in difference.services { schedule.touch(service, at: .now) }
         if difference.isThere, hasLoaded, read == .list(.services) {
             // A denied list is derived from the services.
             for list in deniedLists.intersection([.secrets, .configs]) {
