@@ -50,6 +50,18 @@ struct StackCommandTests {
         #expect(try await swarm.skep("plan", "-c", file, "s").code == 0)
     }
 
+    @Test(arguments: ["s", "s_web"])
+    func `an undo does not stop a stack that a deployment has started`(name: String) async throws {
+        try #require(try await swarm.skep("stack", "stop", "s", "--wait").code == 0)
+        let text = try String(contentsOfFile: file, encoding: .utf8)
+        _ = try swarm.write(text.replacing(#"1", configs"#, with: #"2", configs"#), to: "s.yml")
+        try #require(try await swarm.skep("deploy", "-c", file, "s", "--wait").code == 0)
+        let undo = try await swarm.skep("rollout", "undo", name, "--wait")
+        #expect(undo.code == 0, "\(undo.errors)")
+        #expect(try await tasks("s_web", "{{.Image}}") == "plain:1\nplain:1\nplain:1\n")
+        #expect(try await tasks("s_db", "{{.Image}}") == "plain:1\n")
+    }
+
     @Test func `a removal has a dry run, and can be repeated`() async throws {
         let dryRun = try await swarm.skep("stack", "rm", "s", "--dry-run")
         #expect(dryRun.code == 0 && dryRun.errors.contains("s: 4 services"))

@@ -9,10 +9,8 @@ extension Service {
     ///
     /// A deployment removes the label. docker's scale keeps it, so the previous spec is checked too.
     package var stoppedCount: UInt64? {
-        guard spec.isStopped, let text = spec.labels[Self.stoppedLabel],
-            let count = UInt64(text.prefix { $0 != "@" }),
-            (1...ServiceMode.maximumReplicas).contains(count)
-        else { return nil }
+        guard let count = spec.stoppedCount else { return nil }
+        let text = spec.labels[Self.stoppedLabel]
         let wasScaledSince =
             previousSpec?.labels[Self.stoppedLabel] == text && previousSpec?.mode.replicas != 0
         return wasScaledSince ? nil : count
@@ -20,6 +18,20 @@ extension Service {
 }
 
 extension ServiceSpec {
-    /// Whether this is a spec that `skep stack stop` has written.
-    var isStopped: Bool { mode.replicas == 0 && labels[Service.stoppedLabel] != nil }
+    /// The replica count before the stop, if this is a spec that `skep stack stop` has written.
+    var stoppedCount: UInt64? {
+        guard mode.replicas == 0, let text = labels[Service.stoppedLabel],
+            let count = UInt64(text.prefix { $0 != "@" })
+        else { return nil }
+        return (1...ServiceMode.maximumReplicas).contains(count) ? count : nil
+    }
+
+    /// This earlier spec as the target of a rollback, which never stops a started service again.
+    func asRollbackTarget(of later: ServiceSpec) -> ServiceSpec {
+        guard let count = stoppedCount, later.mode.replicas != 0 else { return self }
+        var spec = self
+        spec.mode = .replicated(replicas: count)
+        spec.labels[Service.stoppedLabel] = nil
+        return spec
+    }
 }

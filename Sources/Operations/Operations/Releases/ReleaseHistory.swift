@@ -117,7 +117,7 @@ package struct ReleaseHistory: Sendable {
         var spec = current.spec
         for (before, after) in zip(releases, releases.dropFirst()).reversed()
         where before.number >= target.number {
-            after.initialSettings?.revert(&spec, to: before.spec)
+            after.initialSettings?.revert(&spec, to: before.spec.asRollbackTarget(of: spec))
         }
         return spec.withRelease(of: target.spec)
     }

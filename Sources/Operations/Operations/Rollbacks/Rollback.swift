@@ -72,8 +72,10 @@ package struct Rollback: Sendable {
             if history.current.outcome == .failed, !store.hasOutdatedTasks(service) {
                 throw .onlyFailingRelease
             }
-            // Nobody who rolls a service back means to stop it again.
-            if previous.isStopped, !service.spec.isStopped { throw .neverUpdated }
+            // Swarm's own rollback can restore only the exact previous spec.
+            guard previous.asRollbackTarget(of: service.spec) == previous else {
+                throw .neverUpdated
+            }
             var unforced = previous
             unforced.task.forceUpdate = service.spec.task.forceUpdate
             // A rollback can still stop a restart, and keep the remaining old tasks.

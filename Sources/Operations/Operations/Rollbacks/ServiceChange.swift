@@ -59,7 +59,7 @@ struct ServiceChange: Hashable, Sendable {
     func revertingSettings(of later: ServiceSpec) -> ServiceSpec {
         guard let before, let sent else { return later }
         var spec = later
-        ServiceSettings(sent).revert(&spec, to: before)
+        ServiceSettings(sent).revert(&spec, to: before.asRollbackTarget(of: later))
         return spec.withRelease(of: later)
     }
 
