@@ -243,7 +243,7 @@ struct ReleaseCommandTests {
             """
         }
         _ = try await deploy(stack(api: "v1", web: "v1"), "--wait")
-        _ = try await swarm.skep("set", "image", "s_web=myapp:v2", "--canary", "1")
+        _ = try await deploy(stack(api: "v1", web: "v2"), "--canary", "1")
         let result = try await deploy(stack(api: "crash", web: "v2"), "--ordered", "--atomic")
         #expect(result.errors.contains("An earlier canary of s_web is still in progress"))
         #expect(!result.errors.contains("is back at its last good release"))

@@ -58,8 +58,10 @@ struct StackCommandTests {
         try #require(try await swarm.skep("deploy", "-c", file, "s", "--wait").code == 0)
         let undo = try await swarm.skep("rollout", "undo", name, "--wait")
         #expect(undo.code == 0, "\(undo.errors)")
-        #expect(try await tasks("s_web", "{{.Image}}") == "plain:1\nplain:1\nplain:1\n")
-        #expect(try await tasks("s_db", "{{.Image}}") == "plain:1\n")
+        for (service, count) in [("s_web", 3), ("s_db", 1)] {
+            let all = try await tasks(service, "{{.State}} {{.Image}}").split(separator: "\n")
+            #expect(all.count { $0 == "running plain:1" } == count, "\(all)")
+        }
     }
 
     @Test func `a removal has a dry run, and can be repeated`() async throws {

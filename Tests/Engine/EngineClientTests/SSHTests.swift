@@ -105,10 +105,10 @@ import Testing
             to: EngineTarget(address: address, name: "far", environment: environment)
         )
         #expect(await session.snapshot().store.service(id)?.name == "web")
+        let trips = try String(contentsOf: requests, encoding: .utf8).split(separator: "\n")
         await session.close()
         await served.stop()
 
-        let trips = try String(contentsOf: requests, encoding: .utf8).split(separator: "\n")
         let first = try #require(trips.first?.split(separator: " ").first)
         let lists = "swarm nodes services networks secrets configs volumes containers tasks swarm"
         #expect(trips.prefix(3) == ["\(first) _ping", "\(first) info", "\(first) \(lists)"])

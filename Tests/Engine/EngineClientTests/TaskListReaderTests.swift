@@ -15,15 +15,12 @@ struct TaskListReaderTests {
         }
     }
 
-    @Test(arguments: [(7, 0, "known"), (6, 0, "started"), (7, 1, "started")])
-    func `reuses a known task only if its version and time are the same`(
-        version: UInt64,
-        secondsLater: Int,
-        message: String
-    ) throws {
+    @Test(arguments: [(7, "known"), (6, "started")])
+    func `reuses a known task only if its version is the same`(version: UInt64, message: String)
+        throws
+    {
         var known = try #require(try read(Self.unusual).last)
         (known.meta.version, known.status.message) = (version, "known")
-        known.meta.updatedAt = known.meta.updatedAt + .seconds(secondsLater)
         let tasks = try TaskListReader.tasks(in: Self.unusual) { _ in
             known
         } lookup: { _, _ in

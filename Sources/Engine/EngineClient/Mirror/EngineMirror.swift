@@ -214,7 +214,7 @@ struct EngineMirror: Sendable {
     /// Merges a partial task list, which replaces the `known` tasks.
     mutating func merge(tasks bytes: [UInt8], insteadOf known: [TaskID]) throws -> Bool {
         let before = unreadableObjects[.tasks] ?? []
-        let listed = try tasks(in: bytes)
+        let listed = try tasks(in: bytes, reusing: store)
         // Keep the unreadable tasks that this list did not cover. The next full list updates them.
         let named = Set(listed.map { ObjectReference.task($0.id) })
         let new = unreadableObjects[.tasks] ?? []
@@ -227,25 +227,22 @@ struct EngineMirror: Sendable {
         return differs || before != unreadableObjects[.tasks]
     }
 
-    /// Decodes a task list, except for the tasks that have not changed.
-    private mutating func tasks(in bytes: [UInt8]) throws -> [SwarmTask] {
+    /// Decodes a task list, except for the tasks that have the same version in `known`.
+    ///
+    /// The full list reuses no tasks, because versions can repeat after a swarm is restored.
+    private mutating func tasks(in bytes: [UInt8], reusing known: Store? = nil) throws
+        -> [SwarmTask]
+    {
         var tasks: [SwarmTask]
         do {
             // Looking up a name copies the service, so do it once for each service.
             var names: [ServiceID: String] = [:]
-            let mirror = self
-            func name(of service: ServiceID) -> String {
-                let name = names[service] ?? mirror.name(of: service)
-                names[service] = name
-                return name
-            }
-            tasks = try TaskListReader.tasks(in: bytes) { id in
-                // A task that was read before its service has no proper name yet.
-                mirror.store.task(id).flatMap {
-                    $0.serviceName == name(of: $0.serviceID) ? $0 : nil
-                }
+            tasks = try TaskListReader.tasks(in: bytes) {
+                known?.task($0)
             } lookup: { service, json in
-                (name(of: service), try shared(json, of: service))
+                let name = names[service] ?? name(of: service)
+                names[service] = name
+                return (name, try shared(json, of: service))
             }
             unreadableObjects[.tasks] = nil
         } catch {

@@ -11,8 +11,7 @@ enum TaskListReader {
 
     /// Returns the tasks that belong to a service.
     ///
-    /// A task that `known` returns with the listed version and times is not decoded again. The
-    /// version alone can repeat after a swarm is restored.
+    /// A task that `known` returns with the listed version is not decoded again.
     static func tasks(
         in bytes: [UInt8],
         known: (TaskID) -> SwarmTask?,
@@ -43,13 +42,13 @@ enum TaskListReader {
         try scanner.members { key, value in
             switch key {
             case "ID": id = TaskID(try value.string())
-            case "Version": meta.version = try index(&value)
-            case "CreatedAt": meta.createdAt = try moment(&value)
-            case "UpdatedAt":
-                meta.updatedAt = try moment(&value)
-                guard let task = id.flatMap(known), task.meta == meta else { break }
+            case "Version":
+                meta.version = try index(&value)
+                guard let task = id.flatMap(known), task.meta.version == meta.version else { break }
                 unchanged = task
                 try value.skipRemainingMembers()
+            case "CreatedAt": meta.createdAt = try moment(&value)
+            case "UpdatedAt": meta.updatedAt = try moment(&value)
             case "Spec": json = try value.skip()
             case "ServiceID": service = ServiceID(try value.string())
             case "Slot": slot = try value.integer()
