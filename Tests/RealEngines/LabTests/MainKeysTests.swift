@@ -81,7 +81,6 @@ private struct Shop {
         for node in ["w1", "w2"] {
             try select(node, in: "nodes", pressing: "M")
             try skep.agree("Promote")
-            try skep.terminal.type("<esc>")
             try skep.nodesAgree("\(node) as a manager") {
                 $0.contains("\(node) ready active reachable")
             }
@@ -120,8 +119,13 @@ private struct Shop {
     private func select(_ name: String, in table: String, pressing key: String) throws {
         try skep.command(table)
         try skep.see("┌─ \(table)")
-        try skep.terminal.type("/^u\(name)<enter>")
-        try skep.see("row 1 of 1")
+        try skep.see("│\(name) ")
+        // A filter would also match the random IDs of other rows.
+        for row in 1... {
+            try skep.terminal.type(row == 1 ? "g" : "j")
+            try skep.see("─ row \(row) of")
+            if skep.terminal.picture.lines.contains(where: { $0.hasPrefix("▌\(name) ") }) { break }
+        }
         try skep.terminal.type(key)
     }
 
