@@ -138,7 +138,7 @@ package struct NodeDiskUsage: Hashable, Sendable {
 }
 
 /// The total and free space of a disk, in bytes.
-package struct DiskSpace: Hashable, Sendable {
+package struct DiskSpace: Hashable, Codable, Sendable {
     package var total: Int64
     package var free: Int64
 

@@ -10,4 +10,21 @@ package enum UserCache {
         return directories.compactMap(\.self).first { $0.hasPrefix("/") }
             .map { URL(filePath: "\($0)/skep/\(name)") }
     }
+
+    /// Returns `nil` if the file is missing or invalid.
+    package static func read<Value: Decodable>(_ type: Value.Type, from file: URL?) -> Value? {
+        guard let file, let data = try? Data(contentsOf: file) else { return nil }
+        return try? JSONDecoder().decode(type, from: data)
+    }
+
+    /// Writes the file if possible.
+    package static func write(_ value: some Encodable, to file: URL?) {
+        guard let file else { return }
+        try? FileManager.default.createDirectory(
+            at: file.deletingLastPathComponent(),
+            withIntermediateDirectories: true,
+            attributes: [.posixPermissions: 0o700]
+        )
+        try? JSONEncoder().encode(value).write(to: file, options: .atomic)
+    }
 }

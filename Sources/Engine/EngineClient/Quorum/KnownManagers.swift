@@ -30,22 +30,10 @@ struct KnownManagers: Hashable, Codable, Sendable {
 
     /// Reads the cache, which is empty if the file is missing or invalid.
     init(cachedFor target: EngineTarget) {
-        guard let file = Self.file(for: target), let data = try? Data(contentsOf: file),
-            let cached = try? JSONDecoder().decode(Self.self, from: data)
-        else { return }
-        self = cached
+        if let cached = UserCache.read(Self.self, from: Self.file(for: target)) { self = cached }
     }
 
-    /// Writes the cache if possible.
-    func cache(for target: EngineTarget) {
-        guard let file = Self.file(for: target) else { return }
-        try? FileManager.default.createDirectory(
-            at: file.deletingLastPathComponent(),
-            withIntermediateDirectories: true,
-            attributes: [.posixPermissions: 0o700]
-        )
-        try? JSONEncoder().encode(self).write(to: file, options: .atomic)
-    }
+    func cache(for target: EngineTarget) { UserCache.write(self, to: Self.file(for: target)) }
 
     private static func file(for target: EngineTarget) -> URL? {
         let name = percentEncoded("\(target.address)")
