@@ -15,7 +15,9 @@ struct DiskFeature: ConsoleFeature {
             model.disks.known.note(disk, of: node)
             show(in: &model)
             return []
-        case .received(.nodes(_, .storage(.pruned))): return model.disks.keep([])
+        case .received(.nodes(_, .storage(.pruned(let node, let outcome)))):
+            if outcome.removed > 0 { model.disks.known.forget(node) }
+            return model.disks.keep([])
         case .sync:
             if model.cluster?.disks.version != model.disks.known.version { show(in: &model) }
             let hasDisks = model.cluster?.snapshot.hasDisks == true && !model.isTrial

@@ -28,6 +28,13 @@ package struct NodeDisks: Sendable {
         if wasScarce || new.space?.isScarce == true || isNewlyKnown { findingsVersion += 1 }
     }
 
+    /// Makes the space unknown after a prune, because the node may have no container to measure it in.
+    package mutating func forget(_ node: NodeID) {
+        guard disks.removeValue(forKey: node) != nil else { return }
+        version += 1
+        findingsVersion += 1
+    }
+
     /// A short read of a log must not replace the result of a longer one.
     private static func merging(_ logs: [ContainerLogSize], with earlier: [ContainerLogSize])
         -> [ContainerLogSize]

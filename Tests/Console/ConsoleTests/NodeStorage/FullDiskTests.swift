@@ -83,6 +83,16 @@ struct FullDiskTests {
         #expect(live.driver.model.findings.problems.isEmpty)
     }
 
+    @Test(arguments: [0, 1])
+    func `a full disk is unknown after a prune has removed something`(removed: Int) throws {
+        var live = try realCluster()
+        try live.measure("node2", free: 0)
+        let reply = StorageReply.pruned(try live.node("node2").id, PruneOutcome(removed: removed))
+        live.send(.nodes(NodeCallID(number: 0), .storage(reply)))
+        try live.measure("node2", free: nil)
+        #expect(live.driver.model.findings.problems.map(\.kind) == (removed == 0 ? [.disk] : []))
+    }
+
     @Test func `a short read keeps the size from a long one, and a prune discards it`() throws {
         var live = try realCluster()
         let node = try live.node("node2").id
