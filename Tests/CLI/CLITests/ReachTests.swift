@@ -42,6 +42,16 @@ struct ReachTests {
         ).map(\.text.string).joined(separator: "\n")
     }
 
+    @Test mutating func `an old Traefik ignores the label of the Swarm provider`() throws {
+        try swarm.docker("docker service rm proxy")
+        try swarm.docker(
+            "\(Self.create) proxy --network front traefik:v2.11 --providers.docker.swarmMode=true"
+        )
+        let flags = "--network front --network back -l traefik.swarm.network=front \(Self.route)"
+        try swarm.docker("\(Self.create) site \(flags) plain:1.0")
+        #expect(try why("site").contains("no traefik.docker.network label"))
+    }
+
     @Test(arguments: [
         ("--network front --container-label \(router)", "container labels", true),
         ("--network front -l \(router)", "lacks the label traefik.enable", true),

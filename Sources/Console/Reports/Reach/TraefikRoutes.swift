@@ -158,9 +158,7 @@ struct TraefikRoutes {
             labels.keys.contains { $0.hasPrefix("traefik.docker.") }
             || TraefikLabel.isOldProxy(proxy.spec)
         let key = usesDocker ? "traefik.docker.network" : "traefik.swarm.network"
-        let wanted =
-            labels["traefik.swarm.network"] ?? labels["traefik.docker.network"]
-            ?? proxy.value(of: "network")
+        let wanted = labels[key] ?? proxy.value(of: "network")
         let chosen = attached.first { wanted != nil && store.network($0)?.name == wanted }
         // A forecast has networks whose names are unknown, and a file can set the default network.
         let isUnknown =
