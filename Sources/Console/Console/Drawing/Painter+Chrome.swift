@@ -45,11 +45,8 @@ extension Painter {
     private mutating func redrawHeader(in rect: Rect) {
         let identity = identity(in: rect)
         let first = identity + pastBanner + managers
-        let (totals, details) = counts
-        let others =
-            totals + condition + [operations] + (rect.rows == 1 ? identity + pastBanner : [])
-        let taken = others.filter { !$0.isEmpty }.reduce(0) { $0 + $1.width + 3 }
-        let problems = problems(width: rect.columns - taken)
+        let notices = condition + [operations] + (rect.rows == 1 ? identity + pastBanner : [])
+        let (totals, problems) = totalsAndProblems(beside: notices, width: rect.columns)
         let second = totals + [problems]
         if rect.rows == 1 {
             drawParts(
@@ -70,6 +67,17 @@ extension Painter {
             row: rect.row + 1,
             in: rect
         )
+    }
+
+    /// Shortens the totals if only that makes room for the headline.
+    private func totalsAndProblems(beside notices: [Line], width: Int) -> ([Line], Line) {
+        let count = problems()
+        for totals in [totals(isShort: false), totals(isShort: true)] {
+            let taken = (totals + notices).filter { !$0.isEmpty }.reduce(0) { $0 + $1.width + 3 }
+            let line = problems(width: width - taken)
+            if line != count { return (totals, line) }
+        }
+        return (totals(isShort: false), count)
     }
 
     /// Draws the parts in order, skipping any that do not fit.
@@ -149,8 +157,8 @@ extension Painter {
         return parts
     }
 
-    private var counts: (totals: [Line], details: [Line]) {
-        guard let cluster = known else { return ([], []) }
+    private func totals(isShort: Bool) -> [Line] {
+        guard let cluster = known else { return [] }
         let total = cluster.nodeOrder.count
         let (running, desired) = (cluster.runningReplicas, cluster.store.taskTally.desired)
         let isChanging = running < desired && model.findings.problems.isEmpty
@@ -160,12 +168,19 @@ extension Painter {
             model.connection == .connected && !cluster.isWithoutSwarm
             && !cluster.snapshot.managers.hasQuorum
         let caution = isBlind ? [Line("LAST KNOWN:", .bad)] : []
-        let parts: [Line] = [
-            [Span("nodes ", .dim), Span("\(cluster.readyNodes)/\(total) ready")],
-            [Span("tasks ", .dim), Span("\(running)/\(desired) running", tasks)],
-        ]
+        var nodeCount = Span("\(cluster.readyNodes)/\(total) ready")
+        var taskCount = Span("\(running)/\(desired) running", tasks)
+        if isShort {
+            nodeCount = Span("\(cluster.readyNodes)/\(total)".safe)
+            taskCount = Span("\(running)/\(desired)".safe, tasks)
+        }
+        return caution + [[Span("nodes ", .dim), nodeCount], [Span("tasks ", .dim), taskCount]]
+    }
+
+    private var details: [Line] {
+        guard let cluster = known else { return [] }
         let services: Line = [Span("services ", .dim), Span("\(cluster.serviceOrder.count)")]
-        return (caution + parts, [operations, updating(in: cluster), services])
+        return [operations, updating(in: cluster), services]
     }
 
     /// The likely cause, or else the worst problem.

@@ -25,6 +25,16 @@ struct NodesViewTests {
         #expect(String(alarms.compactMap(\.character)) == "✗ 3 problems  node3 down")
     }
 
+    @Test func `the header names the problem beside an operation at 80 columns`() throws {
+        var live = try LiveCluster(managers: 3, workers: 2, size: Size(columns: 80, rows: 24))
+        try live.create("web", replicas: 12)
+        live.run(.seconds(30))
+        try live.request(.image("plain:2", try CanaryPlan(steps: "1", bake: nil)), of: "web")
+        try live.lose("node3")
+        let header = live.driver.text.split(separator: "\n")[1]
+        #expect(header.contains("node3 down") && header.contains(":operations 1"), "\(header)")
+    }
+
     @Test(arguments: [false, true])
     func `the node with the data of a crashing or stopped database does not recover`(
         isStopped: Bool
