@@ -197,7 +197,8 @@ struct ChangeRunner: Sendable {
         for case let request as ServiceRequest in requests {
             if case .scale(let count) = request.kind { replicas[request.id] = count }
             if [.stop, .start].contains(request.kind) {
-                replicas[request.id] = sent[request.id]?.mode.replicas
+                let spec = sent[request.id] ?? services.first { $0.id == request.id }?.spec
+                replicas[request.id] = spec?.mode.replicas
             }
             if case .rollback = request.kind, sent[request.id] == nil { joined.insert(request.id) }
         }

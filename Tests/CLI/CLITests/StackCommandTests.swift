@@ -64,6 +64,20 @@ struct StackCommandTests {
         }
     }
 
+    @Test(arguments: [
+        (["scale", "s_web=5"], 5), (["stack", "stop", "s", "--accept", "release"], 0),
+    ])
+    func `a scale does not wait for the promotion of a canary`(command: [String], count: Int)
+        async throws
+    {
+        let canary = try await swarm.skep("set", "image", "s_web=plain:2", "--canary", "1")
+        try #require(canary.code == 0, "\(canary.errors)")
+        let scale = try await swarm.skep(command + ["--wait", "--timeout", "1m"])
+        #expect(scale.code == 0, "\(scale.errors)")
+        let states = try await tasks("s_web", "{{.State}}").split(separator: "\n")
+        #expect(states.count { $0 == "running" } == count)
+    }
+
     @Test func `a removal has a dry run, and can be repeated`() async throws {
         let dryRun = try await swarm.skep("stack", "rm", "s", "--dry-run")
         #expect(dryRun.code == 0 && dryRun.errors.contains("s: 4 services"))

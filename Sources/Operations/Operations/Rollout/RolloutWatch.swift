@@ -43,7 +43,11 @@ package struct RolloutWatch: Sendable {
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
         guard stopReason == nil else { return [] }
         let store = snapshot.store
-        for service in services.compactMap({ store.service($0.id) }) { supervisor.add(service) }
+        for watch in services {
+            guard let service = store.service(watch.id) else { continue }
+            // A scale has no gates, and must end before the canary does.
+            if !watch.isScale || service.spec.canary == nil { supervisor.add(service) }
+        }
         let commands = supervisor.step(snapshot)
         for index in services.indices {
             guard let service = store.service(services[index].id) else { continue }

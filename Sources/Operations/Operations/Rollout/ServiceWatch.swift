@@ -164,6 +164,7 @@ package struct ServiceWatch: Sendable {
     }
 
     package var hasFailed: Bool { if case .failed = state { true } else { false } }
+    var isScale: Bool { replicas != nil }
     var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
 
     /// Processes a new snapshot, in which the service may be part of a canary.
@@ -318,6 +319,7 @@ extension ServiceWatch {
         switch diagnosis.verdict {
         case .failed(.noEligibleNode) where allowsNoEligibleNode: return .done
         case .failed(let failure): return .failed(text?.message(failure, of: diagnosis) ?? "")
+        case .pending where isScaled(diagnosis, in: snapshot): return .done
         case .pending:
             let obstacle = text?.obstacle(of: diagnosis)
             let step = obstacle == nil ? text?.step(of: diagnosis, in: canary) : nil
@@ -338,6 +340,20 @@ extension ServiceWatch {
         )
         if readiness == .ready { return .done }
         return desired == 0 ? .turning(up: up, desired: desired, obstacle: nil) : .settling
+    }
+
+    /// Whether a scale is complete during a canary or a pause, which only the user may end.
+    private func isScaled(_ diagnosis: ServiceDiagnosis, in snapshot: ClusterSnapshot) -> Bool {
+        guard isScale, [.canary, .pausedByOperator].contains(diagnosis.update),
+            [.running, .scaledToZero].contains(diagnosis.tasks)
+        else { return false }
+        let readiness = Readiness(
+            of: snapshot.store.tasks(of: id).filter { $0.isLive && $0.isDesired },
+            monitor: (diagnosis.service.userSpec.update ?? .standard).effectiveMonitor,
+            observed: snapshot.observed,
+            since: changedAt
+        )
+        return readiness == .ready
     }
 
     private func cause(_ diagnosis: ServiceDiagnosis) -> String {
