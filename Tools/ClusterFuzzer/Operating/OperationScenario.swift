@@ -14,7 +14,7 @@ extension Scenario {
         self.init(seed: seed, nodes: writer.machines, steps: writer.setup())
         // Each operation takes minutes of simulated time, so these scenarios have fewer steps.
         while self.steps.count < steps / 2 { self.steps += writer.episode() }
-        self.steps += writer.release() + writer.volumeMove() + writer.restore()
+        self.steps += writer.release() + writer.volumeMove() + writer.restore() + writer.rotation()
     }
 }
 
@@ -204,6 +204,16 @@ private struct OperationScenarioWriter {
         steps.append(soon(.operate(.crash(afterRequests: draw.number(0...6)))))
         return steps + [later(.operate(.restore))] + interference(with: lost)
             + [later(.operate(.restore))]
+    }
+
+    /// A rotation of the config of two services, which is interfered with and repeated.
+    mutating func rotation() -> [ScenarioStep] {
+        var users = [service("r1"), service("r2")]
+        for index in users.indices { users[index].configs = ["site"] }
+        let rotate = ScenarioAction.operate(.rotate(config: "site"))
+        var steps = [later(.createConfig("site"))] + users.map { soon(.createService($0)) }
+        steps += [later(rotate)] + users.flatMap { interference(with: $0) }
+        return steps + [later(rotate)]
     }
 
     private mutating func interference(with plan: ServicePlan) -> [ScenarioStep] {

@@ -35,8 +35,11 @@ extension OperationWatch {
             model.lastClientWrite == model.lastDeployment, isUndisturbed(at: now)
         else { return }
         let tasks = store.tasks(of: service.id).filter { $0.isDesired && $0.state == .running }
+        let configs = service.spec.task.container.configs
         findings.expect(
-            tasks.allSatisfy { $0.image == service.image }
+            tasks.allSatisfy {
+                $0.image == service.image && $0.spec.value.container.configs == configs
+            }
                 && tasks.count >= service.spec.mode.replicas ?? 0 || !Self.isGood(service.image),
             .wavesAreOrdered,
             "a wave started while \(service.name) ran \(tasks.map(\.image))"

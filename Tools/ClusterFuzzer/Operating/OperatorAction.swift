@@ -11,6 +11,7 @@ package enum OperatorAction: Hashable, Codable, Sendable {
     case maintain(nodes: [String], stopInPlace: [String])
     case release(ReleaseAction)
     case moveVolume(String, to: String)
+    case rotate(config: String)
     case backUp
     /// Restores the latest backup.
     case restore

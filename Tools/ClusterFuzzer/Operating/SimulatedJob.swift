@@ -101,7 +101,8 @@ struct RunningJob<Work: ClusterOperation>: SimulatedJob {
         if let move = (runner.operation as? VolumeMoveGroup)?.moves.first {
             return .volumeMove(move.plan)
         }
-        guard runner.claim == .deployment, case .updateService(let id, _, let spec) = command,
+        let isDeployment = runner.claim == .deployment || runner.operation is RotationRun
+        guard isDeployment, case .updateService(let id, _, let spec) = command,
             let service = store.service(id)
         else { return SimulatedOperator.purpose(of: command) }
         // The removal of a marker is not a deployment, even if a deployment's watch sends it.

@@ -4,7 +4,7 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-// Canaries and staged deployments.
+// Canaries, staged deployments and rotations.
 extension SimulatedOperator {
     static let stack = "stack"
 
@@ -59,6 +59,18 @@ extension SimulatedOperator {
             deploy(StackDeployment(plan.rollback, owner: owner, describedBy: nil), now)
         }
         return []
+    }
+
+    /// Each service of a rotation counts as a wave.
+    mutating func rotate(_ config: String, _ snapshot: ClusterSnapshot) {
+        let store = snapshot.store
+        let rotation = DataRotation(kind: .config, name: config, newName: nil, path: "", in: store)
+        let run = RotationRun(rotation, data: [4], in: store, describedBy: nil)
+        let job = RunningJob(run) { before, after, _ in
+            after.updated.count > before.updated.count
+                ? [.waveStarted(after: after.updated.map(\.id))] : []
+        }
+        add(job, snapshot.now)
     }
 
     private mutating func deploy(_ deployment: StackDeployment, _ now: Moment) {

@@ -109,6 +109,7 @@ struct SimulatedOperator {
                     .refusals.isEmpty
             else { break }
             add(RunningJob(VolumeMoveGroup([VolumeMove(plan, owner: owner)])), now)
+        case .rotate(let name): rotate(name, snapshot)
         case .backUp:
             do {
                 let specs = Dictionary(
