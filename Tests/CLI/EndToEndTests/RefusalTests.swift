@@ -63,7 +63,7 @@ struct RefusalTests {
         Case(
             testDescription: "a restart during a deployment",
             setup:
-                "(WEB=slow \(deploy) --atomic >log 2>&1 &); until skep operations | grep -q 'wave 1'; do :; done",
+                "(WEB=slow timeout -s KILL 180 \(deploy) --atomic >log 2>&1 &); until skep operations | grep -q 'wave 1'; do :; done",
             command: "skep restart s_db",
             whatIf: "restart s_db"
         ),
