@@ -155,7 +155,15 @@ extension Painter {
 
     mutating func drawDetails(of subject: ObjectReference, in rect: Rect) {
         guard let cluster = model.cluster else { return }
-        var area = drawFrame(rect, title: Line(name(of: subject), .accent), isFocused: false).inner
+        var title = Line(name(of: subject), .accent)
+        // A narrow list hides this column while all nodes are active.
+        if case .node(let node) = cluster.subject(subject) {
+            let availability = RowReader.availability(of: node)
+            title += Span(" · ".safe, .dim)
+            title += Span("Availability ", .dim)
+            title += Span(availability.text, availability.role)
+        }
+        var area = drawFrame(rect, title: title, isFocused: false).inner
         draw(
             SelectionDetails(model: model, cluster: cluster, area: area).lines(about: subject),
             in: &area
