@@ -33,8 +33,10 @@ package struct NodeLoss: Hashable, Sendable {
     }
 
     /// The name of a weakness in JSON output and in the label.
-    package static func kind(of weakness: Risk) -> String {
-        switch weakness.cause {
+    package static func kind(of weakness: Risk) -> String { kind(causedBy: weakness.cause) }
+
+    private static func kind(causedBy cause: Risk.Cause) -> String {
+        switch cause {
         case .quorum: "quorum"
         case .outage: "down"
         case .unreplaced: "unreplaced"
@@ -48,20 +50,26 @@ package struct NodeLoss: Hashable, Sendable {
     package static func acceptance(of weakness: Risk, losing nodes: [NodeID], in store: Store)
         -> Fix?
     {
+        let known = (order + [.quorum, .unknown]).map(kind(causedBy:))
         func edit(_ labels: [String: String]) -> KeyEdit {
-            KeyEdit(
-                name: label,
-                value: (kinds(in: labels) + [kind(of: weakness)]).joined(separator: ",")
-            )
+            let kept = kinds(in: labels).filter(known.contains)
+            return KeyEdit(name: label, value: (kept + [kind(of: weakness)]).joined(separator: ","))
+        }
+        func title(_ labels: [[String: String]]) -> LocalizedText {
+            let typo = labels.flatMap(kinds(in:)).first { !known.contains($0) }
+            return typo.map { "accept it (\($0) in the label is not a kind of weakness)" }
+                ?? "accept it"
         }
         if let service = weakness.service.flatMap({ store.service(named: $0) }) {
-            return Fix("accept it", .change(service, .label(edit(service.spec.labels))))
+            let labels = service.spec.labels
+            return Fix(title([labels]), .change(service, .label(edit(labels))))
         }
         guard weakness.cause == .quorum else { return nil }
-        let steps = managers(among: nodes, in: store).map {
+        let managers = managers(among: nodes, in: store)
+        let steps = managers.map {
             Fix.Step.label(node: store.argument(for: $0.id), [edit($0.spec.labels)])
         }
-        return Fix("accept it", steps)
+        return Fix(title(managers.map(\.spec.labels)), steps)
     }
 
     private static func isAccepted(_ weakness: Risk, losing nodes: [NodeID], in store: Store)

@@ -268,6 +268,8 @@ extension KoreanTexts {
             ✗ %@: 종료 코드 %@(으)로 실패
         accept it
             감수하기
+        accept it (%@ in the label is not a kind of weakness)
+            감수하기 (레이블의 %@은(는) 약점의 종류가 아닙니다)
         accepted: %@
             감수함: %@
         """#

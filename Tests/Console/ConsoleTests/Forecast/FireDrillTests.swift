@@ -60,8 +60,8 @@ struct FireDrillTests {
 
     @Test func `an accepted weakness does not hide another one of the same service`() throws {
         var live = try weakCluster()
+        let node = try live.node("node4").id
         func loss() throws -> NodeLoss {
-            let node = try live.node("node4").id
             let request = NodeLoss.request(losing: [node])
             let forecast = Forecaster.forecast(
                 request,
@@ -71,6 +71,11 @@ struct FireDrillTests {
             )
             return NodeLoss(of: [node], forecast, before: live.store)
         }
+        try live.update("db") { $0.labels["skep.accept-weakness"] = "dwon,degraded" }
+        let weakness = try #require(try loss().weaknesses.first)
+        let fix = try #require(NodeLoss.acceptance(of: weakness, losing: [node], in: live.store))
+        #expect(fix.text.english.contains("dwon in the label is not a kind of weakness"))
+        #expect(fix.command?.text.contains("=degraded,down") == true)
         try live.update("db") { $0.labels["skep.accept-weakness"] = "down" }
         #expect(try loss().weaknesses.isEmpty && loss().accepted.map(\.service) == ["db"])
         try live.update("db") { $0.task.placement.constraints = [] }
