@@ -169,6 +169,11 @@ extension ChangeDraft {
             // The count of a service that a volume move has stopped is temporary.
             resources = replicas == 0 ? [.service(service.id)] : []
             result = "\(service.name) is already scaled to \(replicas)"
+            if service.spec.canary != nil, let later = service.userSpec.mode.replicas,
+                later != replicas
+            {
+                warn("The last step of the canary changes the replica count to \(later).")
+            }
             return
         }
         var spec = service.spec

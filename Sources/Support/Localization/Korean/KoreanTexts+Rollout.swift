@@ -194,6 +194,8 @@ extension KoreanTexts {
             %@. 배포 %@ 상태로 돌아가려면 skep rollout undo %@ --to %@ 명령을 실행하세요
         Wait
             기다리기
+        The last step of the canary changes the replica count to %@.
+            카나리의 마지막 단계에서 레플리카 수가 %@개로 바뀝니다.
         The update stays paused, but Swarm replaces one more task.
             업데이트는 일시 중지 상태로 남지만 Swarm이 태스크를 하나 더 교체합니다.
         Pause the update

@@ -50,6 +50,9 @@ extension ObservedCluster {
     func hasReached(_ fact: ClusterFact, _ goal: String) -> Bool {
         guard value(of: fact) == goal else { return false }
         switch fact {
+        // A scale does not ask for the end of a canary or a pause.
+        case .replicas(let service) where self[service]?.isHeld == true:
+            return String(liveTasks(of: service).count(where: \.isServing)) == goal
         case .release(let service), .replicas(let service): return isConverged(service)
         case .migration: return hasCompleted(.migrate) && hasCompleted(.setup)
         case .availability(let name) where goal == "drain":
