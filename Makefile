@@ -31,6 +31,8 @@ HISTORIES ?=
 EXPECTED := $(if $(filter $(BUILT_SKEP),$(SKEP)),Tools/Agreement/Robustness/expected-failures.txt)
 ROBUSTNESS := exec .build/release/skep-simulate robustness $(SKEP) $(if $(HISTORIES),--histories) \
     $(if $(SCENARIO),--scenario '$(SCENARIO)')
+# Sends new registry credentials to a database that skep has pinned before, which the first seeds do not.
+NEW_LOGIN := simulated 5 159; cache remove.stack after none none cancel; web deploy.unchanged after none none cancel
 FUZZ_SECONDS ?= 600
 FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
@@ -118,6 +120,7 @@ test-system: build-all ## test sockets, terminals, agreement and robustness (nee
 	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
 	$(MAKE) -j2 test-sockets test-agreement
 	$(MAKE) robustness SEEDS=1..4
+	$(MAKE) robustness SCENARIO='$(NEW_LOGIN)'
 	$(MAKE) random-user SEEDS=1..8
 
 test-real: contract lab-test ## run the contract and lab tests on real engines (needs root and an idle machine)

@@ -78,6 +78,30 @@ struct StackCommandTests {
         #expect(states.count { $0 == "running" } == count)
     }
 
+    @Test func `a scale to the held count names the count that the canary has deferred`()
+        async throws
+    {
+        let text = try String(contentsOfFile: file, encoding: .utf8)
+        let release = text.replacing(#"1", configs"#, with: #"2", configs"#)
+        _ = try swarm.write(release.replacing("replicas: 3", with: "replicas: 5"), to: "s.yml")
+        try #require(try await swarm.skep("deploy", "-c", file, "s", "--canary", "1").code == 0)
+        let scale = try await swarm.skep("scale", "s_web=3")
+        #expect(scale.errors.contains("changes the replica count to 5"), "\(scale.errors)")
+    }
+
+    @Test(arguments: [false, true])
+    func `a database gets new registry credentials unless they would restart it`(wasPinned: Bool)
+        async throws
+    {
+        if wasPinned { try #require(try await swarm.skep("restart", "s_db", "--wait").code == 0) }
+        let text = try String(contentsOfFile: file, encoding: .utf8)
+        let labeled = text.replacing(#"/data"]"#, with: #"/data"], deploy: {labels: [a=1]}"#)
+        _ = try swarm.write(labeled, to: "s.yml")
+        let deploy = try await swarm.skep("deploy", "-c", file, "s", "--with-registry-auth")
+        #expect(deploy.code == 0, "\(deploy.errors)")
+        #expect(deploy.errors.contains("s_db keeps its registry credentials") == wasPinned)
+    }
+
     @Test func `a removal has a dry run, and can be repeated`() async throws {
         let dryRun = try await swarm.skep("stack", "rm", "s", "--dry-run")
         #expect(dryRun.code == 0 && dryRun.errors.contains("s: 4 services"))

@@ -70,7 +70,7 @@ extension Admission {
 
     func stopsTasks(of service: Service, with spec: ServiceSpec) -> Bool {
         let isScaledDown = (spec.mode.replicas ?? 0) < (service.spec.mode.replicas ?? 0)
-        return isScaledDown || replacesTasks(of: service, with: spec.withoutMarker)
+        return isScaledDown || store.replacesTasks(of: service, with: spec.withoutMarker)
     }
 
     /// Returns a service that is created again to the nodes on which it has left its data.
@@ -114,15 +114,7 @@ extension Admission {
         }
         if starts { return true }
         return spec.hasVolumes && !requester.followsDocker
-            && replacesTasks(of: service, with: spec.withoutMarker)
-    }
-
-    private func replacesTasks(of service: Service, with spec: ServiceSpec) -> Bool {
-        let current = service.userSpec
-        if current.effect(of: spec) == .replaced { return true }
-        var updated = Service(id: service.id, spec: spec)
-        updated.specVersion = nil
-        return store.hasOutdatedTasks(updated)
+            && store.replacesTasks(of: service, with: spec.withoutMarker)
     }
 
     /// Any update reruns a job, and stops its running tasks (OBJ-15, JOB-6).
@@ -164,7 +156,9 @@ extension Admission {
     func writersWarning(for spec: ServiceSpec, replacing service: Service) -> LocalizedText? {
         let volumes = DataUse.exclusiveVolumes(of: spec)
         if volumes.isEmpty { return nil }
-        if let overlap = DataUse.overlapWarning(for: spec), replacesTasks(of: service, with: spec) {
+        if let overlap = DataUse.overlapWarning(for: spec),
+            store.replacesTasks(of: service, with: spec)
+        {
             return overlap
         }
         let replicas = spec.mode.replicas ?? 0

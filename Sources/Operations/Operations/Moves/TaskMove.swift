@@ -265,6 +265,14 @@ package struct TaskMove: Sendable {
 }
 
 extension Store {
+    /// Whether an update to the spec would make Swarm replace tasks.
+    func replacesTasks(of service: Service, with spec: ServiceSpec) -> Bool {
+        if service.userSpec.effect(of: spec) == .replaced { return true }
+        var updated = Service(id: service.id, spec: spec)
+        updated.specVersion = nil
+        return hasOutdatedTasks(updated)
+    }
+
     /// Whether any update of the service would make Swarm replace tasks.
     func hasOutdatedTasks(_ service: Service) -> Bool {
         var dirtiness = TaskDirtiness(service: service, rules: rules)

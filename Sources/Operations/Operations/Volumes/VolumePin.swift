@@ -1,7 +1,7 @@
 package import Basics
 import Localization
 import Scheduling
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 /// Keeps the new tasks of an update on the nodes that have the service's local volumes.
@@ -219,6 +219,36 @@ extension Store {
     /// The names of some nodes, for a message.
     package func names(of nodes: [NodeID]) -> String {
         Amount.list(nodes.uniqued().map { node($0)?.displayName ?? $0.short }.sorted())
+    }
+
+    /// Whether new registry credentials would restart a task that the update keeps, away from its data.
+    ///
+    /// A task keeps the constraints of a pin or a drain after the service has lost them. Swarm
+    /// ignores other constraints or other credentials, but not both (UPD-3).
+    package func newLoginRisksData(of service: Service, updatedTo sent: ServiceSpec, now: Moment)
+        -> Bool
+    {
+        let spec = sent.withoutMarker
+        // A task that is not running may need the credentials for its pull.
+        guard spec.hasVolumes, !spec.hasDisposableData, !replacesTasks(of: service, with: spec),
+            Readiness(of: service, in: self) >= .running
+        else { return false }
+        let hasOtherPlacement = tasks(of: service.id).contains {
+            $0.isServing && $0.spec.value.effect(of: spec.task) == .misplaced
+        }
+        guard hasOtherPlacement else { return false }
+        do {
+            let pin = try VolumePin(
+                for: spec,
+                replacing: service,
+                inventories: NodeInventories(),
+                in: self,
+                now: now
+            )
+            return pin != nil
+        } catch {
+            return true
+        }
     }
 
     /// Whether a service runs, and still has the pin of an update that has ended.

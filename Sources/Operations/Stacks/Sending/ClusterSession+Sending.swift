@@ -55,10 +55,15 @@ extension ClusterSession {
         return (.updateService(id, version: version, spec: spec), options)
     }
 
-    /// Gives a rollback the best registry credentials that skep may use.
+    /// Gives a rollback the best registry credentials that skep may use, and withholds harmful ones.
     private func withLogin(_ command: ClusterCommand, _ options: RequestOptions) async
         -> (command: ClusterCommand, options: RequestOptions, warning: String?)
     {
+        if options.sendsRegistryAuth, let warning = await reasonToKeepLogin(for: command) {
+            var options = options
+            options.sendsRegistryAuth = false
+            return (command, options, warning)
+        }
         // A login that goes with a stack file's spec is sent as docker sends it.
         let mayRenew = options.sendsRegistryAuth && !options.replacesSpec
         guard command.startsRollback || mayRenew else { return (command, options, nil) }
@@ -73,6 +78,16 @@ extension ClusterSession {
         return (
             login.keepingCredentials(in: command, store: store), options, login.warning(for: spec)
         )
+    }
+
+    private func reasonToKeepLogin(for command: ClusterCommand) async -> String? {
+        guard case .updateService(let id, _, let spec) = command else { return nil }
+        let snapshot = await snapshot()
+        guard let service = snapshot.store.service(id),
+            snapshot.store.newLoginRisksData(of: service, updatedTo: spec, now: snapshot.now)
+        else { return nil }
+        return
+            "\(service.name) keeps its registry credentials until its next release, because new ones could restart it on another node with an empty volume."
     }
 
     /// Admits a command in the current state, and sends it.
