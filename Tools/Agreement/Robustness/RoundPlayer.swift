@@ -119,16 +119,22 @@ final class RoundPlayer {
             }
             steps = [try runner.run(again)]
         }
+        var cancellations: [RunningStep] = []
         for running in (second.map { [$0] } ?? []) + steps {
             let isOpen = running.step.has(.staysOpen) || running.step.has(.startsCanary)
             guard running.exitCode != 0 || isOpen else { continue }
-            for step in running.step.cancel { try runner.run(step) }
+            for step in running.step.cancel { cancellations.append(try runner.run(step)) }
         }
         // A preparation can leave the node paused.
         if judge.cluster.node(named: setting.node)?.availability != "active" {
             try runner.run(setting.activate)
         }
         try runner.run(ShellStep("skep cleanup"))
+        // A stack cannot start while an unfinished operation holds one of its services.
+        for start in cancellations
+        where start.step.subcommand == "stack start" && start.exitCode != 0 {
+            try runner.run(start.step)
+        }
     }
 
     // MARK: - The setting
