@@ -25,7 +25,7 @@ struct NodesViewTests {
         #expect(String(alarms.compactMap(\.character)) == "✗ 3 problems  node3 down")
     }
 
-    @Test func `the header names the problem beside an operation at 80 columns`() throws {
+    @Test func `the header names the problem next to an operation at 80 columns`() throws {
         var live = try LiveCluster(managers: 3, workers: 2, size: Size(columns: 80, rows: 24))
         try live.create("web", replicas: 12)
         live.run(.seconds(30))
