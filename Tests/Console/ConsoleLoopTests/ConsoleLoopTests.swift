@@ -13,7 +13,7 @@ import Testing
 import UncheckedWrites
 
 /// Tests the event loop with a fake cluster and a fake terminal.
-@Suite struct ConsoleLoopTests {
+@Suite(.timeLimit(.minutes(5))) struct ConsoleLoopTests {
     private struct FakeCluster: ClusterSession {
         let source: AsyncStream<ClusterSnapshot>
         let commands = Recorder<ClusterCommand>()
@@ -141,16 +141,20 @@ import UncheckedWrites
         let screen = RecordingScreen(size: Size(columns: 80, rows: 24))
         let loop = ConsoleLoop(screen: screen, finder: Finder(start: start("other")))
         let run = Task { await loop.run([start("one"), start("two")]) }
-        func see(_ message: String) async {
-            while screen.frames.last?.text.contains(message) != true { await Task.yield() }
+        func wait(until condition: () -> Bool) async throws {
+            while !condition() { try await Task.sleep(for: .milliseconds(10)) }
         }
-        screen.type(":attach nosuch<enter>")
-        await see("there is no nosuch")
+        func see(_ message: String) async throws {
+            try await wait { screen.frames.last?.text.contains(message) == true }
+        }
+        // On a busy machine, a notice can expire before it is drawn. The list of messages keeps it.
+        screen.type(":attach nosuch<enter>:messages<enter>")
+        try await see("there is no nosuch")
         screen.type(":attach other<enter>")
-        await see(" 3 test")
+        try await see(" 3 test")
         screen.type(":tab close<enter>")
-        await see(" 2 test")
-        while ends.all.isEmpty { await Task.yield() }
+        try await see(" 2 test")
+        try await wait { !ends.all.isEmpty }
         #expect(ends.all == ["other"])
         screen.type("<alt-2>:q<enter>")
         await run.value

@@ -187,11 +187,15 @@ private final class Latest: Sendable {
         let host = try await kit.openSwarm()
         var slow = await host.snapshots().makeAsyncIterator()
         #expect(await slow.next()?.store.nodeCount == 2)
+        let fast = Latest(await host.snapshots())
         for number in 0..<20 {
             try await host.createService("web\(number)", replicas: 1)
             kit.clock.advance(by: .milliseconds(20))
             _ = await host.snapshot()
         }
+        // The host may leave the last snapshot to its timer, which runs in another task.
+        #expect(await eventually { fast.snapshot?.store.serviceCount == 20 })
+        _ = await host.snapshot()
         #expect(await slow.next()?.store.serviceCount == 20)
     }
 
