@@ -139,8 +139,11 @@ test-nightly: build-all ## run the long randomized tests, the fuzzer and more se
 test-undo: build-all ## compare the undo of every history of up to four actions with its model
 	Tests/run.sh --filter UndoRuleTests
 
+# The end-to-end tests block their threads for minutes, and Swift has only one thread per core. In the same process, they
+# would make the other tests miss their timeouts.
 test-sockets:
-	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)' $(FEW)
+	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)|^EndToEndTests' $(FEW)
+	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter ^EndToEndTests --skip '$(QUICK)' $(FEW)
 
 # The low priority lets the socket tests beside it meet their timeouts.
 test-agreement:
