@@ -14,7 +14,7 @@ extension EndToEndTests {
         static let directory = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "Released")
         private static let releases = [
-            "0.1.0", "4989208d", "6b996cd2", "7bd9de6f", "f37e3135", "ebc6354d",
+            "0.1.0", "4989208d", "6b996cd2", "7bd9de6f", "f37e3135", "ebc6354d", "74a2de51",
         ].map {
             directory.appending(path: $0)
         }

@@ -9,10 +9,10 @@ struct ReleasedOperationTests {
     private static let older = "6b996cd2/operations.tar.gz"
     private static let newer = "7bd9de6f/operations.tar.gz"
     private static let recent = "f37e3135/operations.tar.gz"
-    private static let newest = "ebc6354d/operations.tar.gz"
+    private static let newest = ["ebc6354d", "74a2de51"].map { $0 + "/operations.tar.gz" }
 
     @Test(
-        arguments: [older, newer, recent, newest],
+        arguments: [older, newer, recent] + newest,
         [
             ("canary", "skep rollout abort shop", "1.1"),
             ("canary", "skep rollout promote shop --full", "1.2"),
@@ -44,7 +44,7 @@ struct ReleasedOperationTests {
     }
 
     @Test(
-        arguments: [newer, recent, newest],
+        arguments: [newer, recent] + newest,
         [
             ("failed", "skep rollout abort shop", "1.1"),
             ("deployment", "skep operations wait; skep operations resume deployment/shop", "1.2"),
@@ -61,7 +61,7 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    @Test(arguments: [newer, recent, newest])
+    @Test(arguments: [newer, recent] + newest)
     func `a volume record keeps its service away from the stale copy`(archive: String) throws {
         let pipeline = try ReleasedHome(archive, directory: "moved").serve()
         let result = try pipeline.run("skep deploy -c stack.yml shop")
@@ -69,15 +69,20 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    @Test(arguments: [
-        ("stopped", "sed -i /node4/d stack.yml && skep deploy -c stack.yml shop"),
-        ("restoring", "skep volume restore shop_data data.tar --replace"),
-    ])
+    @Test(
+        arguments: newest.flatMap { archive in
+            [
+                (archive, "stopped", "sed -i /node4/d stack.yml && skep deploy -c stack.yml shop"),
+                (archive, "restoring", "skep volume restore shop_data data.tar --replace"),
+            ]
+        } + [(newest[1], "stack-stopped", "skep stack start shop")]
+    )
     func `a stopped database starts on the node that its record names`(
+        archive: String,
         operation: String,
         command: String
     ) throws {
-        let pipeline = try ReleasedHome(Self.newest, directory: operation).serve(speed: 30)
+        let pipeline = try ReleasedHome(archive, directory: operation).serve(speed: 30)
         try pipeline.output(of: command + " && skep wait shop")
 
         #expect(try pipeline.output(of: "skep ps shop_db").contains("node4"))
@@ -99,7 +104,7 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    @Test(arguments: [older, newer, recent, newest])
+    @Test(arguments: [older, newer, recent] + newest)
     func `commands keep their exit codes and JSON during a canary`(archive: String) throws {
         let release = try ReleasedHome(archive, directory: "canary")
         let pipeline = try release.serve(speed: 30)
@@ -113,7 +118,8 @@ struct ReleasedOperationTests {
     @Test(arguments: [
         (older, "canary", "before", "1.1", ""), (newer, "drain", "during", "1.1", ""),
         (recent, "canary", "before", "1.1", ""), (recent, "volume", "during", "1.1", ""),
-        (newest, "canary", "before", "1.1", ""), (newest, "volume", "during", "1.1", ""),
+        (newest[0], "canary", "before", "1.1", ""), (newest[0], "volume", "during", "1.1", ""),
+        (newest[1], "canary", "before", "1.1", ""), (newest[1], "volume", "during", "1.1", ""),
         (older, "canary", "during", "1.2", "its release history"),
         (older, "drain", "during", "1.1", "its stack's last deployment"),
         (older, "volume", "during", "1.1", "its stack's last deployment"),

@@ -14,7 +14,7 @@ services:
     deploy: {replicas: 4, update_config: {failure_action: rollback, monitor: 2s}}
   db:
     image: postgres:16
-    volumes: ["data:/data"]
+    volumes: ["data:/var/lib/postgresql/data"]
     deploy: {placement: {constraints: [node.hostname == node4]}}
 volumes: {data: {}}
 configs: {settings: {file: settings.txt}}
@@ -34,7 +34,7 @@ pause_update() {
 }
 
 for operation in canary pause supervise rollback drain rebalance maintenance volume moved deployment failed repaired \
-    stopped restoring; do
+    stopped restoring stack-stopped; do
     mkdir -p "$work/operations/$operation"
     cd "$work/operations/$operation"
     export XDG_STATE_HOME=$PWD/state
@@ -68,6 +68,7 @@ for operation in canary pause supervise rollback drain rebalance maintenance vol
             skep scale shop_db=0 --wait
             docker config inspect skep-data.shop_db >/dev/null
             ;;
+        stack-stopped) skep stack stop shop --wait; has_label shop_web skep.stopped ;;
         restoring)
             skep volume backup shop_data -o data.tar
             mkfifo progress
