@@ -363,8 +363,13 @@ each() { # FUNCTION [ARGUMENT]: runs it for all nodes in parallel
   for pid in "${running[@]}"; do wait "$pid" || failed=1; done
   return $failed
 }
+require_own_state() { # The lab deletes its directory, so it must not have the user's files.
+  [ -e "$STATE/nodes" ] || [ -z "$(ls -A "$STATE" 2>/dev/null)" ] ||
+    die "$STATE has files that the lab did not create: set LAB_STATE to a new directory"
+}
 command_up() {
   local node option engine=installed
+  require_own_state
   umask 077; mkdir -p "$STATE" || die "cannot create $STATE"
   case ${LAB_NODES:-5} in
     1) NODES=(m1) ;;
@@ -453,6 +458,7 @@ command_ssh() { # $STATE/ssh/key grants root on the node; ssh -F $STATE/ssh/conf
 command_down() {
   local node count group mount space file
   [ -d "$STATE" ] || compgen -G "/run/netns/$NAME-*" >/dev/null || { say "the lab is not running"; return 0; }
+  require_own_state
   for file in "$STATE"/*.pid; do finish KILL "$file" 50; done
   [ -d "$STATE" ] && each machine_down gently
   [ -e "$STATE/forwarding" ] && echo 0 >/proc/sys/net/ipv4/ip_forward

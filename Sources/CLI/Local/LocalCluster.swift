@@ -24,6 +24,8 @@ struct LocalCluster: Sendable {
         runtime = try RuntimeChoice(in: directory, kind: kind, engine: engine)
     }
 
+    private var keepsDirectory: Bool { runtime.ownsDirectory != true }
+
     /// A running local cluster.
     struct Opened: Sendable {
         let host: ClusterHost
@@ -40,6 +42,7 @@ struct LocalCluster: Sendable {
     /// Opens the cluster, or creates it with `nodes` nodes, and adopts the replicas that are still
     /// running.
     func open(_ options: ClusterOptions, nodes: Int) async throws -> Opened {
+        do { try directory.requireFree(runtime.fileNames) } catch { throw CLIError(error) }
         let host = try await options.openHost(
             in: directory,
             name: Self.name,
@@ -62,7 +65,7 @@ struct LocalCluster: Sendable {
             }
         } catch {
             await host.close()
-            if host.isNew { try? await directory.remove {} }
+            if host.isNew { try? await directory.remove(keepsDirectory: keepsDirectory) {} }
             throw CLIError(error)
         }
         return Opened(host: host, ports: ports, problems: problems)
@@ -79,7 +82,7 @@ struct LocalCluster: Sendable {
             )
         }
         do {
-            try await directory.remove {
+            try await directory.remove(keepsDirectory: keepsDirectory) {
                 try await runtime.open(in: directory).removeEverything()
                 try FileManager.default.removeItem(atPath: RuntimeChoice.file(in: directory))
             }

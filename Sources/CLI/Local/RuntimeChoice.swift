@@ -17,6 +17,11 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
     var kind: Kind
     /// The path of the engine's socket, or `nil` for the process runtime.
     var socket: String?
+    /// Whether the state directory was created for the cluster, or `nil` if that was not recorded.
+    var ownsDirectory: Bool?
+
+    private static let fileName = "runtime.json"
+    private static let processesName = "processes"
 
     /// Loads the runtime of an existing cluster, or uses the requested runtime for a new cluster.
     ///
@@ -30,6 +35,7 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
             let data = FileManager.default.contents(atPath: Self.file(in: directory))
         else {
             self.kind = kind ?? (named == nil ? .process : .docker)
+            ownsDirectory = !FileManager.default.fileExists(atPath: directory.path)
             socket = try named ?? Self.usualSocket(of: self.kind)
             return
         }
@@ -45,10 +51,14 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
             )
         }
         self.kind = kept.kind
+        ownsDirectory = kept.ownsDirectory
         socket = named ?? kept.socket
     }
 
-    static func file(in directory: StateDirectory) -> String { directory.path + "/runtime.json" }
+    static func file(in directory: StateDirectory) -> String { directory.path + "/" + fileName }
+
+    /// The names that the runtime needs in the state directory.
+    var fileNames: [String] { [Self.fileName] + (kind == .process ? [Self.processesName] : []) }
 
     func keep(in directory: StateDirectory) throws {
         // Skip an unnecessary write, so that an existing cluster also opens on a full disk.
@@ -65,7 +75,9 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
         async throws -> any ReplicaRuntime
     {
         guard let socket else {
-            return try ProcessRuntime(ProcessSettings(directory: directory.path + "/processes"))
+            return try ProcessRuntime(
+                ProcessSettings(directory: directory.path + "/" + Self.processesName)
+            )
         }
         var target = EngineTarget(address: .socket(path: socket), name: kind.rawValue)
         target.environment = ProcessInfo.processInfo.environment

@@ -36,6 +36,6 @@ package struct HostConfiguration: Sendable {
     /// The storage for the machines' engines, or `nil` if they are not saved.
     var engineFiles: EngineFiles? {
         guard case .directory(let directory) = storage else { return nil }
-        return EngineFiles(directory: directory.path + "/engines")
+        return EngineFiles(directory: directory.enginesPath)
     }
 }

@@ -6,6 +6,8 @@ package enum HostingError: Error, Hashable, Sendable, CustomStringConvertible {
     case noHome
     /// The directory cannot be created, read or written.
     case directoryUnusable(path: String, reason: String)
+    /// A new cluster needs the name of a file that skep has not created.
+    case nameTaken(path: String)
     /// The directory is locked by another process or by this one.
     ///
     /// `process` is the owner's PID, if known.
@@ -48,6 +50,9 @@ package enum HostingError: Error, Hashable, Sendable, CustomStringConvertible {
             "neither XDG_STATE_HOME nor HOME is set: specify a state directory with --state"
         case .directoryUnusable(let path, let reason):
             "cannot use the directory \(path): \(reason)"
+        case .nameTaken(let path):
+            "cannot create a cluster, because it needs the name \(path), which already exists: "
+                + "use an empty directory with --state"
         case .inUse(let path, SystemFiles.processNumber):
             // The path comes last, because the end of the message is cut off in narrow spaces.
             "this cluster is already open: switch to its tab, or close that tab first (\(path))"

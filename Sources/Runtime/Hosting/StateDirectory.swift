@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Glibc
 
 /// The state directory of one cluster, which contains its journal, the key for its secrets, and a
 /// lock.
@@ -23,7 +24,14 @@ package struct StateDirectory: Hashable, Sendable {
 
     package var journalPath: String { path + "/cluster.sqlite" }
     package var keyPath: String { path + "/secrets.key" }
+    var enginesPath: String { path + "/" + Self.enginesName }
     private static let lockName = "lock"
+    private static let enginesName = "engines"
+    /// The files of a cluster, besides the copies of its journal.
+    private static let fileNames = [
+        "cluster.sqlite", "cluster.sqlite-wal", "cluster.sqlite-shm", "cluster.sqlite-journal",
+        "secrets.key", "secrets.key.new", "deeds.json", lockName,
+    ]
 
     package var holdsCluster: Bool {
         ((try? SystemFiles.modeAndSize(of: journalPath))?.size ?? 0) > 0
@@ -34,6 +42,7 @@ package struct StateDirectory: Hashable, Sendable {
     /// The lock is taken first, so a caller that fails to get it never touches the journal. This
     /// process may have the journal open in another tab.
     func occupy() throws(HostingError) -> DirectoryLock {
+        try requireFree(Self.fileNames.dropFirst() + [Self.enginesName])
         do throws(SystemError) {
             try SystemFiles.makePrivateDirectory(path)
             let lock = try DirectoryLock(directory: path, file: Self.lockName)
@@ -46,36 +55,57 @@ package struct StateDirectory: Hashable, Sendable {
         }
     }
 
-    /// Deletes the directory and its cluster, unless the cluster has been opened in the meantime.
+    /// Throws if a new cluster would take over a file of the user that has one of these names.
+    package func requireFree(_ names: [String]) throws(HostingError) {
+        let existing = contents
+        guard let taken = names.first(where: existing.contains), !wasUsedBySkep else { return }
+        throw .nameTaken(path: path + "/" + taken)
+    }
+
+    private var contents: [String] {
+        (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+    }
+
+    /// Whether a cluster is here or has been, so that files with its names are its own.
+    private var wasUsedBySkep: Bool {
+        if (try? SystemFiles.modeAndSize(of: journalPath)) != nil { return true }
+        let lock = try? SystemFiles.modeAndSize(of: path + "/" + Self.lockName)
+        return lock?.mode == 0o600 && (lock?.size == 0 || processInUse != nil)
+    }
+
+    /// Removes the cluster, unless it has been opened in the meantime.
     package func discard() {
         guard holdsCluster, let lock = try? occupy() else { return }
-        try? FileManager.default.removeItem(atPath: path)
+        removeFiles(keepsDirectory: false)
         lock.release()
     }
 
     /// Removes the cluster, and also the directory if it contains nothing else.
     ///
-    /// - Parameter work: runs before the removal, while the cluster is locked.
+    /// - Parameters:
+    ///   - keepsDirectory: whether the user has created the directory.
+    ///   - work: runs before the removal, while the cluster is locked.
     /// - Throws: an error if the cluster is open or `work` fails. The cluster is kept in that case.
-    package func remove(after work: () async throws -> Void) async throws {
+    package func remove(keepsDirectory: Bool = false, after work: () async throws -> Void)
+        async throws
+    {
         let lock = try occupy()
-        do {
-            try await work()
-        } catch {
-            lock.release()
-            throw error
+        defer { lock.release() }
+        try await work()
+        removeFiles(keepsDirectory: keepsDirectory)
+    }
+
+    /// Neither `unlink` nor `rmdir` removes a directory that has files of the user.
+    private func removeFiles(keepsDirectory: Bool) {
+        EngineFiles(directory: enginesPath).removeAll()
+        for name in contents where Self.fileNames.contains(name) || Self.isJournalCopy(name) {
+            unlink(path + "/" + name)
         }
-        let files = FileManager.default
-        let own = ["secrets.key", "engines", "deeds.json", Self.lockName]
-        for name in (try? files.contentsOfDirectory(atPath: path)) ?? []
-        where own.contains(name) || name.hasPrefix("cluster.sqlite") {
-            try? files.removeItem(atPath: path + "/" + name)
-        }
-        // A directory chosen by the user may contain other files.
-        if (try? files.contentsOfDirectory(atPath: path))?.isEmpty == true {
-            try? files.removeItem(atPath: path)
-        }
-        lock.release()
+        if !keepsDirectory { rmdir(path) }
+    }
+
+    private static func isJournalCopy(_ name: String) -> Bool {
+        name.wholeMatch(of: /cluster\.sqlite\.(branch|format-\d+)-\d+/) != nil
     }
 
     private var processInUse: Int? {

@@ -113,6 +113,36 @@ import Darwin
         #expect(outside.names == [], "none is made to be deleted")
     }
 
+    private func configuration(_ directory: TemporaryDirectory) -> HostConfiguration {
+        let state = StateDirectory(path: directory.path)
+        return HostConfiguration(storage: .directory(state), name: "x", seed: 1, catalog: .init())
+    }
+
+    @Test(arguments: ["engines", "lock", "secrets.key", "deeds.json", "cluster.sqlite-wal"])
+    func `a new cluster does not take over a file of the user`(name: String) async throws {
+        let directory = try TemporaryDirectory()
+        directory.write([1], to: name)
+        await #expect(throws: HostingError.nameTaken(path: directory.path + "/" + name)) {
+            try await ClusterHost.open(configuration(directory), clock: ManualClock())
+        }
+        #expect(directory.names == [name] && directory.bytes(of: name) == [1])
+    }
+
+    @Test func `removing a cluster keeps the files that the user has added`() async throws {
+        let directory = try TemporaryDirectory()
+        try await ClusterHost.open(configuration(directory), clock: ManualClock()).close()
+        try SystemFiles.makePrivateDirectory(directory.path + "/engines/billing")
+        let own = ["cluster.sqlite.bak", "engines/billing/invoice.rb"]
+        for name in own { directory.write([1], to: name) }
+
+        #expect(EngineFiles(directory: directory.path + "/engines").load().isEmpty)
+        try await StateDirectory(path: directory.path).remove {}
+
+        #expect(directory.names.sorted() == ["cluster.sqlite.bak", "engines"])
+        #expect(own.map(directory.bytes) == [[1], [1]])
+        for name in [own[1], "engines/billing", "engines"] { remove(directory.path + "/" + name) }
+    }
+
     @Test func `reports the path of a directory that cannot be created or used`() async throws {
         let directory = try TemporaryDirectory()
         directory.write([1], to: "file")

@@ -24,6 +24,9 @@ package final class SocketFile: Sendable {
         let lockPath = path + ".lock"
         let isForeign = Self.isOccupied(path) && !Self.isOccupied(lockPath)
         if isForeign { throw .foreign(path: path) }
+        // skep's lock is empty, and it is removed with the socket.
+        var status = stat()
+        if lstat(lockPath, &status) == 0, status.st_size > 0 { throw .foreign(path: lockPath) }
         lock = open(lockPath, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0o600)
         guard lock >= 0 else {
             throw .directoryUnusable(path: path, reason: String(cString: strerror(errno)))

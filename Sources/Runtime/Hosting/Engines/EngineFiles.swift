@@ -1,5 +1,6 @@
 import Basics
 import FoundationEssentials
+import Glibc
 import Machines
 import SwarmModel
 
@@ -25,8 +26,7 @@ struct EngineFiles: Sendable {
                 return nil
             }
             engine.reseed(UInt64.random(in: .min ... .max))
-            let files = (try? FileManager.default.contentsOfDirectory(atPath: location)) ?? []
-            for file in files where ContainerID(file) != nil {
+            for file in Self.contents(of: location) where ContainerID(file) != nil {
                 if let container: StandaloneContainer = read(location + "/" + file) {
                     engine.restore(container)
                 }
@@ -35,8 +35,29 @@ struct EngineFiles: Sendable {
         }
     }
 
+    /// The directories of engines, which the user's own directories can be next to.
     private var names: [String] {
-        ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []).sorted()
+        Self.contents(of: directory).sorted().filter { name in
+            (try? SystemFiles.modeAndSize(of: "\(directory)/\(name)/\(Self.engineName)"))?.mode
+                == 0o600
+        }
+    }
+
+    private static func contents(of directory: String) -> [String] {
+        (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+    }
+
+    /// Removes the files of all engines, and the directories that are empty afterward.
+    func removeAll() {
+        for name in names {
+            let location = directory + "/" + name
+            for file in Self.contents(of: location)
+            where file == Self.engineName || ContainerID(file) != nil {
+                unlink(location + "/" + file)
+            }
+            rmdir(location)
+        }
+        rmdir(directory)
     }
 
     /// Moves a directory to an unused name, because directories moved aside earlier may still be

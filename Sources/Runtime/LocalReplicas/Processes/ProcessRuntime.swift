@@ -50,7 +50,8 @@ package actor ProcessRuntime: ReplicaRuntime {
         self.events = events
         for name in Files.names(in: settings.directory + "/replicas") {
             let directory = ReplicaDirectory(path: "\(settings.directory)/replicas/\(name)")
-            guard let task = TaskID(name), let home = directory.home else {
+            guard let task = TaskID(name) else { continue }
+            guard let home = directory.home else {
                 // The directory was only partly created or partly removed.
                 Files.remove(directory.path)
                 continue
@@ -122,7 +123,10 @@ package actor ProcessRuntime: ReplicaRuntime {
         for task in tasks { await remove(task) }
         await leave()
         groups?.removeAll()
-        Files.remove(settings.directory)
+        // An earlier release could create a cluster among the user's own files.
+        for name in ["volumes", "work"] { Files.remove(settings.directory + "/" + name) }
+        rmdir(settings.directory + "/replicas")
+        rmdir(settings.directory)
         if let memory { Files.remove(memory) }
     }
 
