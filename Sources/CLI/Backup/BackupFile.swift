@@ -1,7 +1,7 @@
 import Basics
 import ContainerShell
+import Decompression
 import Glibc
-import Machines
 import Operations
 import POSIX
 import SwarmModel
@@ -28,11 +28,7 @@ enum BackupFile {
     }
 
     private static func backup(in file: [UInt8], from path: String) throws -> SwarmBackup {
-        guard let bytes = try? Gunzip.unpacked(file) else {
-            throw CLIError(
-                "\(path): the gzip data is damaged, or larger than \(sizeLimit >> 20) MiB"
-            )
-        }
+        let bytes = try unpacked(file, from: path)
         guard !hasTooManyValues(bytes) else {
             throw CLIError(
                 "\(path) has more than \(valueLimit) JSON values. Use a file that skep backup wrote."
@@ -43,6 +39,17 @@ enum BackupFile {
             SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
             ?? (try? Array(TextFile.text(of: bytes).utf8)) ?? bytes
         do { return try SwarmBackup(json: json) } catch { throw CLIError("\(path): \(error)") }
+    }
+
+    private static func unpacked(_ file: [UInt8], from path: String) throws -> [UInt8] {
+        let bytes: [UInt8]?
+        do { bytes = try Decompressor.unpacked(file, limit: sizeLimit) } catch {
+            throw CLIError("cannot read \(path): \(error)")
+        }
+        guard let bytes else {
+            throw CLIError("cannot read \(path): it is larger than \(sizeLimit >> 20) MiB")
+        }
+        return bytes
     }
 
     private static func hasTooManyValues(_ bytes: [UInt8]) -> Bool {
@@ -70,7 +77,8 @@ enum BackupFile {
             try self.backup(in: archive, from: "the new backup").verify(against: store)
             return try StandardOutput.write(archive: archive)
         }
-        try PrivateFile.write(archive, to: path) { draft in
+        let contents = try Compressor(forFile: path).compress(archive, isLast: true)
+        try PrivateFile.write(contents, to: path) { draft in
             do { try read(draft).verify(against: store) } catch {
                 throw CLIError(
                     "\(path) was not changed, because the new backup cannot be restored: \(error)"

@@ -26,7 +26,7 @@ struct RestoreCommand: ScriptCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "File that `skep backup` wrote, which may be gzipped, or `-` for stdin.",
+            "File that `skep backup` wrote, which may be compressed, or `-` for stdin.",
             valueName: "file"
         ),
         completion: .file()

@@ -27,7 +27,7 @@ struct VolumeBackupCommand: ScriptCommand {
 
             Examples:
               skep volume backup shop_data -o shop_data.tar
-              skep volume backup shop_data -o - | gzip > shop_data.tar.gz
+              skep volume backup shop_data -o shop_data.tar.zst
               skep volume backup shop_uploads -o uploads.tar --live
             """
     )
@@ -38,7 +38,7 @@ struct VolumeBackupCommand: ScriptCommand {
     @Option(
         name: .shortAndLong,
         help: ArgumentHelp(
-            "File to write, or `-` for stdout. An existing file is replaced.",
+            "File to write, or `-` for stdout. A name that ends in .gz or .zst is compressed. An existing file is replaced.",
             valueName: "file"
         ),
         completion: .file()
@@ -110,7 +110,8 @@ struct VolumeBackupCommand: ScriptCommand {
                 try await source.requireNoWriter()
             }
             let origin =
-                "volume \(volume) on \(source.node.displayName), saved \(live ? "live " : "")at \(WallTime.now.toTheSecond.rfc3339)"
+                ArchiveSummary.origin(ofVolume: volume)
+                + "\(source.node.displayName), saved \(live ? "live " : "")at \(WallTime.now.toTheSecond.rfc3339)"
             try await source.read(comment: origin) {
                 transfer.show("copying", try await file.append($0), of: size)
             }

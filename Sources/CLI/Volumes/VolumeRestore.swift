@@ -18,7 +18,12 @@ struct VolumeRestore: Sendable {
         let input: VolumeInput
         let directory: String
         let size: Int64
+        /// The names that the volume's root directory gets, or `nil` for skep's own backup of it.
+        let foreignNames: Set<String>?
     }
+
+    /// The number of an archive's names to look up in a volume that is too large to list.
+    private static let mostLookups = 200
 
     let runner: VolumeRunner
     let target: NodeVolume
@@ -84,13 +89,41 @@ struct VolumeRestore: Sendable {
         get async throws { await runner.isIncomplete ? [] : try await target.stagedCopies() }
     }
 
+    /// The most that the volume can hold, or `nil` if the node's free space is unknown.
+    var capacity: Int64? {
+        get async throws {
+            try await target.space(without: leftovers).map { $0.free + $0.occupied }
+        }
+    }
+
+    func requireRoom(for size: Int64, capacity: Int64?) throws {
+        guard let capacity, size > capacity else { return }
+        throw CLIError(
+            "the archive needs at least \(Amount.bytes(size)), but \(node) has room for \(Amount.bytes(capacity)). Free some space with skep prune, or choose another node with --node. Nothing was changed."
+        )
+    }
+
+    /// Describes both sides if the volume and the archive share no top-level name.
+    ///
+    /// That shows a wrong archive or a wrong directory of it, whatever its layout.
+    func mismatch(with archive: Archive) async throws -> String? {
+        guard hasData, target.canReadFiles, let new = archive.foreignNames else { return nil }
+        let (old, isComplete) = try await target.topLevelNames()
+        if old.isEmpty || !old.isDisjoint(with: new) { return nil }
+        let sample = Array(new.sorted().prefix(Self.mostLookups))
+        if !isComplete, try await target.containsAny(of: sample) { return nil }
+        func list(_ names: Set<String>) -> String {
+            names.isEmpty ? "no files" : Amount.list(names.sorted(), limit: 8)
+        }
+        return """
+            The archive and volume \(volume) share no top-level name. \
+            The volume \(isComplete ? "has" : "includes") \(list(old)). The archive has \(list(new)).
+            """
+    }
+
     mutating func checkSpace(for archive: Archive) async throws {
         guard let (free, occupied) = try await target.space(without: leftovers) else { return }
-        guard archive.size <= free + occupied else {
-            throw CLIError(
-                "the archive needs \(Amount.bytes(archive.size)), but \(node) has \(Amount.bytes(free)) free. Free some space with skep prune, or choose another node with --node. Nothing was changed."
-            )
-        }
+        try requireRoom(for: archive.size, capacity: free + occupied)
         // The staged volume exists next to the old data, and then next to the new data.
         let needed = archive.size + max(0, archive.size - occupied)
         guard stages, needed > free else { return }

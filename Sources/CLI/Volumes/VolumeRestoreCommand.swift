@@ -66,29 +66,62 @@ struct VolumeRestoreCommand: ScriptCommand {
             let plans = try await runner.plans(.restore, on: target.node)
             describe(restore, plans)
             try await runner.describe(plans, on: target.node, inventories)
+            let mismatch = try await restore.mismatch(with: archive)
+            if let mismatch { runner.progress.warn(mismatch) }
             if change.isDryRun { return .done }
-            try await runner.progress.confirm(
-                "Restore volume \(volume)?",
-                typing: restore.hasFiles ? volume : nil
-            )
+            guard try await confirm(restore, isMismatch: mismatch != nil) else {
+                runner.progress.note("nothing was changed")
+                return .failed
+            }
             return try await restore.run(from: archive)
         }
+    }
+
+    private func confirm(_ restore: VolumeRestore, isMismatch: Bool) async throws -> Bool {
+        let progress = restore.runner.progress
+        guard isMismatch, !progress.needsConfirmation, !change.yes.isSet else {
+            let name = restore.hasFiles ? volume : nil
+            try await progress.confirm("Restore volume \(volume)?", typing: name)
+            return true
+        }
+        return try await progress.ask(
+            "Delete the files of volume \(volume), and restore this archive?"
+        )
     }
 
     private func verifiedArchive(for restore: VolumeRestore) async throws -> VolumeRestore.Archive {
         let progress = restore.runner.progress
         let transfer = TransferProgress(progress)
-        let input = try await VolumeInput(StackFiles.expanded(file)) {
-            transfer.show("reading", $0, of: nil)
-        }
-        let whole = try await input.verify { transfer.show("verifying", $0, of: nil) }
-        let directory = try await rootDirectory(in: whole, for: restore)
-        var selected = whole
-        if !directory.isEmpty {
-            selected = try await input.verify(directory: directory) {
-                transfer.show("selecting", $0, of: nil)
+        let input = try VolumeInput(StackFiles.expanded(file))
+        let users = await restore.runner.nodes.session.snapshot().store.services.users(
+            ofVolume: volume
+        )
+        let names =
+            [volume] + users.compactMap(\.stack).map { String(volume.trimmingPrefix($0 + "_")) }
+        let capacity = try await restore.capacity
+        func select(_ directory: String) async throws -> ArchiveSummary? {
+            if directory.isEmpty { return nil }
+            return try await input.verify(directory: directory) {
+                transfer.show("selecting", $0.size, of: nil)
+                try restore.requireRoom(for: $0.layout.size, capacity: capacity)
             }
         }
+
+        let chosen = directory.map { $0 == "." ? "" : $0 }
+        var part = try await select(chosen ?? "")
+        let whole = try await input.verify { [isSelected = part != nil] in
+            transfer.show("verifying", $0.size, of: nil)
+            if isSelected { return }
+            try restore.requireRoom(for: $0.layout.size(ofVolume: names), capacity: capacity)
+        }
+        var directory = chosen ?? ""
+        // skep's own backup starts at the volume's root, whatever the volume has.
+        if chosen == nil, !whole.hasChecksum {
+            let mounts = users.flatMap { $0.spec.mounts(ofVolume: volume) }.map(\.target)
+            directory = try await rootDirectory(in: whole, names: names, mounts: mounts, restore)
+            part = try await select(directory)
+        }
+        let selected = part ?? whole
         // skep's own backup has such a link only if the volume had it.
         if let link = selected.outsideLink, !whole.hasChecksum, !restore.runner.acceptsDataLoss {
             throw CLIError(
@@ -108,25 +141,25 @@ struct VolumeRestoreCommand: ScriptCommand {
         if selected.entries == 1, !directory.isEmpty || whole.hasChecksum {
             progress.warn("The archive has no files for the volume.")
         }
-        return VolumeRestore.Archive(input: input, directory: directory, size: selected.size)
+        let isOwn = directory.isEmpty && whole.isBackup(ofVolume: volume)
+        return VolumeRestore.Archive(
+            input: input,
+            directory: directory,
+            size: selected.size,
+            foreignNames: isOwn ? nil : selected.topLevelNames
+        )
     }
 
-    private func rootDirectory(in archive: ArchiveSummary, for restore: VolumeRestore) async throws
-        -> String
-    {
-        if let directory { return directory == "." ? "" : directory }
-        let users = await restore.runner.nodes.session.snapshot().store.services.users(
-            ofVolume: volume
-        )
-        let found = archive.layout.directory(
-            ofVolume: [volume]
-                + users.compactMap(\.stack).map { String(volume.trimmingPrefix($0 + "_")) },
-            mountedAt: users.flatMap { $0.spec.mounts(ofVolume: volume) }.map(\.target)
-        )
-        if let found {
-            if found.isEmpty || !restore.hasFiles { return found }
+    private func rootDirectory(
+        in archive: ArchiveSummary,
+        names: [String],
+        mounts: [String],
+        _ restore: VolumeRestore
+    ) async throws -> String {
+        if let found = archive.layout.directory(ofVolume: names, mountedAt: mounts) {
+            if found.isEmpty || !restore.hasFiles || !restore.target.canReadFiles { return found }
             // A volume at /data can itself have a directory with the name data.
-            if try await !restore.target.contains(found) { return found }
+            if try await !restore.target.containsAny(of: [found]) { return found }
         }
         let options = archive.layout.candidates.prefix(5).map {
             "--directory \(QuotedCommand.quoted($0))"
@@ -146,6 +179,11 @@ struct VolumeRestoreCommand: ScriptCommand {
         progress.note("restore \(volume) on \(node)")
         if restore.hasFiles {
             progress.warn("The restore deletes the files that volume \(volume) has on \(node).")
+        }
+        if restore.hasFiles, !restore.target.canReadFiles {
+            progress.note(
+                "In read-only mode, skep cannot compare the volume's files with those of the archive."
+            )
         }
         for plan in plans where !plan.isInPlace {
             progress.warn(

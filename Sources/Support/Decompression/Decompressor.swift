@@ -5,9 +5,10 @@ package struct Decompressor {
     }
 
     private static let pieceSize = 1 << 20
-    private static let unsupported: [(program: String, magic: [UInt8])] = [
-        ("xz", [0xFD, 0x37, 0x7A, 0x58, 0x5A, 0]), ("bzip2", Array("BZh91AY".utf8)),
-    ]
+    private static let unsupported: [(program: String, magic: [UInt8])] =
+        [
+            ("xz", [0xFD, 0x37, 0x7A, 0x58, 0x5A, 0])
+        ] + (1...9).map { ("bzip2", Array("BZh\($0)1AY".utf8)) }
 
     private let codec: (any Codec)?
     private var input: ArraySlice<UInt8> = []
@@ -28,6 +29,19 @@ package struct Decompressor {
         } else {
             codec = Zstd.matches(start) ? Zstd() : nil
         }
+    }
+
+    /// Returns all data at once, or `nil` if it is larger than `limit` bytes.
+    package static func unpacked(_ bytes: [UInt8], limit: Int) throws(InvalidError) -> [UInt8]? {
+        var decompressor = try Self(for: bytes)
+        decompressor.append(bytes)
+        var output: [UInt8] = []
+        while let piece = try decompressor.next() {
+            output += piece
+            if output.count > limit { return nil }
+        }
+        try decompressor.finish()
+        return output
     }
 
     package mutating func append(_ bytes: [UInt8]) {

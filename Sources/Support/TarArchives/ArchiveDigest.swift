@@ -12,6 +12,7 @@ package struct ArchiveDigest {
     package private(set) var setuidLink: String?
 
     package private(set) var firstEntry: TarEntry?
+    package private(set) var topLevel = TopLevelNames()
     private let hasher = SHA256.Hasher()
     private var parser = TarParser()
 
@@ -34,6 +35,7 @@ package struct ArchiveDigest {
     private mutating func add(_ entry: TarEntry) {
         if entries == 0 { firstEntry = entry }
         entries += 1
+        topLevel.add(entry)
         // The last four digits of the mode are the permissions.
         for field in [0..<100, 103..<107, 108..<136, 156..<257, 345..<500] {
             hasher.update(entry.header[field])

@@ -17,6 +17,7 @@ package struct VolumeArchive {
     package private(set) var outsideLink: String?
 
     package private(set) var layout = ArchiveLayout()
+    package private(set) var topLevel = TopLevelNames()
     /// The comment of the first entry, in which skep names the volume, the node and the time.
     package private(set) var comment: String?
     /// The latest modification time of an entry, in seconds since 1970.
@@ -109,6 +110,7 @@ package struct VolumeArchive {
         }
         newestChange = max(newestChange, entry.modified)
         layout.add(entry)
+        topLevel.add(entry)
         kinds[key] = kind
         entries += 1
     }

@@ -132,6 +132,25 @@ struct ReadOnlyTests {
         }
     }
 
+    @Test func `a dry run has the same result in read-only mode`() async throws {
+        let swarm = try await ServedSwarm(nodes: 5, managers: 1, flags: ["--speed", "20"])
+        let file = try await prepare(swarm)
+        let files = ["FILE": file, "BACKUP": file + ".BACKUP", "data.tar": file + ".tar"]
+        var lines = [["maintenance", "node2", "--dry-run", "--", "true"]]
+        for (path, samples) in Self.writers where path != "exec" {
+            let words = path.split(separator: " ").map(String.init)
+            lines += samples.map { words + $0.map { files[$0] ?? $0 } + ["--dry-run"] }
+        }
+        var codes: [Int32] = []
+        for line in lines { codes.append(try await swarm.skep(line).code) }
+        try swarm.configure("read-only: true")
+        for (line, code) in zip(lines, codes) {
+            let result = try await swarm.skep(line)
+            let isRejected = (result.output + result.errors).contains("is read-only")
+            #expect(result.code == code && !isRejected, "\(line): \(result.errors)")
+        }
+    }
+
     @Test func `a read-only context rejects every writer and allows every reader`() async throws {
         let swarm = try await ServedSwarm(nodes: 5, managers: 1, flags: ["--speed", "20"])
         let file = try await prepare(swarm)

@@ -62,6 +62,11 @@ struct VolumeArchiveTests {
             ("/backup/ /backup/web/ /backup/db/ /backup/db/a", "backup/db"),
             ("/backup/ /backup/a/ /backup/b/", nil), ("pgdata/ pgdata/a", nil),
             ("var/db/ var/db/a conf/", nil), ("/etc/a", nil), ("/a", nil),
+            ("./ ./_data/ ./_data/a", "_data"),
+            ("shop_db/ shop_db/_data/ shop_db/_data/a", "shop_db/_data"),
+            ("./ ./metadata.db ./db/_data/a ./shop_db/_data/a", "shop_db/_data"),
+            ("/var/lib/docker/volumes/shop_db/_data/a", "var/lib/docker/volumes/shop_db/_data"),
+            ("other/ other/_data/ other/_data/a", nil), ("./ ./_data/menu.yml ./index.html", ""),
         ] as [(String, String?)]
     )
     func `finds the volume's directory, or none if that is unclear`(
@@ -76,6 +81,18 @@ struct VolumeArchiveTests {
             archive.layout.directory(ofVolume: ["shop_db", "db"], mountedAt: ["/var/db/"])
                 == directory
         )
+    }
+
+    @Test func `the size of a volume is known from the headers, and leaves out other volumes`()
+        throws
+    {
+        var archive = VolumeArchive()
+        try archive.read(entry("other/_data/a") + entry("other/_data/b"))
+        var large = TarEntry(header: Array(entry("x").suffix(1_024).prefix(512)))
+        large.records = ["path": Array("db/_data/a".utf8), "size": Array("5000000000".utf8)]
+        try archive.read(large.encoded)
+        #expect(archive.layout.size(ofVolume: ["db"]) == 5_000_000_000)
+        #expect(archive.layout.size(ofVolume: ["other"]) == 8)
     }
 
     @Test func `a rewrite selects a directory, keeps the old root and drops macOS's attributes`()

@@ -10,19 +10,9 @@ package enum Gunzip {
     /// - Throws: 400 if the data is corrupt or too large.
     package static func unpacked(_ bytes: [UInt8]) throws(EngineError) -> [UInt8] {
         guard Gzip.matches(bytes) else { return bytes }
-        guard let output = try? decompressed(bytes) else { throw .wrong("gzip: invalid data") }
-        return output
-    }
-
-    private static func decompressed(_ bytes: [UInt8]) throws -> [UInt8]? {
-        var decompressor = try Decompressor(for: bytes)
-        decompressor.append(bytes)
-        var output: [UInt8] = []
-        while let piece = try decompressor.next() {
-            output += piece
-            guard output.count <= sizeMaximum else { return nil }
+        guard let output = try? Decompressor.unpacked(bytes, limit: sizeMaximum) else {
+            throw .wrong("gzip: invalid data")
         }
-        try decompressor.finish()
         return output
     }
 }

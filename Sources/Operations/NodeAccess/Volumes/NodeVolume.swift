@@ -11,10 +11,13 @@ package struct NodeVolume: Sendable {
     private static let directory = "skep-volumes/0"
     /// The name of the empty image that skep imports if the node lacks the service's image.
     private static let emptyImage = "skep-empty"
+    private static let listedBytes = 32 << 20
 
     package private(set) var name: String
     package let node: Node
     let engine: EngineConnection
+    /// Whether skep may create the container, which a dry run in read-only mode must do without.
+    package let canReadFiles: Bool
     private let owner: String
     /// The service that mounts the volume, whose image and volume labels the container uses.
     private let service: Service?
@@ -26,6 +29,7 @@ package struct NodeVolume: Sendable {
         self.name = name
         self.node = node
         self.owner = owner
+        canReadFiles = await engines.session.writeGate.rejection == nil
         guard node.status.state == .ready else {
             throw VolumeCopy.rejection(
                 "\(node.displayName) is down. Start it, or choose another node with --node."
@@ -71,6 +75,10 @@ package struct NodeVolume: Sendable {
     /// Returns the volume's own directory, or `nil` if the volume does not exist.
     package func root() async throws -> (entry: TarEntry?, hasFiles: Bool)? {
         guard try await engine.volume(name) != nil else { return nil }
+        guard canReadFiles else {
+            let size = try? await DiskUsageReader(engine: engine).volumeSizes().bytes[name]
+            return (nil, size != 0)
+        }
         return try await withContainer(labels: nil) { container in
             var digest = ArchiveDigest()
             for try await piece in try await archive(of: container) {
@@ -81,17 +89,35 @@ package struct NodeVolume: Sendable {
         }
     }
 
-    package func contains(_ path: String) async throws -> Bool {
+    package func containsAny(of paths: [String]) async throws -> Bool {
         try await withContainer(labels: nil) { container in
-            do throws(EngineError) {
-                _ = try await engine.send(
-                    .archive(.head, of: container, path: "/\(Self.directory)/\(path)")
-                )
-                return true
-            } catch {
-                guard error.status == 404 else { throw error }
-                return false
+            for path in paths {
+                do throws(EngineError) {
+                    _ = try await engine.send(
+                        .archive(.head, of: container, path: "/\(Self.directory)/\(path)")
+                    )
+                    return true
+                } catch {
+                    guard error.status == 404 else { throw error }
+                }
             }
+            return false
+        }
+    }
+
+    /// Returns the names in the volume's root directory, as far as the start of its archive has them.
+    ///
+    /// An engine cannot list a directory without sending all the files in it.
+    package func topLevelNames() async throws -> (names: Set<String>, isComplete: Bool) {
+        try await withContainer(labels: nil) { container in
+            var digest = ArchiveDigest()
+            var size = 0
+            for try await piece in try await archive(of: container) {
+                digest.update(piece)
+                size += piece.count
+                if size > Self.listedBytes { break }
+            }
+            return (digest.topLevel.names, digest.isComplete)
         }
     }
 
