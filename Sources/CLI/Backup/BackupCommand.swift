@@ -19,14 +19,14 @@ struct BackupCommand: ScriptCommand {
 
             Examples:
               skep backup -o swarm.tar
-              skep backup -o - | gzip > swarm.tar.gz
+              skep backup -o swarm.tar.gz
             """
     )
 
     @Option(
         name: .shortAndLong,
         help: ArgumentHelp(
-            "File to write, or `-` for stdout. An existing file is replaced.",
+            "File to write, or `-` for stdout. A name that ends in .gz or .zst is compressed. An existing file is replaced.",
             valueName: "file"
         ),
         completion: .file()
@@ -63,6 +63,11 @@ struct BackupCommand: ScriptCommand {
             where !names.isEmpty {
                 progress.note(
                     "these \(noun) are not in the backup: \(names.joined(separator: ", "))"
+                )
+            }
+            for volume in backup.partialVolumes {
+                progress.warn(
+                    "The restore of volume \(volume) has not finished, so this backup restores its services stopped."
                 )
             }
             for service in snapshot.store.services {

@@ -78,6 +78,36 @@ struct RestoreTests {
         #expect(plan.neededVolumes == ["a"])
     }
 
+    @Test
+    mutating func `a service whose volume was being restored stays stopped, and the others start`()
+        throws
+    {
+        var source = try TestCluster()
+        try source.create(replicas: 2)
+        try source.create("db", replicas: 1) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        let record = VolumeRecord.restoring(
+            "data",
+            on: try source.node("node1"),
+            isComplete: false,
+            isOnlyCopy: true,
+            in: source.store
+        )
+        try source.docker(try #require(record))
+        let saved = try SwarmBackup(source.store, now: source.now, time: WallTime(nanoseconds: 0))
+        let plan = try RestorePlan(saved, .init(), in: target.store, now: target.now)
+        #expect(plan.items.contains { $0.name == "db" && $0.note.contains("volume restore data") })
+
+        var restore = SwarmRestore(saved, .init())
+        try target.follow(&restore)
+
+        #expect(restore.failure == nil)
+        #expect(try target.service("web").spec.mode.replicas == 2)
+        #expect(try target.service("db").spec.mode.replicas == 0)
+        #expect(try target.service("db").stoppedCount == 1)
+    }
+
     @Test mutating func `a missing secret is named before anything changes`() throws {
         let before = target.store.cluster.meta.version
         #expect(try restore().failure == "these do not exist: secret key")

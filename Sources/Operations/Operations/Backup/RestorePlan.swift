@@ -1,3 +1,4 @@
+import ClusterSession
 package import Basics
 import SwarmModel
 package import SwarmStore
@@ -286,6 +287,9 @@ package struct RestorePlan: Sendable {
             }
         }.map { "\($0.kind) \($0.name)" }
         neededVolumes += spec.namedVolumes
+        if let volume = partialVolume(of: spec) {
+            return addStopped(spec, because: volume, isResolved: unresolved.isEmpty)
+        }
         let placement = RestoredPlacement(of: spec, self)
         refusals += [placement.refusal].compactMap(\.self)
         var notes = [placement.note].compactMap(\.self)
@@ -299,6 +303,45 @@ package struct RestorePlan: Sendable {
             .create,
             unresolved.isEmpty ? .createService(placement.spec) : nil,
             note: notes.joined(separator: "; ")
+        )
+    }
+
+    /// Returns a volume of the service that an interrupted restore has left incomplete.
+    private func partialVolume(of spec: ServiceSpec) -> String? {
+        guard spec.mode.replicas != 0, !spec.hasDisposableData,
+            !options.accepted.accepts(.data, service: spec.name, node: "")
+        else { return nil }
+        let planned = items.compactMap { item -> ConfigSpec? in
+            if case .createConfig(let config) = item.command { config } else { nil }
+        }
+        let volumes =
+            planned.compactMap(VolumeRecord.restoringVolume)
+            + VolumeRecord.all(of: spec, in: store).filter(\.isRestoring).map(\.volume)
+        return volumes.first { !spec.mounts(ofVolume: $0).isEmpty }
+    }
+
+    private mutating func addStopped(_ saved: ServiceSpec, because volume: String, isResolved: Bool)
+    {
+        let reason = "the restore of volume \(volume) has not finished"
+        let restore = "run skep volume restore \(volume) FILE"
+        guard case .replicated(let count) = saved.mode else {
+            return add(
+                "service",
+                saved.name,
+                .skip,
+                note: "\(reason); \(restore), and then restore this backup again"
+            )
+        }
+        var spec = saved
+        spec.mode = .replicated(replicas: 0)
+        spec.labels[Service.stoppedLabel] = "\(count)@0"
+        add(
+            "service",
+            spec.name,
+            .create,
+            isResolved ? .createService(spec) : nil,
+            note:
+                "stays stopped, because \(reason); \(restore), and then skep scale \(spec.name)=\(count)"
         )
     }
 

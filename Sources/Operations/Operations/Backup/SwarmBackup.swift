@@ -179,6 +179,9 @@ package struct SwarmBackup: Codable, Sendable {
         return nodes.filter { $0.isDown != true || !running.contains($0.hostname) }
     }
 
+    /// The volumes that were incomplete at the time of the backup.
+    package var partialVolumes: [String] { configs.compactMap(VolumeRecord.restoringVolume) }
+
     package var hasLostServices: Bool { damage.contains(where: \.isLoss) }
 
     /// Checks that a restore can read every service of the swarm that was saved.
@@ -202,7 +205,7 @@ package struct SwarmBackup: Codable, Sendable {
 
 extension NetworkSpec {
     /// The spec without the VXLAN IDs, which each swarm assigns itself.
-    var portable: NetworkSpec {
+    package var portable: NetworkSpec {
         var spec = self
         spec.driver.options = driver.options.filter { !$0.key.hasSuffix(".vxlanid_list") }
         return spec

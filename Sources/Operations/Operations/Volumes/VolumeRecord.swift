@@ -74,6 +74,11 @@ package struct VolumeRecord: Sendable {
         return home.node(in: store) == nil ? home.hostname : nil
     }
 
+    /// Returns the volume of a saved record if its restore had not finished.
+    static func restoringVolume(of config: ConfigSpec) -> String? {
+        labels.record(Copies.self, in: config).flatMap { $0.isRestoring == true ? $0.volume : nil }
+    }
+
     package var volume: String { copies.volume }
     package var homeName: String { home?.displayName ?? copies.home.hostname }
     /// Whether a move has ever switched the service to another node.
