@@ -175,6 +175,12 @@ extension DialogBuilder {
         for case .updateService(let id, _, _) in plan.commands {
             if let service = store.service(id) { reportNextRun(of: service, &contents) }
         }
+        for case .removeObject(let object)? in plan.commands.map({ Change(sameAs: $0, in: store) })
+        {
+            for warning in ObjectNeeds(of: object, in: cluster).warnings {
+                contents.warn("\(cluster.name(of: object)): \(warning)")
+            }
+        }
         contents.isDestructive = plan.isDestructive
         if plan.isDestructive {
             contents.warn("this cannot be undone")

@@ -12,6 +12,7 @@ extension RowReader {
         case .subnet: CellText(network.subnets.map(\.subnet).joined(separator: ", "))
         case .options: CellText(Self.options(of: network), .dim)
         case .users: users(of: .network(network.id))
+        case .status: needs(of: .network(network.id))
         case .stack: CellText(network.stack ?? "", .dim)
         case .id: CellText(network.id.short, .dim)
         case .age: age(since: network.meta.createdAt)
@@ -37,6 +38,7 @@ extension TableKind {
         Column(.subnet, "SUBNET", rank: 2),
         Column(.options, "OPTIONS", rank: 3, isFlexible: true),
         Column(.users, "SERVICES", alignment: .trailing, rank: 1),
+        needs,
         Column(.stack, "STACK", maximum: 20, rank: 4),
         id,
         age,

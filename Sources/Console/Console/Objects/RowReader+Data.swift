@@ -36,6 +36,7 @@ extension RowReader {
         case .name: CellText(data.name, data.isInternal ? .dim : .text)
         case .size: CellText(data.size.map { Amount.bytes(Int64($0)) } ?? "?")
         case .users: users(of: data.reference)
+        case .status: needs(of: data.reference)
         case .stack: CellText(data.stack ?? "", .dim)
         case .labels: Self.labels(data.labels)
         case .id: CellText(data.reference.shortID, .dim)
@@ -70,6 +71,12 @@ extension RowReader {
         return CellText("\(count)", count == 0 ? .dim : .text)
     }
 
+    func needs(of reference: ObjectReference) -> CellText {
+        let needs = ObjectNeeds(of: reference, in: cluster)
+        return needs.brief.map { CellText($0.safe, needs.services.isEmpty ? .dim : .text) }
+            ?? .empty
+    }
+
     func sortKeyOfOther(_ column: ColumnID, of subject: RowSubject) -> SortKey {
         switch (column, subject) {
         case (.age, _): return .number(shownMoment(of: subject)?.nanoseconds ?? 0)
@@ -82,10 +89,13 @@ extension RowReader {
 }
 
 extension TableKind {
+    static let needs = Column(.status, "STATUS", rank: 1, usualValue: "")
+
     static let dataColumns = [
         Column(.name, "NAME", rank: 0),
         Column(.size, "SIZE", alignment: .trailing, rank: 2),
         Column(.users, "SERVICES", alignment: .trailing, rank: 1),
+        needs,
         Column(.stack, "STACK", maximum: 20, rank: 3),
         labels,
         id,

@@ -77,9 +77,9 @@ extension TablePage {
         case .stacks:
             !differences.services.isEmpty || !differences.networks.isEmpty
                 || !differences.configs.isEmpty || !differences.secrets.isEmpty
-        case .networks: !differences.networks.isEmpty
-        case .configs: !differences.configs.isEmpty
-        case .secrets: !differences.secrets.isEmpty
+        case .networks: !differences.networks.isEmpty || !differences.services.isEmpty
+        case .configs: !differences.configs.isEmpty || !differences.services.isEmpty
+        case .secrets: !differences.secrets.isEmpty || !differences.services.isEmpty
         case .volumes: differences.volumesDiffer
         case .images: !differences.services.isEmpty
         }

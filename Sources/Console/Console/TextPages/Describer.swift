@@ -57,5 +57,6 @@ extension Describer {
         } else {
             text.list("services", names)
         }
+        text.list("rollbacks", ObjectNeeds(of: reference, in: cluster).services)
     }
 }

@@ -21,6 +21,7 @@ package struct ClusterState: Sendable {
     private var zones: [NodeID: String] = [:]
     private var nodeIndices: [NodeID: Int] = [:]
     package private(set) var usage = ReferenceIndex()
+    let earlierUses = EarlierUses()
     package private(set) var stacks = StackIndex()
     package private(set) var restarts = RestartLoops()
     package var outages = NodeOutages()

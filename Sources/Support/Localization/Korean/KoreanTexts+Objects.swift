@@ -86,5 +86,31 @@ extension KoreanTexts {
             작업과 마이그레이션도 새 파일을 받고 다시 실행됩니다.
         No task tests the new file in the services that are scaled to 0: %@
             레플리카가 0인 서비스에서는 새 파일을 시험할 태스크가 없습니다: %@
+        the progress of a deployment
+            배포 진행 상황
+        the progress of a maintenance run
+            유지보수 진행 상황
+        the location of a volume
+            볼륨 위치
+        the releases of a service
+            서비스 릴리스 이력
+        a deployment in a stack's history
+            스택 배포 이력
+        the nodes with a service's data
+            서비스 데이터가 있는 노드
+        skep record: %@
+            skep 기록: %@
+        for a rollback of %@
+            %@ 롤백에 필요
+        this is one of skep's own records, so skep loses %@
+            skep 자체 기록이므로 다음 정보를 잃습니다: %@
+        the next rollback of %@ needs it
+            %@의 다음 롤백에 필요합니다
+        a rollback of %@ to an earlier release needs it
+            %@의 이전 릴리스로 롤백할 때 필요합니다
+        a secret cannot be read back, so keep a copy of its value
+            시크릿은 다시 읽을 수 없으므로 값을 따로 보관하세요
+        rollbacks
+            롤백
         """#
 }

@@ -22,6 +22,39 @@ struct ObjectListTests {
         #expect(live.text.contains("▌site"))
     }
 
+    @Test func `the list and the dialog of a record say what skep keeps in it`() throws {
+        var live = try LiveCluster()
+        let record = ConfigSpec(name: "a_deploy.1", labels: [StackEntry.label: "1"], data: [1])
+        try live.perform(.createConfig(record))
+        live.command("configs")
+        #expect(live.text.contains("skep record: a deployment"))
+        live.command("rm config a_deploy.1")
+        #expect(
+            live.text.contains("one of skep's own records") && !live.text.contains("No service")
+        )
+    }
+
+    @Test(arguments: ["secret", "config", "network"])
+    func `the list and the dialog name the rollback that needs an object`(kind: String) {
+        var builder = ClusterBuilder()
+        builder.node("node1", role: .manager, leader: true)
+        let secret = builder.secret("old")
+        let config = builder.config("old", "text")
+        let network = builder.network("old")
+        let web = builder.service("web") {
+            let file = FileTarget(name: "a")
+            $0.task.container.secrets = [SecretReference(id: secret, name: "old", file: file)]
+            $0.task.container.configs = [ConfigReference(id: config, name: "old", file: file)]
+            $0.task.networks = [NetworkAttachmentSpec(target: network)]
+        }
+        builder.update(web) { $0.task = TaskSpec(container: ContainerSpec(image: "web:2")) }
+        var driver = ConsoleDriver(builder)
+        driver.command(kind + "s")
+        #expect(driver.text.contains("for a rollback of web"))
+        driver.command("rm \(kind) old")
+        #expect(driver.text.contains("the next rollback of web needs it"))
+    }
+
     @Test func `named volumes come before anonymous ones`() {
         var builder = ClusterBuilder()
         let node = builder.node("node1", role: .manager, leader: true)
