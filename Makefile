@@ -98,7 +98,7 @@ run: build ## run the console on the simulated demo cluster
 
 demo: run ## alias for run
 
-test: TOOLS := curl shellcheck
+test: TOOLS := curl shellcheck zsh fish
 lint: TOOLS := shellcheck
 test-system test-smoke test-nightly robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish zstd
 test-real contract lab-test: TOOLS := $(REAL_TOOLS)

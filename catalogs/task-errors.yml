@@ -8,7 +8,8 @@
 #   inLog    The text can also be one of the container's last log lines.
 #   cause    What went wrong.
 #   fix      What to do. skep replaces NODE and SERVICE, and drops the backticks.
-#   action   The command that follows the fix: restart, registry-auth, manager, why or logs.
+#   action   The command that follows the fix: restart, registry-auth, manager, why or logs. With data, a
+#            service that has run on another node gets a constraint for that node in place of the fix.
 #   fixWithMemoryLimit   The fix if the service has a memory limit, which replaces LIMIT.
 #   samples  A text from a public report or a real engine, or a message from the linked source code with
 #            example values. Each sample must match its own entry and no other.
@@ -198,7 +199,8 @@ Disks and mounts:
     name: bind-source-missing
     match: ['bind source path does not exist', 'bind mount source path does not exist', 'invalid bind mount source, source path not found']
     cause: the source of a bind mount does not exist on the node
-    fix: create the path on NODE, or add a constraint for the nodes that have it
+    fix: add a constraint for the nodes that have the path, or copy it to NODE; create an empty directory only if the service has no data there yet
+    action: data
     samples:
       - text: 'invalid mount config for type "bind": bind source path does not exist: /srv/data'
         source: https://github.com/moby/moby/blob/b985e2313a86/daemon/volume/mounts/validate.go
@@ -219,7 +221,8 @@ Disks and mounts:
     match: ['failed to mount local volume*: no such file or directory']
     unless: ['addr=', 'mount //']
     cause: the volume's device does not exist on the node
-    fix: create the path in the volume's `device` option on NODE; if you change `driver_opts`, also remove the old volume from NODE
+    fix: add a constraint for the nodes that have the volume's `device`, or copy it to NODE; create an empty directory only if the service has no data there yet; if you change `driver_opts`, also remove the old volume from NODE
+    action: data
     samples:
       - text: 'error while mounting volume ''/var/lib/docker/volumes/certbot-etc/_data'': failed to mount local volume: mount /certbot:/var/lib/docker/volumes/certbot-etc/_data, flags: 0x1000: no such file or directory'
         source: https://github.com/damalis/full-stack-nginx-wordpress-for-everyone-with-docker-compose/issues/2

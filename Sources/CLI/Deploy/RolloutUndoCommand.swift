@@ -158,7 +158,7 @@ extension ChangeRunner {
             for choice in choices {
                 let option = choice.release.map { " --to \($0)" } ?? ""
                 progress.warn(
-                    "skep rollout undo \(choice.name)\(option)  # \(choice.summary), released \(Age.text(now - choice.releasedAt)) ago"
+                    "\(choice.summary), released \(Age.text(now - choice.releasedAt)) ago: skep rollout undo \(choice.name)\(option)"
                 )
             }
             return CLIError("\(text)\nRun the commands above for the services that you mean.")

@@ -54,6 +54,9 @@ struct FireDrill {
             .init(key: "AlreadyFailing", value: .strings(failing.names)),
         ]
         if let text = failing.text { report.remarks.append(.init(text.english, .dim)) }
+        if let text = NodeLoss.unjudgedMounts(in: snapshot.store) {
+            report.remarks.append(.init(text.english, .dim))
+        }
         if hasWeakness {
             report.remarks.append(
                 .init("To fix or accept a weakness, run skep what-if NODE fails.", .dim)

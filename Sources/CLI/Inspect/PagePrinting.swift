@@ -93,11 +93,12 @@ extension JSONValue {
 }
 
 extension [Fix] {
-    /// One line for each alternative, which ends with its command.
+    /// One line for each alternative, which ends with its command, and one for its stack file.
     func lines(after lead: String) -> [String] {
-        enumerated().map { index, fix in
-            (index == 0 ? lead : "\(lead.prefix { $0 == " " })  or") + ": "
-                + fix.completeText.english
+        let indent = lead.prefix { $0 == " " } + "  "
+        return enumerated().flatMap { index, fix in
+            let line = (index == 0 ? lead : indent + "or") + ": " + fix.text.english
+            return [line] + (fix.stackFileLines.map { ["\(indent)in the stack file: \($0)"] } ?? [])
         }
     }
 }

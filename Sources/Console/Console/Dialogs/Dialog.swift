@@ -138,7 +138,8 @@ struct Dialog: Sendable {
     var hasField: Bool { contents.fieldLabel != nil || contents.confirmName != nil }
 
     /// The docker command that is equivalent to pressing Enter.
-    var dockerLine: String { (chosenAlternative?.docker ?? contents.docker).text }
+    var docker: QuotedCommand { chosenAlternative?.docker ?? contents.docker }
+    var dockerLine: String { docker.text }
 
     /// Whether the change is allowed and all required input is valid.
     var isReady: Bool {
@@ -172,7 +173,9 @@ struct Dialog: Sendable {
         let neededAcceptance = contents.needsAcceptance
         contents = DialogContent(merging: parts)
         if case .offer(let index) = focus, index >= contents.offers.count { focus = .cancel }
-        if isArmed, !isReady || contents.needsAcceptance && !neededAcceptance { focus = .cancel }
+        if isArmed, !buttons.contains(focus) || contents.needsAcceptance && !neededAcceptance {
+            focus = .cancel
+        }
         if focus == .cancel, isReady, !hasField, !hasMoved, !contents.needsAcceptance {
             focus = .accept
             isUnread = true
@@ -256,8 +259,11 @@ struct Dialog: Sendable {
     mutating func keepFocus() { hasMoved = true }
 
     /// The buttons that can be pressed, from left to right.
-    private var buttons: [Focus] {
-        lessonButtons + (isReady ? contents.offers.indices.map(Focus.offer) : [])
+    ///
+    /// An offer can also be the way around a rejection.
+    var buttons: [Focus] {
+        let hasOffers = isReady || contents.rejection != nil
+        return lessonButtons + (hasOffers ? contents.offers.indices.map(Focus.offer) : [])
     }
 
     /// The buttons that lesson files know, which count the presses of Tab.

@@ -118,7 +118,9 @@ struct DialogText {
     }
 
     private var command: [Line] {
-        dialog.dockerLine.isEmpty ? [] : [Line("$ " + dialog.dockerLine, .accent)]
+        if dialog.docker.isEmpty { return [] }
+        return [Line("$ " + dialog.dockerLine, .accent)]
+            + dialog.docker.notes.map { Line("  " + $0, .dim) }
     }
 
     /// The contents that describe the action of the focused button.

@@ -100,7 +100,7 @@ extension Painter {
     /// No button is green, because a forecast that shows its harm can arrive later.
     private func style(of button: Dialog.Focus, in dialog: Dialog) -> StyleRole {
         if button == .cancel { return .text }
-        guard dialog.isReady else { return .off }
+        guard dialog.buttons.contains(button) else { return .off }
         guard button == .accept else { return .accent }
         if dialog.contents.isDestructive || dialog.contents.needsAcceptance { return .bad }
         let hasWarnings =
@@ -127,6 +127,7 @@ extension Painter {
     /// Returns the key hint for the dialog's current state and focus.
     private func advice(_ dialog: Dialog) -> LocalizedText {
         guard dialog.isReady else {
+            if dialog.buttons.count > 1 { return "Tab: choose a button · Esc: cancel" }
             return dialog.contents.confirmName != nil && dialog.contents.rejection == nil
                 ? "Type the name, then Enter · Esc: cancel" : "Esc: cancel"
         }

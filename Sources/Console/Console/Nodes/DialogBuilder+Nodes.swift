@@ -44,9 +44,19 @@ extension DialogBuilder {
         contents.isDestructive = true
         contents.confirmName = node.displayName
         contents.action = .command(.removeNode(node.id, force: force))
-        if node.spec.role == .manager || node.manager != nil {
+        if node.manager != nil {
             contents.rejection =
                 "demote the node first: a manager cannot be removed, even with --force"
+            if node.spec.role == .manager, node.status.state != .ready {
+                contents.confirmName = nil
+                contents.offers = [
+                    DialogOffer(
+                        verb: "Demote first",
+                        explanation: "You can remove the node once it is a worker.",
+                        change: .role(node.id, .worker)
+                    )
+                ]
+            }
             return contents
         }
         if force, node.status.state == .ready {

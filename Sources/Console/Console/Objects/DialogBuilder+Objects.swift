@@ -29,11 +29,13 @@ extension DialogBuilder {
                 "this is the ingress network, which published ports need for the routing mesh"
             )
         case .volume(_, let node):
-            contents.docker = contents.docker.commented("on \(cluster.nodeName(node))")
+            contents.docker = contents.docker.noting("on \(cluster.nodeName(node))")
             contents.warn("the volume's data is permanently deleted")
             addCopy(of: name, on: node, usedBy: Amount.list(users), to: &contents)
         default:
-            if users.isEmpty { contents.addLine("No service uses it.") }
+            let warnings = ObjectNeeds(of: reference, in: cluster).warnings
+            for warning in warnings { contents.warn(warning) }
+            if users.isEmpty, warnings.isEmpty { contents.addLine("No service uses it.") }
         }
         return contents
     }

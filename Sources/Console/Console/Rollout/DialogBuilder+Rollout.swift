@@ -69,7 +69,7 @@ extension DialogBuilder {
         }
         contents.lines.insert(contentsOf: changes(from: service.userSpec, to: rollback.spec), at: 1)
         if rollback.needsSupervisor {
-            contents.docker = contents.docker.commented("and the other changes shown above")
+            contents.docker = contents.docker.noting("and the other changes shown above")
         }
         reportTasks(of: service, config: rollback.config, isRollback: true, &contents)
         let parallelism = rollback.config.parallelism

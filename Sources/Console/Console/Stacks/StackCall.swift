@@ -72,13 +72,13 @@ package struct StackCall: Hashable, Sendable {
         }
         let command = QuotedCommand.joining(arguments + ["\(name)"])
         if rollout.isStaged || rollout.steps ?? RolloutOptions.noCanary != RolloutOptions.noCanary {
-            return command.commented(
+            return command.noting(
                 "Docker deploys without waves, canaries and rollback of the stack"
             )
         }
         // Docker cannot update a config or secret, but it creates a new one if the name differs.
         return options.renewsData
-            ? command.commented(
+            ? command.noting(
                 "first set a new name: in the file for each changed config or secret"
             ) : command
     }

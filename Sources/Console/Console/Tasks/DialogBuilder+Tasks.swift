@@ -14,7 +14,7 @@ extension DialogBuilder {
         let removal: QuotedCommand = "docker container rm -f \(task.name)"
         var contents = DialogContent(
             title: "Kill the container of \(name)",
-            docker: removal.commented("on \(node)"),
+            docker: removal.noting("on \(node)"),
             verb: "Kill"
         )
         contents.action = .command(.removeContainer(id))

@@ -23,7 +23,7 @@ extension SwarmCheck {
             let location = DataLocation(of: service, in: store, now: context.now)
             let used = Set(location.nodes ?? [])
             let homes = context.nodes.filter { used.contains($0.id) }
-            let volumes = location.volumes
+            let volumes = location.localData
             guard !homes.isEmpty, !volumes.isEmpty else { return nil }
             // The constraints that a drain or a maintenance run adds are temporary.
             var own = service

@@ -33,8 +33,9 @@ extension Finding {
         }
         // A move would change the address of a host port, or leave a volume behind.
         let hasHostPort = service.spec.endpoint?.ports.contains { $0.publishMode == .host } == true
+        let data = service.spec.dataMounts().protected
         let isTiedToNode =
-            hasHostPort || !service.spec.dataMounts().protected.names(of: .named, .perTask).isEmpty
+            hasHostPort || !(data.lastingLocalNames + data.names(of: .perTask)).isEmpty
         if fits, service.isGlobal || !isTiedToNode {
             return .change(service, .toManager)
         }

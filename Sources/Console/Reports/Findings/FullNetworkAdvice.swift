@@ -15,32 +15,32 @@ extension ClusterState {
                 let ports = (service.spec.endpoint?.ports ?? []).filter {
                     $0.publishMode == .ingress
                 }
-                let edits = ports.map {
-                    ServiceEdit.removePort("\($0.targetPort)/\($0.transport.rawValue)")
-                }
+                let edits = ports.map(ServiceEdit.removePort)
                 return edits.isEmpty ? nil : .update(service: service.name, edits, isInStack: false)
             }
             let replacement = Fix(
                 "replace the ingress network, which interrupts every published port, and then publish the ports again",
                 removals + [
                     .run("docker network rm \(network.name)"),
-                    .run(
-                        "docker network create -d overlay --ingress --subnet \(subnet) \(network.name)"
-                    ),
+                    .creating(network.name, like: network, subnet: subnet),
                 ]
             )
             return [Fix("run fewer tasks that publish ports"), replacement.needingInput()]
         }
         let larger = network.name + "-large"
         let users = usage.users(of: .network(network.id)).compactMap { store.service($0) }
+        let attachment = users.first?.spec.task.networks.first { $0.target == network.id }
+        let aliases = users.count == 1 ? attachment?.aliases ?? [] : []
+        let added =
+            aliases.isEmpty ? larger : "name=" + ([larger] + aliases).joined(separator: ",alias=")
         let move = Fix.Step.update(
             service: users.count == 1 ? users[0].name : "SERVICE",
-            [.removeNetwork(network.name), .addNetwork(larger)],
+            [.removeNetwork(network.name), .addNetwork(added)],
             isInStack: false
         )
         let fix = Fix(
             "subnets cannot be resized, so move each service to a larger network, with its aliases",
-            .run("docker network create -d overlay --subnet \(subnet) \(larger)"),
+            .creating(larger, like: network, subnet: subnet),
             move
         )
         // The aliases of a service belong to its attachment, so skep cannot send this as it is.
@@ -64,6 +64,25 @@ extension ClusterState {
         store.networks(neededBy: task).first { network in
             NetworkMembers(network, in: self).occupancy.map { $0.used >= $0.total } == true
         }
+    }
+}
+
+extension Fix.Step {
+    /// Creates a network with the settings of another, such as its encryption.
+    fileprivate static func creating(_ name: String, like network: Network, subnet: String) -> Self
+    {
+        let spec = network.spec.portable
+        let switches: [(Bool, QuotedCommand)] = [
+            (spec.ingress, "--ingress"), (spec.attachable, "--attachable"),
+            (spec.isInternal, "--internal"), (spec.ipv6, "--ipv6"),
+        ]
+        func options(_ flag: String, _ pairs: [String: String]) -> [QuotedCommand] {
+            pairs.sorted { $0.key < $1.key }.map { "\(flag) \($0.key + "=" + $0.value)" }
+        }
+        var words: [QuotedCommand] = ["docker network create -d overlay"]
+        words += switches.filter(\.0).map(\.1)
+        words += options("--opt", spec.driver.options) + options("--label", spec.labels)
+        return .run(.joining(words + ["--subnet \(subnet) \(name)"]))
     }
 }
 

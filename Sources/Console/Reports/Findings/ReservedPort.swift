@@ -36,7 +36,7 @@ struct ReservedPort: Hashable {
             mayBeIntended
                 ? "if the nodes use this port, remove it and publish another"
                 : "remove the port, and publish another",
-            .change(service, .removePort("\(port.targetPort)/\(port.transport.rawValue)"))
+            .change(service, .removePort(port))
         )
         return Finding(
             .port,

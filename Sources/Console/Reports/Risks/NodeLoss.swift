@@ -136,6 +136,20 @@ package struct NodeLoss: Hashable, Sendable {
         return Risk(.quorum, "the swarm loses its quorum", fixes: fixes)
     }
 
+    /// Names the bind mounts that may or may not be on shared storage, or returns `nil` if there are none.
+    package static func unjudgedMounts(in store: Store) -> LocalizedText? {
+        let found = store.services.filter(\.isReplicated).compactMap { service -> String? in
+            let paths = service.spec.dataMounts().protected.filter { !$0.isDatabaseOnHost }
+                .names(of: .bind)
+            let canMove =
+                !paths.isEmpty && store.nodes.count(where: service.parsedConstraints.allMatch) > 1
+            return canMove ? "\(service.name) (\(paths.joined(separator: ", ")))" : nil
+        }
+        if found.isEmpty { return nil }
+        return
+            "Not checked: whether other nodes have the files in the bind mounts of \(Amount.list(found.sorted(), limit: 5))."
+    }
+
     /// One phrase for each weakness, the accepted ones last.
     package var texts: [LocalizedText] {
         weaknesses.map(\.text) + accepted.map { "accepted: \($0.text)" }
@@ -234,13 +248,20 @@ private struct ServiceLoss {
         let homes = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID).uniqued()
             .compactMap { store.node($0) }
         let pin = Fix("make it wait for its node", .pinning(service, to: homes, in: store))
-        let canWait = homes.count == 1 && !service.spec.dataMounts().names(of: .named).isEmpty
-        return weakness(
-            .data,
+        let canWait = homes.count == 1 && !service.spec.dataMounts().lastingLocalNames.isEmpty
+        var fixes = [Fix("use shared storage for its volumes")] + (canWait ? [pin] : [])
+        var text: LocalizedText =
             homes.count == 1
-                ? "\(name) restarts with an empty volume"
-                : "\(name) restarts a replica without its data",
-            [Fix("use shared storage for its volumes")] + (canWait ? [pin] : [])
-        )
+            ? "\(name) restarts with an empty volume"
+            : "\(name) restarts a replica without its data"
+        if let path = service.spec.dataMounts().first(where: \.isDatabaseOnHost)?.name {
+            text = "\(name) restarts without its files in \(path), or not at all"
+            let shared = ServiceEdit.label(KeyEdit(name: DataMount.label, value: "any"))
+            fixes.append(
+                Fix("if every node has the same \(path), declare that", .change(service, shared))
+                    .needingInput()
+            )
+        }
+        return weakness(.data, text, fixes)
     }
 }

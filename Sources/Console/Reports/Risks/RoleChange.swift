@@ -55,8 +55,10 @@ package struct RoleChange: ForecastScript {
 }
 
 extension ManagersSummary {
+    /// A forced new cluster leaves the lost nodes with the role of a manager, but outside of Raft.
     package func demoting(_ node: Node) -> ManagersSummary {
-        ManagersSummary(
+        guard node.manager != nil else { return self }
+        return ManagersSummary(
             total: max(0, total - 1),
             reachable: max(0, reachable - (node.manager?.reachability == .reachable ? 1 : 0)),
             leader: leader == node.id ? nil : leader
@@ -67,6 +69,7 @@ extension ManagersSummary {
     ///
     /// This guard does not use a forecast, because it must also hold when there is none.
     package func rejection(ofDemoting node: Node) -> LocalizedText? {
+        if node.manager == nil { return nil }
         if total <= 1 { return "the node is the last manager of the swarm" }
         let after = demoting(node)
         guard after.reachable < after.quorum else { return nil }

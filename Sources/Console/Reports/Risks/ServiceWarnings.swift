@@ -36,7 +36,7 @@ struct ServiceWarnings {
         let data = DataLocation(of: service, inventories: inventories, in: store, now: store.now)
         // A machine that has rejoined has a new ID, and still has its volumes.
         let isHome = data.nodes?.contains { store.node($0)?.displayName == node.displayName }
-        guard !data.volumes.isEmpty, data.nodes != [], isHome != true else { return nil }
+        guard !data.localData.isEmpty, data.nodes != [], isHome != true else { return nil }
         return warning(.data, "\(name) can then start with an empty volume")
     }
 

@@ -13,12 +13,19 @@ package struct TaskErrorAdvice {
     private let node: String
     private let memoryLimit: Int64
     /// The service as it is now, if the caller knows it.
-    var current: Service?
+    private var current: Service?
+    private var returnToData: Fix?
 
     /// Looks up the error, and then the container's last log lines.
     ///
     /// The error comes first, because a process that was killed did not fail on its last line.
-    init(error: String, log: [String] = [], service: String, node: String, memoryLimit: Int64 = 0) {
+    init(
+        error: String,
+        log: [MaskedText] = [],
+        service: String,
+        node: String,
+        memoryLimit: Int64 = 0
+    ) {
         self.error = error
         self.service = service
         self.node = node
@@ -34,11 +41,18 @@ package struct TaskErrorAdvice {
             node: task.nodeID.map { store.node($0)?.displayName ?? $0.short } ?? "",
             memoryLimit: task.spec.value.resources.limits.memoryBytes
         )
-        current = store.service(task.serviceID)
         self.known = self.known ?? known
+        consider(task, in: store)
     }
 
-    package init(_ failure: TaskFailure, log: [String] = [], service: String) {
+    /// Adds what the cluster shows about the task's service.
+    mutating func consider(_ task: SwarmTask, in store: Store) {
+        current = store.service(task.serviceID)
+        guard known?.action == .data, let current else { return }
+        returnToData = .returning(current, afterRejectionOf: task, in: store)
+    }
+
+    package init(_ failure: TaskFailure, log: [MaskedText] = [], service: String) {
         let error = failure.hasEngineText ? failure.error : ""
         self.init(error: error, log: log, service: service, node: failure.node)
     }
@@ -68,6 +82,7 @@ package struct TaskErrorAdvice {
     /// The fix or where to look, or `nil` if only the task's logs can show the cause.
     package var fix: Fix? {
         if memoryLimit > 0, let fix = known?.fixWithMemoryLimit { return Fix(text(of: fix)) }
+        if let returnToData { return returnToData }
         if known?.action == .why, let fix = current?.spec.healthCheckFix { return fix }
         if known?.action == .restart, current?.hasJustChanged(\.forceUpdate) == true {
             return Fix(
@@ -75,7 +90,9 @@ package struct TaskErrorAdvice {
                 .readDockerLog
             )
         }
-        if let known { return Fix(text(of: known.fix), known.action.map { [step(for: $0)] } ?? []) }
+        if let known {
+            return Fix(text(of: known.fix), known.action.flatMap(step).map { [$0] } ?? [])
+        }
         guard isEngineError else { return nil }
         return Fix(
             "skep does not recognize this error; read Docker's log on \(nodeName)",
@@ -83,13 +100,14 @@ package struct TaskErrorAdvice {
         )
     }
 
-    private func step(for action: KnownTaskError.Action) -> Fix.Step {
+    private func step(for action: KnownTaskError.Action) -> Fix.Step? {
         switch action {
         case .restart: .restart(service: service)
         case .registryAuth: .update(service: service, [.registryAuth], isInStack: false)
         case .manager: .update(service: service, [.toManager], isInStack: current?.stack != nil)
         case .why: .askWhy(service: service)
         case .logs: .readLogs(service: service)
+        case .data: nil
         }
     }
 
@@ -121,6 +139,35 @@ extension ServiceSpec {
 }
 
 extension Fix {
+    /// Returns `nil` unless a node lacks a path that the service has written to on other nodes.
+    fileprivate static func returning(
+        _ service: Service,
+        afterRejectionOf task: SwarmTask,
+        in store: Store
+    ) -> Fix? {
+        let data = DataLocation(of: service, in: store, now: store.now)
+        let lacksOnlyReadPath = service.spec.task.container.mounts.contains {
+            $0.readOnly && $0.kind == .bind && task.status.error.hasSuffix($0.source)
+        }
+        guard service.isReplicated, !lacksOnlyReadPath,
+            data.mounts.protected.contains(where: \.isWritable)
+        else { return nil }
+        // A release that is being rejected counts as failed, although its earlier tasks have worked.
+        let earlier = store.tasks(of: service.id).filter(\.wasStarted).compactMap(\.nodeID)
+        let known = data.nodes ?? []
+        let homes = (known.isEmpty ? earlier : known).uniqued().compactMap { store.node($0) }
+        guard !homes.isEmpty, !homes.contains(where: { $0.id == task.nodeID }) else { return nil }
+        let names = Amount.list(homes.map(\.displayName))
+        let steps = [Step].pinning(service, to: homes, in: store)
+        if homes.allSatisfy(\.acceptsNewTasks) {
+            return Fix("keep it on \(names), where it has run with its data", steps)
+        }
+        return Fix(
+            "keep it on \(names), where it has run with its data, once that node is ready and active",
+            steps
+        ).needingInput()
+    }
+
     static let keepRunning = Fix(
         "run a command that stays in the foreground, or make the service a job if it is meant to finish"
     )

@@ -251,7 +251,7 @@ extension TaskExitReport {
             service: task.serviceName,
             node: nodeName.string
         )
-        advice.current = service
+        advice.consider(task, in: cluster.store)
         return advice
     }
 

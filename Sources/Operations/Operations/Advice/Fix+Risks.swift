@@ -67,7 +67,7 @@ private struct FixEffect {
         if replacesTasks, data.discardWarning != nil, let path = data.anonymousDatabase {
             return Risk(.data, "\(name) then loses its data in \(path)", service: name)
         }
-        guard addsNode || changesPlacement || canLeaveNode, !data.volumes.isEmpty,
+        guard addsNode || changesPlacement || canLeaveNode, !data.localData.isEmpty,
             data.nodes != [], addsNode || hasNode(besides: data.nodes ?? [])
         else { return nil }
         return Risk(.data, "\(name) can then start with an empty volume", service: name)

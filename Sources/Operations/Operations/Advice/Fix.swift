@@ -60,9 +60,12 @@ package struct Fix: Hashable, Sendable {
     /// The summary and the command.
     package var text: LocalizedText { command.map { "\(summary): \($0.text)" } ?? summary }
 
-    /// The text, with the lines for the stack file as a shell comment.
+    /// The text with the lines for the stack file, for output that has a single field for a fix.
+    ///
+    /// The command comes last, because interactive zsh runs a trailing comment.
     package var completeText: LocalizedText {
-        stackFileLines.map { "\(text) # and in the stack file: \($0)" } ?? text
+        guard let command, let stackFileLines else { return text }
+        return "\(summary) (in the stack file: \(stackFileLines)): \(command.text)"
     }
 }
 
@@ -103,7 +106,11 @@ extension Fix {
         }
 
         package static func change(_ service: Service, _ edits: [ServiceEdit]) -> Step {
-            .update(service: service.name, edits, isInStack: service.stack != nil)
+            .update(
+                service: service.name,
+                edits.keepingOtherSettings(of: service.spec),
+                isInStack: service.stack != nil
+            )
         }
     }
 

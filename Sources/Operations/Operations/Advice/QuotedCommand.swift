@@ -1,71 +1,67 @@
 package import Basics
 
-/// A command line that is safe to paste into a shell.
+/// A command line that is safe to paste into bash, zsh and fish.
 ///
 /// Write it as a string literal. Every interpolated value is quoted, so never put quotes around one:
 ///
 ///     let command: QuotedCommand = "docker service update --env-add \(entry) \(name)"
 package struct QuotedCommand: Hashable, Sendable, ExpressibleByStringInterpolation {
-    private var code: String
-    /// The trailing shell comments, kept apart because a comment would swallow the commands joined
-    /// after it.
-    private var comments: [String] = []
+    package private(set) var text: String
+    /// What the user must know besides the command, such as the node to run it on.
+    ///
+    /// These are not shell comments, because interactive zsh would pass them on as arguments.
+    package private(set) var notes: [String] = []
 
-    package init(stringLiteral text: String) { code = text }
+    package init(stringLiteral text: String) { self.text = text }
 
-    package init(stringInterpolation: StringInterpolation) { code = stringInterpolation.code }
+    package init(stringInterpolation: StringInterpolation) { text = stringInterpolation.code }
 
     /// Wraps text that is already shell syntax, such as a line that the user typed.
-    package init(verbatim line: String) { code = line }
+    package init(verbatim line: String) { text = line }
 
-    package var text: String {
-        comments.isEmpty ? code : code + "  # " + comments.joined(separator: ", ")
-    }
-
-    package var isEmpty: Bool { code.isEmpty }
+    package var isEmpty: Bool { text.isEmpty }
 
     package var safe: SafeText { SafeText(sanitizing: text) }
 
-    /// Adds a trailing comment.
-    ///
-    /// The comment's values are quoted too, because interactive zsh does not recognize comments.
-    package func commented(_ comment: QuotedCommand) -> QuotedCommand {
+    package func noting(_ note: String) -> QuotedCommand {
         var copy = self
-        copy.comments.append(comment.code)
+        copy.notes.append(note)
         return copy
     }
 
     /// Joins commands with an operator such as `" && "`, or parts of one command with a space.
     package static func joining(_ parts: [QuotedCommand], with link: QuotedCommand = " ") -> Self {
-        var joined = Self(verbatim: parts.map(\.code).joined(separator: link.code))
-        joined.comments = parts.flatMap(\.comments)
+        var joined = Self(verbatim: parts.map(\.text).joined(separator: link.text))
+        joined.notes = parts.flatMap(\.notes).uniqued()
         return joined
     }
 
     /// Inserts flags after `prefix`, if the command starts with it.
     package func inserting(_ flags: [String], after prefix: String) -> QuotedCommand {
-        guard code.utf8.starts(with: prefix.utf8) else { return self }
+        guard text.utf8.starts(with: prefix.utf8) else { return self }
         var copy = self
-        copy.code = prefix + flags.map { Self.quoted($0) + " " }.joined()
-        copy.code.unicodeScalars += code.unicodeScalars.dropFirst(prefix.unicodeScalars.count)
+        copy.text = prefix + flags.map { Self.quoted($0) + " " }.joined()
+        copy.text.unicodeScalars += text.unicodeScalars.dropFirst(prefix.unicodeScalars.count)
         return copy
     }
 
     /// Quotes one word for the screen and the clipboard.
     ///
     /// A terminal acts on pasted control characters even inside quotes, and the screen hides them.
-    /// They are written as `$'\033'`. Quotes are escaped in octal too, so the word stays inert in
-    /// a shell that lacks this syntax.
+    /// `printf` writes them, because fish lacks `$'…'`. Only that syntax keeps a final newline, and
+    /// fish rejects the line. Quotes are escaped too, so that the word stays inert there.
     package static func quoted(_ word: String) -> String {
         if SafeText(sanitizing: word).string.utf8.elementsEqual(word.utf8) {
             return ShellQuoting.quoted(word)
         }
-        let escaped = word.utf8.map { byte in
-            let isPlain = (0x20..<0x7F).contains(byte) && !#"'\!"#.utf8.contains(byte)
-            return isPlain
+        let escaped = word.utf8.enumerated().map { index, byte in
+            let isOption = index == 0 && byte == UInt8(ascii: "-")
+            let isPlain = (0x20..<0x7F).contains(byte) && !#"'"\!%()"#.utf8.contains(byte)
+            return isPlain && !isOption
                 ? String(Unicode.Scalar(byte)) : "\\\(byte >> 6)\(byte >> 3 & 7)\(byte & 7)"
-        }
-        return "$'" + escaped.joined() + "'"
+        }.joined()
+        return word.utf8.last == UInt8(ascii: "\n")
+            ? "$'\(escaped)'" : "\"$(printf '\(escaped)')\""
     }
 
     package struct StringInterpolation: StringInterpolationProtocol {

@@ -7,14 +7,15 @@ package enum ServiceEdit: Hashable, Sendable {
     case label(KeyEdit)
     case image(String)
     case addNetwork(String), removeNetwork(String)
-    /// The value is the target port with its protocol, such as `80/tcp`.
-    case removePort(String)
+    case removePort(PortConfig)
     case healthCommand(String), healthStartPeriod(String)
     case memoryLimit(String)
     case restartAlways, unlimitedRestarts, restartWindow(String)
     case updateOrder(UpdateConfig.Order)
     case registryAuth
     case logRotation
+    /// An option that repeats a current setting, which docker would reset because of another edit.
+    case keep(QuotedCommand)
 
     package static let toManager = addConstraint("node.role==manager")
 
@@ -27,7 +28,7 @@ package enum ServiceEdit: Hashable, Sendable {
         case .image(let image): "--image \(image)"
         case .addNetwork(let name): "--network-add \(name)"
         case .removeNetwork(let name): "--network-rm \(name)"
-        case .removePort(let port): "--publish-rm \(port)"
+        case .removePort(let port): "--publish-rm \(port.target)"
         case .healthCommand(let command): "--health-cmd \(command)"
         case .healthStartPeriod(let time): "--health-start-period \(time)"
         case .memoryLimit(let size): "--limit-memory \(size)"
@@ -36,7 +37,8 @@ package enum ServiceEdit: Hashable, Sendable {
         case .restartWindow(let time): "--restart-window \(time)"
         case .updateOrder(let order): "--update-order \(order.rawValue)"
         case .registryAuth: "--with-registry-auth"
-        case .logRotation: "--log-driver json-file --log-opt max-size=10m --log-opt max-file=3"
+        case .logRotation: "--log-driver json-file --log-opt max-size=10m"
+        case .keep(let option): option
         }
     }
 
@@ -59,7 +61,7 @@ package enum ServiceEdit: Hashable, Sendable {
             edit.value == nil ? nil : #"deploy: {labels: ["\#(edit.argument)"]}"#
         case .image(let image): "image: \(image)"
         case .addNetwork(let name): "add the network \(name) to the service's networks"
-        case .removePort(let port): "remove the port with the target \(port)"
+        case .removePort(let port): "remove the port \(port.publishedPort):\(port.target)"
         case .healthCommand(let command): "healthcheck: {test: \(command)}"
         case .healthStartPeriod(let time): "healthcheck: {start_period: \(time)}"
         case .memoryLimit(let size): "deploy: {resources: {limits: {memory: \(size)}}}"
@@ -67,16 +69,15 @@ package enum ServiceEdit: Hashable, Sendable {
         case .unlimitedRestarts: "deploy: {restart_policy: {max_attempts: 0}}"
         case .restartWindow(let time): "deploy: {restart_policy: {window: \(time)}}"
         case .updateOrder(let order): "deploy: {update_config: {order: \(order.rawValue)}}"
-        case .logRotation:
-            #"logging: {driver: json-file, options: {max-size: 10m, max-file: "3"}}"#
-        case .removeNetwork, .registryAuth: nil
+        case .logRotation: "add max-size: 10m to the options under logging"
+        case .removeNetwork, .registryAuth, .keep: nil
         }
     }
 
     /// Whether Swarm replaces the tasks even if they can stay on their nodes.
     var replacesTasks: Bool {
         switch self {
-        case .label, .updateOrder, .addConstraint, .removeConstraint: false
+        case .label, .updateOrder, .addConstraint, .removeConstraint, .keep: false
         default: true
         }
     }
@@ -85,6 +86,46 @@ package enum ServiceEdit: Hashable, Sendable {
         if case .addConstraint(let rule) = self { constraints.append(rule) }
         if case .removeConstraint(let rule) = self { constraints.removeAll { $0 == rule } }
     }
+}
+
+extension [ServiceEdit] {
+    /// Adds the settings of a spec that `docker service update` would lose with these edits.
+    ///
+    /// - Source: docker/cli: cli/command/service/update.go.
+    func keepingOtherSettings(of spec: ServiceSpec) -> [ServiceEdit] {
+        self + flatMap { $0.lostOptions(of: spec) }.map { .keep($0) }
+    }
+}
+
+extension ServiceEdit {
+    fileprivate func lostOptions(of spec: ServiceSpec) -> [QuotedCommand] {
+        switch self {
+        case .logRotation:
+            // `updateLogDriver` replaces all options.
+            let options = (spec.task.logDriver?.options ?? [:]).filter { $0.key != "max-size" }
+            return options.sorted { $0.key < $1.key }.map { "--log-opt \($0.key + "=" + $0.value)" }
+        case .updateOrder where spec.update == nil:
+            // docker creates an empty config, whose parallelism of 0 replaces all tasks at once.
+            return ["--update-parallelism \(UpdateConfig.standard.parallelism)"]
+        case .removePort(let removed):
+            // `updatePorts` removes every published port of the target.
+            let others = (spec.endpoint?.ports ?? []).filter {
+                $0.publishMode == .ingress && $0.targetPort == removed.targetPort
+                    && $0.transport == removed.transport
+                    && $0.publishedPort != removed.publishedPort
+            }
+            return others.map { port in
+                let published = port.publishedPort == 0 ? "" : "\(port.publishedPort):"
+                return "--publish-add \(published + port.target)"
+            }
+        default: return []
+        }
+    }
+}
+
+extension PortConfig {
+    /// The target port with its protocol, such as `80/tcp`.
+    fileprivate var target: String { "\(targetPort)/\(transport.rawValue)" }
 }
 
 extension KeyEdit {

@@ -10,7 +10,7 @@ package struct KnownTaskError: Sendable {
 
     /// The command that follows the text of a fix.
     package enum Action: String, Sendable {
-        case restart, manager, why, logs
+        case restart, manager, why, logs, data
         case registryAuth = "registry-auth"
     }
 

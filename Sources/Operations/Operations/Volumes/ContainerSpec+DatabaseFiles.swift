@@ -48,6 +48,16 @@ extension ContainerSpec {
         return hasOldPostgresLayout ? own + "/data" : own
     }
 
+    /// Whether a mount at this path has the files of a database that the container runs.
+    func keepsDatabase(at target: String) -> Bool {
+        if runsClient { return false }
+        if let chosenDirectory { return chosenDirectory.isInside(target) }
+        let isRedis = ["redis", "valkey"].contains(programName)
+        let own = programName.flatMap { Self.dataDirectories[$0] } ?? (isRedis ? "/data" : nil)
+        let known = Self.dataDirectories.values + Self.otherDirectories
+        return known.contains(where: target.isInside) || own?.isInside(target) == true
+    }
+
     /// Before version 18, the image declares the subdirectory `data`, which hides a mount of its parent.
     ///
     /// - Source: docker-library/docs, `postgres/README.md`, "PGDATA".

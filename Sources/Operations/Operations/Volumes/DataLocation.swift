@@ -46,6 +46,9 @@ package struct DataLocation: Sendable {
     /// The local volumes that outlast a task, and that a task must not start without.
     package var volumes: [String] { mounts.protected.names(of: .named) }
 
+    /// Those volumes, and the host paths of a database.
+    package var localData: [String] { mounts.protected.lastingLocalNames }
+
     /// The node of each replica's volumes and bind mounts, or `nil` if that is unknown.
     ///
     /// It is empty if the service has no data yet.

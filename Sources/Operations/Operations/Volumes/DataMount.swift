@@ -27,6 +27,8 @@ package struct DataMount: Hashable, Sendable {
     package let isWritable: Bool
     let isDisposable: Bool
     package let isAnonymousDatabase: Bool
+    /// A database rarely runs on shared storage, so its host path counts as local.
+    package let isDatabaseOnHost: Bool
 
     package var title: String {
         switch kind {
@@ -67,7 +69,8 @@ extension ServiceSpec {
                 name: mount.source.isEmpty ? mount.target : mount.source,
                 isWritable: !mount.readOnly,
                 isDisposable: hasDisposableData,
-                isAnonymousDatabase: kind == .perTask && mount.target == database
+                isAnonymousDatabase: kind == .perTask && mount.target == database,
+                isDatabaseOnHost: kind == .bind && task.container.keepsDatabase(at: mount.target)
             )
         }
     }
@@ -93,6 +96,11 @@ extension ServiceSpec {
 extension [DataMount] {
     /// The mounts that refusals, warnings and findings are about.
     package var protected: [DataMount] { filter { !$0.isDisposable } }
+
+    /// The names of the volumes and host paths that outlast a task, and that stay on its node.
+    package var lastingLocalNames: [String] {
+        filter { $0.kind == .named || $0.isDatabaseOnHost }.map(\.name).uniqued()
+    }
 
     package func names(of kinds: DataMount.Kind...) -> [String] {
         filter { kinds.contains($0.kind) }.map(\.name).uniqued()

@@ -240,5 +240,17 @@ extension KoreanTexts {
             매니저를 세 개 사용하세요
         ✓ No downtime, %@.
             ✓ 중단 없음. %@.
+        %@ (in the stack file: %@): %@
+            %@ (스택 파일에도 반영: %@): %@
+        %@ restarts without its files in %@, or not at all
+            %@: %@의 파일 없이 다시 시작하거나 시작하지 못합니다
+        if every node has the same %@, declare that
+            모든 노드의 %@ 경로가 같은 저장소라면 레이블로 선언하세요
+        Not checked: whether other nodes have the files in the bind mounts of %@.
+            확인하지 않음: %@의 바인드 마운트 파일이 다른 노드에도 있는지 여부
+        keep it on %@, where it has run with its data
+            데이터와 함께 실행된 적이 있는 %@에 고정하세요
+        keep it on %@, where it has run with its data, once that node is ready and active
+            노드가 준비되고 활성화되면, 데이터와 함께 실행된 적이 있는 %@에 고정하세요
         """#
 }

@@ -108,5 +108,9 @@ extension KoreanTexts {
             대체 태스크가 시작될 때까지 %@{이} 중단됩니다.
         drained (still runs %@)
             드레인됨(%@ 실행 중)
+        Demote first
+            먼저 강등
+        You can remove the node once it is a worker.
+            노드가 워커가 되면 제거할 수 있습니다.
         """#
 }

@@ -112,8 +112,6 @@ extension KoreanTexts {
             헬스 체크 실패가 원인일 수 있습니다. %@의 컨테이너에서만 확인할 수 있습니다
         Stack file
             스택 파일
-        %@ # and in the stack file: %@
-            %@ # 스택 파일에도 반영: %@
         deploy a fixed release
             수정한 릴리스를 배포하세요
         task stalled

@@ -52,16 +52,12 @@ extension KoreanTexts {
             %@의 Docker가 snap 패키지라면 Docker 공식 패키지로 바꾸세요. 아니라면 dmesg에서 디스크 오류를 확인하세요
         the source of a bind mount does not exist on the node
             바인드 마운트의 원본이 노드에 없습니다
-        create the path on %@, or add a constraint for the nodes that have it
-            %@에 그 경로를 만들거나, 경로가 있는 노드로 제약 조건을 추가하세요
         a mount has a relative path
             마운트에 상대 경로가 있습니다
         use an absolute path in the mount
             마운트에 절대 경로를 사용하세요
         the volume's device does not exist on the node
             볼륨의 device 경로가 노드에 없습니다
-        create the path in the volume's device option on %@; if you change driver_opts, also remove the old volume from %@
-            볼륨의 device 옵션에 있는 경로를 %@에 만드세요. driver_opts를 바꾸면 %@에서 기존 볼륨도 제거하세요
         the NFS or CIFS server does not export the volume's path
             NFS 또는 CIFS 서버가 볼륨의 경로를 내보내지 않습니다
         create and export the path on the file server; if you change driver_opts, also remove the old volume from %@
@@ -288,5 +284,9 @@ extension KoreanTexts {
             다른 버전의 이미지를 사용하거나 %@의 dmesg와 로그에서 충돌 원인을 찾으세요
         wait, or log in to the registry and send that login
             기다리거나 레지스트리에 로그인한 후 로그인 정보를 보내세요
+        add a constraint for the nodes that have the path, or copy it to %@; create an empty directory only if the service has no data there yet
+            경로가 있는 노드로 제약 조건을 추가하거나 %@에 경로를 복사하세요. 서비스에 아직 데이터가 없을 때만 빈 디렉터리를 만드세요
+        add a constraint for the nodes that have the volume's device, or copy it to %@; create an empty directory only if the service has no data there yet; if you change driver_opts, also remove the old volume from %@
+            볼륨의 device가 있는 노드로 제약 조건을 추가하거나 %@에 복사하세요. 서비스에 아직 데이터가 없을 때만 빈 디렉터리를 만드세요. driver_opts를 바꾸면 %@의 기존 볼륨도 삭제하세요
         """##
 }

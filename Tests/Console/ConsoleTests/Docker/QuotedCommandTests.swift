@@ -16,7 +16,10 @@ struct QuotedCommandTests {
     /// Runs the lines in a shell whose `docker` prints its arguments, and compares them byte by byte.
     private func expectRoundTrip(_ samples: [Sample], shell: String = "bash") async throws {
         let directory = try ScratchDirectory("quoting")
-        let stub = #"docker() { printf '%s\000' "$@"; printf '\001'; }"#
+        let stub =
+            shell == "fish"
+            ? #"function docker; printf '%s\000' $argv; printf '\001'; end"#
+            : #"docker() { printf '%s\000' "$@"; printf '\001'; }"#
         let script = ([stub] + samples.map { $0.line + "\nprintf '\\002'" }).joined(separator: "\n")
         try script.write(toFile: directory.path + "/script", atomically: true, encoding: .utf8)
         let result = try await ProgramKit.Command([shell, "script"], directory: directory.path)
@@ -35,7 +38,7 @@ struct QuotedCommandTests {
         }
     }
 
-    @Test(arguments: ["bash", "sh"])
+    @Test(arguments: ["bash", "sh", "zsh", "fish"])
     func `a shell reads interpolated values back unchanged`(shell: String) async throws {
         var text = AwkwardText(seed: 1)
         let samples = (0..<2_000).map { _ -> Sample in
@@ -43,8 +46,10 @@ struct QuotedCommandTests {
             let command: QuotedCommand = "docker \(first) \("") --flag=\(second)"
             return (command.text, [[first, "", "--flag=" + second]])
         }
-        // Older versions of dash lack $'…'.
-        let supported = samples.filter { shell == "bash" || !$0.line.utf8.contains("$'".utf8) }
+        // Only $'…' keeps a final newline, and fish and older versions of dash lack it.
+        let supported = samples.filter { sample in
+            ["bash", "zsh"].contains(shell) || !sample.calls[0].contains { $0.utf8.last == 0x0A }
+        }
         #expect(supported.count > 100)
         try await expectRoundTrip(supported, shell: shell)
     }
@@ -115,9 +120,9 @@ struct QuotedCommandTests {
         ]
     }
 
-    @Test func `a comment does not swallow the next command`() async throws {
+    @Test func `a note is no part of the command`() async throws {
         let name = "$(touch ran)\n"
-        let first = ("docker volume rm a" as QuotedCommand).commented("on \(name)")
+        let first = ("docker volume rm a" as QuotedCommand).noting("on \(name)")
         let line = QuotedCommand.joining([first, "docker volume rm b"], with: " && ").text
         try await expectRoundTrip([(line, [["volume", "rm", "a"], ["volume", "rm", "b"]])])
     }

@@ -162,6 +162,31 @@ struct NodeActionTests {
         #expect(driver.takeEffects() == [])
     }
 
+    @Test func `the removal of a dead manager offers to demote it first`() {
+        var builder = demo.builder
+        let dead = builder.node("dead", role: .manager, state: .down)
+        var driver = ConsoleDriver(builder)
+        driver.command("rm node dead")
+        driver.type("<tab>")
+        driver.show(builder)
+        driver.type("<enter>")
+        #expect(driver.dialog?.change == .role(dead, .worker))
+    }
+
+    @Test func `ROL-20 a manager that a forced new cluster has lost can be demoted or removed`() {
+        var builder = ClusterBuilder()
+        builder.node("survivor", role: .manager, leader: true)
+        let lost = builder.node("lost", role: .manager, state: .down)
+        builder.change(lost) { $0.manager = nil }
+        var driver = ConsoleDriver(builder)
+        driver.command("demote lost")
+        #expect(driver.dialog?.isReady == true)
+        driver.type("<esc>")
+        driver.command("rm node lost")
+        driver.type("lost<enter><enter>")
+        #expect(driver.takeCommands() == [.removeNode(lost, force: false)])
+    }
+
     @Test func `RFT-22 a manager can be powered off even if the quorum depends on it`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("fault node1 off")
