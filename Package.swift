@@ -322,7 +322,8 @@ let parserTests: Target =
         dependencies: parsers,
         path: "Tests/Tools/ParserTests",
         exclude: [
-            "FindingTests.swift", "LogLevelTests.swift", "MutationTests.swift", "limits.dict",
+            "FindingTests.swift", "LogLevelTests.swift", "MaskedLogTests.swift",
+            "MutationTests.swift", "limits.dict",
             "Samples",
         ],
         swiftSettings: house + [.unsafeFlags(["-parse-as-library"])]

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import CPseudoTerminal
 import ClusterSession
@@ -18,7 +19,23 @@ extension Measurement {
             body: printFigures
         ),
         Measurement("logs-follow", runs: 1, needsProgram: true, body: followFigures),
+        Measurement("logs-mask", body: maskFigures),
     ]
+
+    /// Masks all of one line, such as an API response with many URLs.
+    private static func maskFigures(_ subject: BenchSubject) -> [Figure] {
+        let item = #"{"id":7,"url":"https:\/\/cdn.invalid\/p\/7.jpg","key": "a"},"#
+        let size = Extent.isQuick ? 100_000 : 10_000_000
+        let costs = [size / 10, size].map { bytes in
+            let line = String(repeating: item, count: bytes / item.utf8.count)
+            var mask = CredentialMask()
+            return Cost { _ = mask.text(line) }.cpu
+        }
+        return [
+            Figure("logs-mask-10mb-cpu", costs[1], "s"),
+            Figure("logs-mask-growth", costs[1] / costs[0], "x"),
+        ]
+    }
 
     private static func printFigures(_ subject: BenchSubject) throws -> [Figure] {
         // Each task has written two and a half bursts by then.

@@ -18,8 +18,8 @@ struct FailureDetails: Sendable {
     private static let timeout = Duration.seconds(4)
 
     let failure: TaskFailure
-    let log: [String]
-    let health: [String]
+    let log: [MaskedText]
+    let health: [MaskedText]
 
     /// Loads details for the most recent failures with distinct errors.
     ///
@@ -48,8 +48,8 @@ struct FailureDetails: Sendable {
             details.append(
                 FailureDetails(
                     failure: failure,
-                    log: CredentialMask.shown(output: log ?? [], of: spec),
-                    health: CredentialMask.shown(output: health ?? [], of: spec)
+                    log: MaskedText.lines(log ?? [], of: spec),
+                    health: MaskedText.lines(health ?? [], of: spec)
                 )
             )
         }
@@ -91,7 +91,9 @@ struct FailureDetails: Sendable {
         let advice = TaskErrorAdvice(failure, log: log, service: service)
         if let cause = advice.cause { text.append("    cause: \(cause.english)") }
         if let fix = advice.fix { text.append("    fix: \(fix.text.english)") }
-        if !health.isEmpty { text += ["    health check output:"] + health.map { "      \($0)" } }
+        if !health.isEmpty {
+            text += ["    health check output:"] + health.map { "      \($0.string)" }
+        }
         let excerpt = LogExcerpt(log, limit: Self.lines).raw
         if !log.isEmpty { text += ["    last log lines:"] + excerpt.map { "      \($0)" } }
         return text
@@ -102,8 +104,8 @@ struct FailureDetails: Sendable {
             "Task": .string("\(failure.task)"), "Name": .string(failure.location),
             "Node": .string(failure.node), "Error": .string(failure.error),
             "ExitCode": failure.exitCode.map { .number("\($0)") } ?? .null,
-            "Log": .array(log.suffix(Self.lines).map { .string($0) }),
-            "Health": .array(health.map { .string($0) }),
+            "Log": .array(log.suffix(Self.lines).map { .string($0.string) }),
+            "Health": .array(health.map { .string($0.string) }),
         ]
     }
 }

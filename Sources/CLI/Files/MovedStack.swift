@@ -1,3 +1,4 @@
+import Operations
 import Compose
 import FoundationEssentials
 import SwarmModel
@@ -34,6 +35,10 @@ enum MovedStack {
     {
         func isOthers(_ labels: [String: String]) -> Bool {
             labels[StackLabel.namespace] != stack.name
+        }
+        var stack = stack
+        for index in stack.services.indices {
+            stack.services[index].labels = stack.services[index].labels.withoutInternalLabels
         }
         let export = StackExport(
             stack,

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import DockerCommands
@@ -6,11 +7,17 @@ import SwarmModel
 import SwarmStore
 
 /// Exports the open cluster as the starting state of a new lesson.
+///
+/// Lessons are shared, so the file has no credentials and none of skep's records.
 struct LessonWriter {
     private let snapshot: ClusterSnapshot
-    private var store: Store { snapshot.store }
+    private let store: Store
 
-    init(_ snapshot: ClusterSnapshot) { self.snapshot = snapshot }
+    init(_ snapshot: ClusterSnapshot) {
+        self.snapshot = snapshot
+        var mask = StoreMask()
+        store = mask.apply(to: snapshot.store)
+    }
 
     func write(to path: String) throws {
         guard !FileManager.default.fileExists(atPath: path) else {
@@ -33,7 +40,8 @@ struct LessonWriter {
         lines += store.nodes.map { "    - {\(fields(of: $0).joined(separator: ", "))}" }
         if snapshot.clock.speed != 1 { lines.append("  speed: \(snapshot.clock.speed)") }
         lines.append("  do:")
-        let deeds = networks + data + store.services.map { ServiceLine($0.spec, in: snapshot).text }
+        let services = store.services.map { ServiceLine($0.userSpec, in: snapshot).text }
+        let deeds = networks + data + services
         lines += deeds.isEmpty ? ["    - wait 10s"] : deeds.map { "    - \(Self.quoted($0))" }
         lines += [
             "steps:", "  - name: first", "    text: {en: Describe the goal}",
@@ -59,10 +67,10 @@ struct LessonWriter {
         if let zone = snapshot.topology.zone(of: node.id) {
             fields.append("zone: \(Self.quoted(zone))")
         }
-        if node.spec.availability != .active {
-            fields.append("availability: \(node.spec.availability.rawValue)")
+        if node.userAvailability != .active {
+            fields.append("availability: \(node.userAvailability.rawValue)")
         }
-        let labels = node.spec.labels.sorted { $0.key < $1.key }.map {
+        let labels = Self.shared(node.spec.labels).map {
             "\(Self.quoted($0.key)): \(Self.quoted($0.value))"
         }
         if !labels.isEmpty { fields.append("labels: {\(labels.joined(separator: ", "))}") }
@@ -79,10 +87,15 @@ struct LessonWriter {
 
     /// The commands that create the configs and secrets.
     ///
-    /// Secrets cannot be read back, so they get a placeholder value.
+    /// Secrets cannot be read back, and no rule finds every credential in a real swarm's config, so
+    /// they get a placeholder value.
     private var data: [String] {
-        store.configs.map { config in
-            let text = ShellQuoting.quoted(String(decoding: config.spec.data, as: UTF8.self))
+        var mask = CredentialMask()
+        return snapshot.store.configs.filter { !$0.isInternal }.map { config in
+            let contents = String(decoding: config.spec.data, as: UTF8.self)
+            let text = ShellQuoting.quoted(
+                snapshot.source.isSimulated ? mask.text(contents) : "changed"
+            )
             let driver = config.spec.templating.map {
                 " --template-driver " + ShellQuoting.quoted($0.name)
             }
@@ -95,7 +108,14 @@ struct LessonWriter {
     }
 
     private func labels(_ labels: [String: String]) -> String {
-        labels.sorted { $0.key < $1.key }
-            .map { " --label \(ShellQuoting.quoted("\($0.key)=\($0.value)"))" }.joined()
+        Self.shared(labels).map { " --label \(ShellQuoting.quoted("\($0.key)=\($0.value)"))" }
+            .joined()
+    }
+
+    private static func shared(_ labels: [String: String]) -> [(key: String, value: String)] {
+        var mask = CredentialMask()
+        return labels.withoutInternalLabels.sorted { $0.key < $1.key }.map {
+            ($0.key, mask.value($0.value, named: $0.key))
+        }
     }
 }

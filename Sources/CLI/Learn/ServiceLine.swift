@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import DockerCommands
@@ -15,7 +16,7 @@ struct ServiceLine {
         let container = spec.task.container
         add("name", spec.name)
         add(spec.mode)
-        add("label", pairs: spec.labels)
+        add("label", pairs: spec.labels.withoutInternalLabels)
         for variable in container.environment {
             // Redact values from a real swarm, because they can contain passwords and lessons are
             // shared.

@@ -99,7 +99,8 @@ private struct MaskingEncoder: RecordEncoder {
             snapshot.store = stores.apply(to: snapshot.store)
             return .snapshot(snapshot)
         case .typed(let line): return .typed(commands.text(line))
-        case .view, .presentation, .lines: return item
+        case .lines(let lines): return .lines(stores.apply(to: lines))
+        case .view, .presentation: return item
         }
     }
 }

@@ -38,10 +38,7 @@ extension NodeEngines {
                 let silence = EngineError(status: 504, message: "the node has not responded yet")
                 let isDue = (try? await Task.sleep(for: Self.pause)) != nil
                 let log = isDue ? await self.linesByManager(of: id, silence) : .failure(silence)
-                return (
-                    isComplete: false,
-                    await self.masked(PostMortem(container: .failure(silence), log: log), of: id)
-                )
+                return (isComplete: false, PostMortem(container: .failure(silence), log: log))
             }
             for await (isComplete, details) in group {
                 report(details)
@@ -55,18 +52,11 @@ extension NodeEngines {
     /// A part that the node cannot provide is returned as an error. The logs then come from a
     /// manager, if possible.
     package func postMortem(of id: TaskID) async -> PostMortem {
-        await masked(details(of: id), of: id)
-    }
-
-    private func masked(_ details: PostMortem, of id: TaskID) async -> PostMortem {
-        details.withoutCredentials(of: await session.snapshot().store.task(id)?.spec.value)
-    }
-
-    private func details(of id: TaskID) async -> PostMortem {
         do throws(EngineError) {
             let (engine, container) = try await self.container(of: id)
-            async let state = inspection(of: container, by: engine)
-            async let log = lastLines(of: container, by: engine)
+            let spec = await spec(of: id)
+            async let state = inspection(of: container, spec, by: engine)
+            async let log = lastLines(of: container, spec, by: engine)
             return PostMortem(container: await state, log: await log)
         } catch {
             // A task without a container has no logs.
@@ -75,8 +65,13 @@ extension NodeEngines {
         }
     }
 
+    private func spec(of id: TaskID) async -> TaskSpec? {
+        await session.snapshot().store.task(id)?.spec.value
+    }
+
     private func inspection(
         of container: String,
+        _ spec: TaskSpec?,
         by engine: EngineConnection
     ) async -> Result<ContainerExitState, EngineError> {
         do throws(EngineError) {
@@ -86,7 +81,7 @@ extension NodeEngines {
             guard let tree = try? JSONValue(bytes: response) else {
                 throw EngineError(status: 0, message: "cannot decode the engine's response")
             }
-            return .success(ContainerExitState(inspection: tree))
+            return .success(ContainerExitState(inspection: tree, of: spec))
         } catch {
             return .failure(error)
         }
@@ -94,10 +89,12 @@ extension NodeEngines {
 
     private func lastLines(
         of container: String,
+        _ spec: TaskSpec?,
         by engine: EngineConnection
-    ) async -> Result<[String], EngineError> {
+    ) async -> Result<[MaskedText], EngineError> {
         do throws(EngineError) {
-            return .success(try await engine.lastLines(Self.lines, of: container))
+            let lines = try await engine.lastLines(Self.lines, of: container)
+            return .success(MaskedText.lines(lines, of: spec))
         } catch {
             return .failure(error)
         }
@@ -108,7 +105,7 @@ extension NodeEngines {
     private func linesByManager(
         of id: TaskID,
         _ error: EngineError
-    ) async -> Result<[String], EngineError> {
+    ) async -> Result<[MaskedText], EngineError> {
         let request = LogRequest(target: .task(id), follow: false, tail: Self.lines)
         let reading = Task { [session] in
             var lines: [String] = []
@@ -121,6 +118,7 @@ extension NodeEngines {
         }
         let lines = await reading.value
         alarm.cancel()
-        return lines.isEmpty ? .failure(error) : .success(lines.suffix(Self.lines))
+        if lines.isEmpty { return .failure(error) }
+        return .success(MaskedText.lines(lines.suffix(Self.lines), of: await spec(of: id)))
     }
 }

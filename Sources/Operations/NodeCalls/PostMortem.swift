@@ -1,4 +1,4 @@
-import Operations
+package import Operations
 package import Basics
 package import SwarmModel
 
@@ -7,32 +7,14 @@ package struct PostMortem: Hashable, Sendable {
     /// The result of `docker inspect`, or the error.
     package var container: Result<ContainerExitState, EngineError>
     /// The last log lines, or the error.
-    package var log: Result<[String], EngineError>
+    package var log: Result<[MaskedText], EngineError>
 
     package init(
         container: Result<ContainerExitState, EngineError>,
-        log: Result<[String], EngineError>
+        log: Result<[MaskedText], EngineError>
     ) {
         self.container = container
         self.log = log
-    }
-
-    package func withoutCredentials(of task: TaskSpec?) -> PostMortem {
-        let masked = container.map { original in
-            var state = original
-            state.error = CredentialMask.shown(state.error)
-            for (index, output) in CredentialMask.shown(
-                output: state.probes.map(\.output),
-                of: task
-            ).enumerated() {
-                state.probes[index].output = output
-            }
-            return state
-        }
-        return PostMortem(
-            container: masked,
-            log: log.map { CredentialMask.shown(output: $0, of: task) }
-        )
     }
 }
 
@@ -59,10 +41,11 @@ package struct ContainerExitState: Hashable, Sendable {
     /// The engine keeps five.
     package var probes: [HealthRecord.Probe]
 
-    /// Parses the engine's inspect response.
+    /// Parses the engine's inspect response, and masks the credentials of the task in its texts.
     ///
     /// - Source: moby: api/types/container/state.go, api/types/container/health.go.
-    package init(inspection: JSONValue) {
+    package init(inspection: JSONValue, of task: TaskSpec?) {
+        var mask = CredentialMask(forOutputOf: task)
         let state = inspection["State"] ?? .null
         func time(_ value: JSONValue?) -> WallTime? {
             value?.text.flatMap { $0 == WallTime.zeroText ? nil : WallTime(rfc3339: $0) }
@@ -70,14 +53,18 @@ package struct ContainerExitState: Hashable, Sendable {
         status = state["Status"]?.text ?? ""
         exitCode = Int32(clamping: state["ExitCode"]?.integer ?? 0)
         wasKilledForMemory = state["OOMKilled"]?.flag ?? false
-        error = state["Error"]?.text ?? ""
+        error = mask.output(state["Error"]?.text ?? "").string
         start = time(state["StartedAt"])
         end = time(state["FinishedAt"])
         memoryLimit = inspection["HostConfig"]?["Memory"]?.integer ?? 0
         let record = HealthRecord(state["Health"])
         health = record?.status ?? ""
         failingStreak = record?.failingStreak ?? 0
-        probes = record?.log ?? []
+        probes = (record?.log ?? []).map { original in
+            var probe = original
+            probe.output = mask.output(probe.output).string
+            return probe
+        }
         let configured = inspection["Config"]?["Healthcheck"]?["Retries"]?.integer ?? 0
         retries = configured > 0 ? Int(clamping: configured) : HealthConfig.defaultRetries
     }

@@ -45,4 +45,25 @@ import Testing
         #expect(SpecDifference.between(before, after) == [])
         await session.close()
     }
+
+    @Test func `a lesson has no credentials and none of skep's records`() throws {
+        var swarm = try TestSwarm()
+        let record = ConfigSpec(
+            name: "history",
+            labels: ["skep.deploy": "1"],
+            data: Array("QQ".utf8)
+        )
+        try swarm.perform(.createConfig(record))
+        try swarm.perform(.createConfig(ConfigSpec(name: "site", data: Array("password=QQ".utf8))))
+        try swarm.docker("docker node update --label-add api.token=QQ node2")
+        try swarm.docker(
+            "docker service create -d --name web -e TOKEN=QQ -l auth.key=QQ -l skep.stopped=1@1 "
+                + "--health-cmd 'redis-cli -a QQ ping' plain:1.0 serve --password=QQ"
+        )
+
+        let text = LessonWriter(swarm.snapshot).text
+
+        #expect(text.contains("--name web") && text.contains("config create site"))
+        #expect(!text.contains("QQ") && !text.contains("skep."), "\(text)")
+    }
 }

@@ -23,6 +23,15 @@ struct CredentialTests {
             image: alpine
             command: [sh, -c, 'echo cannot log in with $$DB_PASSWORD; exit 1']
             environment: {DB_PASSWORD: hunter0echo}
+          json:
+            image: alpine
+            command: [sh, -c, 'printf "%s" "$$LINE"; echo; exit 1']
+            environment:
+              DB_PASSWORD: hunter0&json
+              LINE: '{"level":"fatal","msg":"no login with hunter0\\u0026json to pg:\\/\\/a:hunter0@db"}'
+          color:
+            image: alpine
+            command: [sh, -c, 'printf "ERROR password\\033[2m=\\033[0mhun%s" ter0; echo; exit 1']
         """
 
     private static let lines = [
@@ -43,7 +52,8 @@ struct CredentialTests {
         "volume backup s_data -o out/data.tar --live",
         "volume restore s_data out/data.tar --dry-run",
         "volume move s_data --to node3 --dry-run", "deploy -c bad.yml bad --wait --timeout 5s",
-        "why bad_app", "why s_web",
+        "why bad_app", "why s_web", "why bad_json", "why bad_color --format json",
+        "status --format json",
         "status", "status --checks", "events --since 1h --timeout 1s",
         "watch --after 1s 2>&1 & sleep 2; kill -9 $!",
         "nodes", "services", "ps s", "ps bad", "top", "logs s", "access", "network check",
@@ -100,6 +110,7 @@ struct CredentialTests {
         try home.write(Self.crashing.replacing("hunter0echo", with: "'hunter${'"), to: "typo.yml")
         #expect(try run("plan -c typo.yml s").contains("DB_PASSWORD: \"****\""))
         #expect(try run("why bad_app").contains("cannot log in with ****"))
+        #expect(try run("why bad_json").contains("no login with **** to pg://a:****@db"))
         #expect(try pipeline.run("grep -rl hunter out state").output == "")
         try pipeline.end()
     }

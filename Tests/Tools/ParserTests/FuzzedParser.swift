@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import GoTemplate
@@ -204,6 +205,7 @@ enum FuzzedParser: String, CaseIterable {
         for line in lines + [String(decoding: bytes, as: UTF8.self)] {
             _ = StyledText(sanitizing: line)
             _ = JSONValue(logLine: line)?.lines()
+            _ = MaskedText.lines([line], of: nil)
             _ = JSONLine.line(line)
         }
         let texts = bytes.split(separator: 10, omittingEmptySubsequences: false)

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Testing
 
@@ -56,10 +57,13 @@ struct LogLevelTests {
 
     @Test func `an excerpt has the error that a long stack trace displaces`() {
         let log = ["INFO ready", "ERROR failed", "a.BException: c"] + (1...40).map { "\tat \($0)" }
-        let excerpt = LogExcerpt(log, limit: 3)
+        let excerpt = LogExcerpt(MaskedText.lines(log, of: nil), limit: 3)
         #expect(excerpt.raw == log[1...2] + ["…"] + log.suffix(3))
         #expect(excerpt.lines(fitting: 3).prefix(2).map(\.text.string) == Array(log[1...2]))
-        #expect(LogExcerpt(Array(log.prefix(4)), limit: 3).raw == Array(log[1...3]))
+        #expect(
+            LogExcerpt(MaskedText.lines(Array(log.prefix(4)), of: nil), limit: 3).raw
+                == Array(log[1...3])
+        )
     }
 
     @Test func `a structured line starts with its level and message`() {

@@ -26,7 +26,7 @@ package struct Crash: Equatable, Sendable {
         self.task = task.id
         spec = task.spec
         readAt = now
-        let log = CredentialMask.shown(output: log, of: task.spec.value)
+        let log = MaskedText.lines(log, of: task.spec.value)
         line = Self.line(in: log)
         known = KnownTaskError.matching(log: log)
     }
@@ -51,7 +51,8 @@ package struct Crash: Equatable, Sendable {
         return readings.indices.filter { readings[$0].first == record }
     }
 
-    static func line(in log: [String]) -> String? {
+    static func line(in masked: [MaskedText]) -> String? {
+        let log = masked.map(\.string)
         let readings = LogClassifier.readings(of: log)
         let record = lastError(in: readings)
         let last = log.indices.last { !log[$0].allSatisfy(\.isWhitespace) }
@@ -93,7 +94,8 @@ extension KnownTaskError {
     /// Returns the entry for a container's last log lines.
     ///
     /// Only the last error and the last few records count, because the process survived the others.
-    static func matching(log: [String]) -> KnownTaskError? {
+    static func matching(log masked: [MaskedText]) -> KnownTaskError? {
+        let log = masked.map(\.string)
         let readings = LogClassifier.readings(of: log)
         let start = readings.suffix(4).map(\.first).min() ?? 0
         let lines = Crash.lastError(in: readings).map { log[$0] } + log[start...].reversed()

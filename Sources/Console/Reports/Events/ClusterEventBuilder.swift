@@ -378,7 +378,7 @@ extension ClusterEventBuilder {
             "image": task.image,
         ]
         attributes["node"] = task.nodeID.map { cluster.nodeName($0).string }
-        if !task.status.error.isEmpty { attributes["error"] = task.status.error }
+        if !task.status.error.isEmpty { attributes["error"] = task.shownError }
         return attributes
     }
 

@@ -87,12 +87,9 @@ package struct IncidentReport: Sendable {
             ("Spec changes", changes),
             ("Failed tasks and their logs", logs),
         ]
-        let values = maskedValues
-        var credentials = CredentialMask()
+        var credentials = CredentialMask(knowing: maskedValues)
         let body = sections.map { title, lines in
-            let masked = lines.map { line in
-                values.reduce(credentials.text(line)) { $0.replacing($1, with: Self.mask) }
-            }
+            let masked = lines.map { credentials.text($0) }
             return "## \(title)\n\n" + (lines.isEmpty ? "None.\n" : Self.block(masked))
         }
         let note =
@@ -174,7 +171,7 @@ package struct IncidentReport: Sendable {
         }
     }
 
-    /// The values that an application can also print or get as an argument, longest first.
+    /// The values that an application can also print or get as an argument.
     private var maskedValues: [String] {
         let specs =
             histories.flatMap(\.entries).map(\.release.spec.task)
@@ -192,8 +189,6 @@ package struct IncidentReport: Sendable {
                 && !specs.contains { $0.container.image.contains(value) }
         }
         let credentials = specs.flatMap(CredentialMask.values)
-        return Set(hidden + credentials).filter { $0.count >= Self.shortestMaskedValue }.sorted {
-            ($0.count, $0) > ($1.count, $1)
-        }
+        return (hidden + credentials).uniqued().filter { $0.count >= Self.shortestMaskedValue }
     }
 }

@@ -1,3 +1,4 @@
+package import Operations
 import Basics
 import Cells
 import Localization
@@ -13,7 +14,8 @@ package struct LogExcerpt {
     private let shown: [Int?]
 
     /// Selects the last `limit` lines, and the error in addition.
-    package init(_ texts: [String], limit: Int) {
+    package init(_ log: [MaskedText], limit: Int) {
+        let texts = log.map(\.string)
         let readings = LogClassifier.readings(of: texts)
         let tail = texts.indices.suffix(limit)
         let record = readings.last { $0.level.isAtLeast(.error) }?.first

@@ -55,8 +55,7 @@ package struct ReleaseErrors: Sendable {
             .sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }
         messages = groups.prefix(Self.shownMessages).map { _, errors in
             let examples = [errors.count - 1, errors.count / 2, 0].map { errors[$0].record.message }
-            let texts = CredentialMask.shown(output: examples, of: tasks.service.spec.task)
-            return Message(count: errors.count, text: Self.commonText(of: texts))
+            return Message(count: errors.count, text: Self.commonText(of: examples))
         }
     }
 

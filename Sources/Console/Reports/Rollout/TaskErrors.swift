@@ -39,13 +39,14 @@ struct TaskErrors: Sendable {
     init(_ lines: [LogLine], of task: SwarmTask, now: Moment) {
         let began = task.isDead ? task.meta.createdAt : task.startTime
         var classifier = LogClassifier()
+        var mask = CredentialMask(forOutputOf: task.spec.value)
         var records: [Int: Record] = [:]
         var starts: [Moment] = []
         for line in lines {
             let reading = classifier.read(line)
             if reading.previous == nil { starts.append(line.moment) }
             guard reading.level.isAtLeast(.error), reading.part != .detail else { continue }
-            let message = Self.message(of: reading.parsed)
+            let message = Self.message(of: mask.output(line.text))
             let isStartup =
                 Self.startupMessages.contains(message) && line.moment - began < Self.window
             if reading.part == .cause {
@@ -72,8 +73,10 @@ struct TaskErrors: Sendable {
     }
 
     /// Returns a line's message without what nginx puts around it, such as `7#7: *160`.
-    private static func message(of line: ParsedLine) -> String {
-        let summary = line.summary.prefix(1_000)
+    private static func message(of line: MaskedText) -> String {
+        let summary = ParsedLine(StyledText(sanitizing: line.string).text.string).summary.prefix(
+            1_000
+        )
         let words = summary.split(separator: " ")
             .drop { !$0.contains(where: \.isLetter) && !$0.allSatisfy(\.isNumber) }
         let message = words.prefix { $0 != "client:" }.joined(separator: " ")

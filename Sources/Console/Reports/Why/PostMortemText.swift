@@ -155,7 +155,7 @@ package struct PostMortemText {
 // MARK: - JSON
 
 extension TaskExitReport {
-    fileprivate var log: [String] { (try? postMortem?.log.get()) ?? [] }
+    fileprivate var log: [MaskedText] { (try? postMortem?.log.get()) ?? [] }
 
     package var json: JSONValue {
         let container = postMortem?.container
@@ -174,7 +174,7 @@ extension TaskExitReport {
             "ExitCode": exitCode.map { JSONValue($0) } ?? .null,
             "Signal": exitCode.flatMap { ExitMeaning.signal($0) }.map { .string($0) } ?? .null,
             "OOMKilled": exitState.map { .bool($0.wasKilledForMemory) } ?? .null,
-            "Error": .string(task.status.error),
+            "Error": .string(task.shownError),
             "Seconds": lifetime.map { .number(Age.tenths($0)) } ?? .null,
             "StartedAt": exitState?.start.map { .string($0.rfc3339) } ?? .null,
             "FinishedAt": exitState?.end.map { .string($0.rfc3339) } ?? .null,
@@ -183,7 +183,7 @@ extension TaskExitReport {
                 earlier.map { ["Error": .string($0.reason), "Count": JSONValue($0.count)] }
             ),
             "Health": health(exitState),
-            "Log": JSONValue(Array(log.suffix(PostMortemText.shownLines))),
+            "Log": JSONValue(log.suffix(PostMortemText.shownLines).map(\.string)),
             "Missing": JSONValue(missing),
         ]
     }

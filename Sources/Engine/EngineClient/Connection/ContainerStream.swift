@@ -186,18 +186,9 @@ extension EngineConnection {
         return written.split(separator: UInt8(ascii: "\n")).suffix(count).map { line in
             var text: ArraySlice<UInt8> = line.drop { $0 != UInt8(ascii: " ") }.dropFirst()
             if text.last == UInt8(ascii: "\r") { text.removeLast() }
-            return Self.shortened(String(decoding: text, as: UTF8.self))
+            return String(decoding: text, as: UTF8.self)
         }
     }
-
-    /// Cuts between two values, because a report can only mask a credential that is complete.
-    private static func shortened(_ line: String) -> String {
-        guard line.count > longestLine else { return line }
-        let head = line.prefix(longestLine)
-        return String(head[..<(head.lastIndex(where: " \t\"'".contains) ?? head.endIndex)])
-    }
-
-    private static let longestLine = 2_000
 }
 
 extension EngineTransport {

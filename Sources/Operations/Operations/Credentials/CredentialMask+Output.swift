@@ -6,9 +6,6 @@ extension CredentialMask {
     /// Set by `--show-credentials`, and by the console's key for one page.
     @TaskLocal package static var isRevealed = false
 
-    /// A shorter value, or an ordinary word such as `postgres`, also occurs in text by chance.
-    private static let shortestDistinctValue = 6
-
     package static func shown(_ value: String, named name: Substring = "") -> String {
         var mask = Self()
         return isRevealed ? value : mask.value(value, named: name)
@@ -19,15 +16,6 @@ extension CredentialMask {
         guard let range = entry.firstRange(of: separator) else { return entry }
         return entry[..<range.upperBound]
             + shown(String(entry[range.upperBound...]), named: entry[..<range.lowerBound])
-    }
-
-    /// Masks the output of a task, which can repeat a credential of its spec without the name.
-    package static func shown(output lines: [String], of task: TaskSpec?) -> [String] {
-        if isRevealed || lines.isEmpty { return lines }
-        let known = (task.map(values) ?? []).filter { value in
-            value.count >= shortestDistinctValue && task?.container.image.contains(value) == false
-        }.sorted { $0.count > $1.count }
-        return lines.map { line in shown(known.reduce(line) { $0.replacing($1, with: symbol) }) }
     }
 
     /// Masks the contents of a config, where skep's own records have whole specs.

@@ -8,10 +8,17 @@ package struct CredentialMask: Sendable {
         "", "true", "false", "yes", "no", "on", "off", "0", "1", "none",
     ]
 
+    /// The bytes after a cut that are still searched, so that the cut leaves no half of a credential.
+    private static let lookahead = 8 << 10
+
+    /// The values to hide wherever they occur.
+    private var known: [String] = []
     /// The number of each hidden value, if different values must stay different.
     private var numbers: [String: Int]?
 
     package init(numbersValues: Bool = false) { numbers = numbersValues ? [:] : nil }
+
+    package init(knowing values: [String]) { known = values }
 
     /// Returns the values in a task template that look like credentials.
     package static func values(in task: TaskSpec) -> [String] {
@@ -41,20 +48,51 @@ package struct CredentialMask: Sendable {
         return "\(Self.symbol)\(number)"
     }
 
-    package mutating func value(_ value: String, named name: some StringProtocol) -> String {
+    package mutating func value(
+        _ value: String,
+        named name: some StringProtocol,
+        limit: Int? = nil
+    ) -> String {
         CredentialName.matches(name) || value.contains("PRIVATE KEY-----")
-            ? hide(value) : text(value)
+            ? hide(value) : text(value, limit: limit)
     }
 
-    /// Masks a command line, a connection string or a line of a log.
-    package mutating func text(_ text: String) -> String {
-        var result = ""
-        var position = text.startIndex
-        for credential in CredentialScanner.credentials(in: text) {
-            result += text[position..<credential.startIndex] + hide(credential)
-            position = credential.endIndex
+    /// Masks a command line, a connection string or a line of a log, and cuts it after `limit` bytes.
+    ///
+    /// It searches every form that decoding gives the text, and leaves the rest of the text as it is.
+    package mutating func text(_ text: String, limit: Int? = nil) -> String {
+        let end = limit.map { text.utf8.count(ofWholeCharactersWithin: $0) } ?? text.utf8.count
+        let searched = Array(
+            text.utf8.prefix(text.utf8.count(ofWholeCharactersWithin: end + Self.lookahead))
+        )
+        var result: [UInt8] = []
+        var position = 0
+        for (range, value) in credentials(in: String(decoding: searched, as: UTF8.self))
+        where range.lowerBound < end {
+            let symbol = hide(value)
+            if range.lowerBound >= position {
+                result += searched[position..<range.lowerBound] + symbol.utf8
+            }
+            position = max(position, range.upperBound)
         }
-        return result + text[position...]
+        result += searched[min(position, end)..<end]
+        return String(decoding: result, as: UTF8.self) + (end < text.utf8.count ? "…" : "")
+    }
+
+    /// Returns the credentials by their UTF-8 offsets, in order, some of which can overlap.
+    private func credentials(in text: String) -> [(range: Range<Int>, value: String)] {
+        let found = DecodedText.forms(of: text).flatMap { form in
+            let named = CredentialScanner.credentials(in: form.text).map {
+                (range: form.originalRange(of: $0.startIndex..<$0.endIndex), value: String($0))
+            }
+            let repeated = known.flatMap { value in
+                form.text.utf8.ranges(of: value.utf8).map {
+                    (range: form.originalRange(of: $0), value: value)
+                }
+            }
+            return named.filter { !Self.revealsNothing($0.value) } + repeated
+        }
+        return found.sorted { $0.range.lowerBound < $1.range.lowerBound }
     }
 
     package mutating func arguments(_ words: [String]) -> [String] {
@@ -151,5 +189,13 @@ package struct CredentialMask: Sendable {
     /// Returns `nil` if the bytes are not JSON.
     mutating func record(_ bytes: [UInt8]) -> String? {
         try? OrderedJSON.compact(json(JSONValue(bytes: bytes)))
+    }
+}
+
+extension String.UTF8View {
+    fileprivate func count(ofWholeCharactersWithin limit: Int) -> Int {
+        guard count > limit else { return count }
+        let end = self[...index(startIndex, offsetBy: limit)].lastIndex { !UTF8.isContinuation($0) }
+        return distance(from: startIndex, to: end ?? startIndex)
     }
 }

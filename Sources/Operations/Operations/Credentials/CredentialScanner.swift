@@ -1,6 +1,7 @@
 /// Finds the credentials in a command line, a connection string or a line of a log.
 ///
-/// Where the end of a value is unclear, it takes the longer value.
+/// Where the end of a value is unclear, it takes the longer value. Its time is linear in the text's
+/// length, so a search that finds nothing must stop before the place where the next one starts.
 struct CredentialScanner {
     /// Separates the elements of an argument list, which can contain spaces.
     static let argumentSeparator: Character = "\0"
@@ -29,6 +30,8 @@ struct CredentialScanner {
     ]
 
     private var rest: Substring
+    private let hasLines: Bool
+    private let hasGoAddress: Bool
     /// The character before the current word.
     private var previous: Character = " "
     /// The earlier words of the current command, one of which is its program.
@@ -36,7 +39,11 @@ struct CredentialScanner {
 
     /// Returns the credentials in order, as slices of the text.
     static func credentials(in text: String) -> [Substring] {
-        var scanner = Self(rest: text[...])
+        var scanner = Self(
+            rest: text[...],
+            hasLines: text.utf8.contains(UInt8(ascii: "\n")),
+            hasGoAddress: text.contains("@tcp(")
+        )
         var found: [Substring] = []
         while let word = scanner.nextWord() {
             guard let value = scanner.credential(after: word), !value.isEmpty else { continue }
@@ -67,14 +74,18 @@ struct CredentialScanner {
             return rest.hasPrefix(" token ") ? nil : Self.shellWord(rest.dropFirst())
         }
         // Go's MySQL driver has no scheme: `user:password@tcp(host)/database`.
-        if rest.first == ":", let host = Self.shellWord(rest.prefix(256)).firstRange(of: "@tcp(") {
+        if hasGoAddress, rest.first == ":",
+            let host = Self.shellWord(rest.prefix(256)).firstRange(of: "@tcp(")
+        {
             return rest[..<host.lowerBound].dropFirst()
         }
         return value(ofKey: word)
     }
 
     private var passwordOfURL: Substring? {
-        let url = rest.dropFirst("://".count).prefix { !Self.isBlank($0) }
+        let tail = rest.dropFirst("://".count)
+        let next = tail.indices.first { Self.isBlank(tail[$0]) || tail[$0...].hasPrefix("://") }
+        let url = tail[..<(next ?? tail.endIndex)]
         guard let end = url.lastIndex(of: "@") else { return nil }
         let user = url[..<end]
         if let colon = user.firstIndex(of: ":") { return user[colon...].dropFirst() }
@@ -129,7 +140,7 @@ struct CredentialScanner {
         if Self.headers.contains(name) || name.hasPrefix("x-") {
             return trimmed.prefix { !"\"'\n\0".contains($0) }
         }
-        let isYAML = value.first == " " && (name.hasSuffix("password") || rest.base.contains("\n"))
+        let isYAML = value.first == " " && (name.hasSuffix("password") || hasLines)
         // MySQL's errors end in `(using password: YES)`.
         return isYAML && !trimmed.hasPrefix("YES)") && !trimmed.hasPrefix("NO)")
             ? Self.setting(trimmed) : nil

@@ -1,10 +1,12 @@
 import Basics
+package import ClusterSession
 import SwarmModel
 package import SwarmStore
 
 /// Hides the credentials in successive states of a cluster, and reads only the changed objects.
 package struct StoreMask: Sendable {
     private static let maximumTemplates = 10_000
+    private static let longestLine = 1 << 20
 
     private var mask = CredentialMask(numbersValues: true)
     private var last: Store?
@@ -13,6 +15,7 @@ package struct StoreMask: Sendable {
     private var tasks: [TaskID: SwarmTask] = [:]
     private var configs: [ConfigID: Config] = [:]
     private var templates: [TaskSpec: Shared<TaskSpec>] = [:]
+    private var outputMasks: [Shared<TaskSpec>?: CredentialMask] = [:]
 
     package init() {}
 
@@ -35,6 +38,19 @@ package struct StoreMask: Sendable {
         return masked
     }
 
+    /// Masks log lines with the credentials that their tasks had in the last state.
+    package mutating func apply(to lines: [LogLine]) -> [LogLine] {
+        if outputMasks.count >= Self.maximumTemplates { outputMasks = [:] }
+        return lines.map { original in
+            let spec = last?.task(original.task)?.spec
+            var mask = outputMasks[spec] ?? CredentialMask(forOutputOf: spec?.value)
+            outputMasks[spec] = mask
+            var line = original
+            line.text = mask.output(line.text, limit: Self.longestLine).string
+            return line
+        }
+    }
+
     private mutating func add(_ service: Service) {
         var copy = service
         copy.spec = masked(service.spec)
@@ -45,6 +61,8 @@ package struct StoreMask: Sendable {
     private mutating func add(_ task: SwarmTask) {
         let spec = masked(task.spec.value)
         let labels = masked(task.serviceLabels)
+        var status = task.status
+        status.error = task.shownError
         guard spec != task.spec || labels != task.serviceLabels else { return }
         tasks[task.id] = SwarmTask(
             id: task.id,
@@ -56,7 +74,7 @@ package struct StoreMask: Sendable {
             nodeID: task.nodeID,
             spec: spec,
             specVersion: task.specVersion,
-            status: task.status,
+            status: status,
             desiredState: task.desiredState,
             networks: task.networks,
             endpoint: task.endpoint,

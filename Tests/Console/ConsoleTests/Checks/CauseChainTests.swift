@@ -195,11 +195,8 @@ struct CauseChainTests {
         ("starting\nno config\n", "no config"),
     ])
     func `shows the last error of a log`(log: String, line: String) {
-        #expect(
-            Crash.line(
-                in: log.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-            ) == line
-        )
+        let lines = log.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+        #expect(Crash.line(in: MaskedText.lines(lines, of: nil)) == line)
     }
 }
 

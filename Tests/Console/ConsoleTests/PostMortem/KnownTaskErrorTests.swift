@@ -64,9 +64,9 @@ struct KnownTaskErrorTests {
     }
 
     @Test func `only the last error and the last lines count, and only for entries about logs`() {
-        let line = "exec /app: exec format error"
+        let line: MaskedText = "exec /app: exec format error"
         #expect(KnownTaskError.matching(log: [line])?.title == "exec format error")
-        let later = (1...10).map { "request \($0)" }
+        let later = MaskedText.lines((1...10).map { "request \($0)" }, of: nil)
         #expect(
             KnownTaskError.matching(log: [line] + later.prefix(4))?.title == "exec format error"
         )

@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import ClusterSession
 import Localization
@@ -46,7 +47,7 @@ struct PostMortemTests {
     }
 
     private static func exitState(_ json: String) throws -> ContainerExitState {
-        ContainerExitState(inspection: try JSONValue(bytes: Array(json.utf8)))
+        ContainerExitState(inspection: try JSONValue(bytes: Array(json.utf8)), of: nil)
     }
 
     private func call(_ driver: inout ConsoleDriver) throws -> (task: TaskID, id: NodeCallID) {

@@ -116,7 +116,7 @@ struct TaskErrorAdviceTests {
     }
 
     @Test func `the last log line does not explain a kill`() {
-        func cause(log: [String]) -> String? {
+        func cause(log: [MaskedText]) -> String? {
             TaskErrorAdvice(error: "task: non-zero exit (137)", log: log, service: "web", node: "n")
                 .cause?.english
         }

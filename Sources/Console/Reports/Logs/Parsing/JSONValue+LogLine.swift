@@ -4,14 +4,6 @@ package import SwarmModel
 
 // Displays log lines that are JSON objects.
 extension JSONValue {
-    /// Parses a line that consists of exactly one object, or returns `nil`.
-    package init?(logLine line: String) {
-        guard line.utf8.first(where: { $0 > UInt8(ascii: " ") }) == UInt8(ascii: "{"),
-            let value = try? JSONParser.parse(Array(line.utf8))
-        else { return nil }
-        self = value
-    }
-
     /// Returns the value at a path such as `request.path`.
     ///
     /// Keys can also contain dots.

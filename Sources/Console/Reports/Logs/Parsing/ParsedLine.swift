@@ -1,3 +1,4 @@
+import Operations
 import SwarmModel
 
 /// The level, message and fields of one log line.
@@ -40,9 +41,6 @@ package struct ParsedLine: Sendable {
         }()
     }
 
-    /// The size in bytes above which a line is read as text, so that no line delays a frame.
-    static let longestStructured = 64 << 10
-
     /// The level, or `nil` if the line declares none and does not look like an error.
     package var level: LogLevel?
     /// Whether the line states its level, as opposed to having it guessed from its words.
@@ -54,7 +52,7 @@ package struct ParsedLine: Sendable {
 
     /// Parses a line that has no color codes.
     package init(_ text: String) {
-        let fields = text.utf8.count <= Self.longestStructured ? Self.fields(of: text) : nil
+        let fields = text.utf8.count <= MaskedText.longestStructured ? Self.fields(of: text) : nil
         if let fields {
             read(fields)
             if !isStructured { message = text }

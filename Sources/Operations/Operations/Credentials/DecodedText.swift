@@ -1,0 +1,98 @@
+import Basics
+
+/// A text as a screen or a log parser would show it, with the position of each byte in the original.
+///
+/// A credential that colors or escapes have split is found here, and hidden in the original.
+struct DecodedText {
+    /// Enough for colored JSON inside a string inside JSON.
+    private static let deepestNesting = 6
+    private static let escape: UInt8 = 0x1B
+    private static let backslash = UInt8(ascii: "\\")
+    private static let tab = UInt8(ascii: "\t")
+    /// The escapes of a JSON string (RFC 8259, section 7), which logfmt uses too.
+    private static let escapes = Dictionary(
+        uniqueKeysWithValues: zip(#""\/bfnrt"#.utf8, "\"\\/\u{8}\u{C}\n\r\t".utf8)
+    )
+
+    /// What some bytes at the start of a text stand for.
+    private typealias Replacement = (length: Int, bytes: [UInt8])
+
+    let text: String
+    /// The original offset of each byte and of the end, or `nil` if this is the original.
+    private var offsets: [Int]?
+
+    /// Returns the text itself, and its form after each step of decoding.
+    static func forms(of text: String) -> [DecodedText] {
+        var forms = [DecodedText(text: text)]
+        while forms.count <= deepestNesting, let next = forms.last?.decoded { forms.append(next) }
+        return forms
+    }
+
+    /// Returns the UTF-8 offsets that a part of the text has in the original.
+    func originalRange(of part: Range<String.Index>) -> Range<Int> {
+        let start = text.utf8.distance(from: text.startIndex, to: part.lowerBound)
+        let end = text.utf8.distance(from: text.startIndex, to: part.upperBound)
+        return originalOffset(start)..<originalOffset(end)
+    }
+
+    private func originalOffset(_ offset: Int) -> Int { offsets?[offset] ?? offset }
+
+    private var decoded: DecodedText? {
+        guard
+            text.utf8.contains(where: {
+                $0 == Self.escape || $0 == Self.backslash || $0 == Self.tab
+            })
+        else { return nil }
+        return replacing(Self.formatting) ?? replacing(Self.escapedCharacter)
+    }
+
+    /// Returns `nil` if the text has nothing to replace.
+    private func replacing(_ replacement: (ArraySlice<UInt8>) -> Replacement?) -> DecodedText? {
+        var rest = Array(text.utf8)[...]
+        var bytes: [UInt8] = []
+        var offsets: [Int] = []
+        var isChanged = false
+        while let first = rest.first {
+            let offset = originalOffset(rest.startIndex)
+            if let found = replacement(rest) {
+                bytes += found.bytes
+                offsets += repeatElement(offset, count: found.bytes.count)
+                rest = rest.dropFirst(found.length)
+                isChanged = true
+            } else {
+                bytes.append(first)
+                offsets.append(offset)
+                rest = rest.dropFirst()
+            }
+        }
+        offsets.append(originalOffset(rest.startIndex))
+        return isChanged
+            ? DecodedText(text: String(decoding: bytes, as: UTF8.self), offsets: offsets) : nil
+    }
+
+    /// A screen shows a tab as spaces, and a color code such as `ESC [ 1 ; 31 m` as no text.
+    private static func formatting(_ bytes: ArraySlice<UInt8>) -> Replacement? {
+        if bytes.first == tab { return (1, Array(" ".utf8)) }
+        guard bytes.first == escape, bytes.dropFirst().first == UInt8(ascii: "[") else {
+            return nil
+        }
+        let parameters = bytes.dropFirst(2).prefix(while: "0123456789;:".utf8.contains)
+        let isColor = bytes[parameters.endIndex...].first == UInt8(ascii: "m")
+        return isColor ? (parameters.count + 3, []) : nil
+    }
+
+    private static func escapedCharacter(_ bytes: ArraySlice<UInt8>) -> Replacement? {
+        guard bytes.first == backslash, let letter = bytes.dropFirst().first else { return nil }
+        if let byte = escapes[letter] { return (2, [byte]) }
+        guard let unit = codeUnit(bytes) else { return nil }
+        let next = UTF16.isLeadSurrogate(unit) ? codeUnit(bytes.dropFirst(6)) : nil
+        let units = [unit] + [next].compactMap(\.self)
+        return (6 * units.count, Array(String(decoding: units, as: UTF16.self).utf8))
+    }
+
+    /// Reads `\u` and four hexadecimal digits.
+    private static func codeUnit(_ bytes: ArraySlice<UInt8>) -> UInt16? {
+        guard bytes.count >= 6, bytes.starts(with: #"\u"#.utf8) else { return nil }
+        return UInt16(String(decoding: bytes.dropFirst(2).prefix(4), as: UTF8.self), radix: 16)
+    }
+}
