@@ -58,7 +58,7 @@ struct FixSettingsTests {
         .addConstraint("node.hostname!=node8"), .removeConstraint("node.role==worker"),
         .label(KeyEdit(name: "a", value: "2")), .label(KeyEdit(name: "a", value: nil)),
         .image("plain:2.0"), .addNetwork("three"), .removeNetwork("two"),
-        .removePort(PortConfig(targetPort: 80, publishedPort: 22)), .healthCommand("exit 0"),
+        .removePort(PortConfig(transport: .udp, targetPort: 80, publishedPort: 53)), .healthCommand("exit 0"),
         .healthStartPeriod("1m"), .memoryLimit("2g"), .restartAlways, .unlimitedRestarts,
         .restartWindow("1m"), .updateOrder(.startFirst), .registryAuth, .logRotation,
     ]
@@ -92,6 +92,13 @@ struct FixSettingsTests {
         try swarm.docker(try #require(Fix("", .change(service, edit)).dockerCommand).text)
 
         #expect(SpecDifference.between(sorted(expected), sorted(try web(in: swarm).spec)) == [])
+    }
+
+    @Test func `no command removes a port if docker would remove another one with it`() throws {
+        var swarm = try TestSwarm()
+        try swarm.docker("docker service create -d --name web -p 2377:80 -p 8080:80 plain:1.0")
+        let finding = try #require(swarm.findings.all.first { $0.kind == .port })
+        #expect(finding.fixes.map(\.command) == [nil])
     }
 
     @Test func `a new update order still replaces one task at a time`() throws {

@@ -32,12 +32,16 @@ struct ReservedPort: Hashable {
     func finding(for service: Service, in store: Store) -> Finding {
         // Git servers take port 22 on purpose, on nodes whose SSH server has moved.
         let mayBeIntended = name == Self.ssh
-        let fix = Fix(
+        let title: LocalizedText =
             mayBeIntended
-                ? "if the nodes use this port, remove it and publish another"
-                : "remove the port, and publish another",
-            .change(service, .removePort(port))
-        )
+            ? "if the nodes use this port, remove it and publish another"
+            : "remove the port, and publish another"
+        // `--publish-rm` removes every port with the same target (docker/cli: `updatePorts`).
+        let sharesTarget = (service.spec.endpoint?.ports ?? []).contains {
+            $0 != port && $0.publishMode == .ingress && $0.targetPort == port.targetPort
+                && $0.transport == port.transport
+        }
+        let fix = Fix(title, sharesTarget ? [] : [.change(service, .removePort(port))])
         return Finding(
             .port,
             mayBeIntended ? .note : .warning,

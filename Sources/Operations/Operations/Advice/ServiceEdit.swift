@@ -107,17 +107,6 @@ extension ServiceEdit {
         case .updateOrder where spec.update == nil:
             // docker creates an empty config, whose parallelism of 0 replaces all tasks at once.
             return ["--update-parallelism \(UpdateConfig.standard.parallelism)"]
-        case .removePort(let removed):
-            // `updatePorts` removes every published port of the target.
-            let others = (spec.endpoint?.ports ?? []).filter {
-                $0.publishMode == .ingress && $0.targetPort == removed.targetPort
-                    && $0.transport == removed.transport
-                    && $0.publishedPort != removed.publishedPort
-            }
-            return others.map { port in
-                let published = port.publishedPort == 0 ? "" : "\(port.publishedPort):"
-                return "--publish-add \(published + port.target)"
-            }
         default: return []
         }
     }
