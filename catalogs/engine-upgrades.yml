@@ -3,6 +3,8 @@
 # A problem applies from the version in `from` up to, but not including, the version in `before`.
 # Distributions backport fixes, so a patched package can differ.
 updated: 2027-01-04
+# The newest version whose release notes have been read.
+newest: 29.10.1
 
 problems:
   - from: 20.10.0
@@ -68,3 +70,34 @@ problems:
     problem: A restarted engine can drop out of the other nodes' service discovery.
     advice: Upgrade with `skep maintenance`, which checks service discovery after each node.
     source: https://github.com/moby/moby/pull/53688
+
+  - before: 29.5.0
+    problem: The Raft snapshots of a large swarm can be corrupted.
+    advice: Choose 29.5.0 or later, and run `skep backup` first.
+    source: https://github.com/moby/moby/pull/52441
+
+  - from: 29.10.0
+    problem: If daemon.json sets `insecure-registries`, a registry on a loopback address such as 127.0.0.1 needs TLS, unless it is in that list.
+    advice: Add the registry's address to `insecure-registries` on every node before you upgrade.
+    affects: loopback-registry
+    source: https://github.com/moby/moby/pull/53868
+
+  - before: 29.10.0
+    problem: Each failed allocation on one network leaks a virtual IP on the service's other networks.
+    advice: Choose 29.10.0 or later. `skep status --checks` reports networks that are nearly full.
+    source: https://github.com/moby/moby/pull/54148
+
+  - before: 29.10.0
+    problem: Overlay networks may not recover from a partition after a manager was replaced at a new address.
+    advice: Choose 29.10.0 or later.
+    source: https://github.com/moby/moby/pull/53715
+
+  - before: 29.10.0
+    problem: With a host firewall such as ufw, a task cannot reach a published port at its own node's address.
+    advice: Use the service's name on an overlay network, or choose 29.10.0 or later.
+    source: https://github.com/moby/moby/pull/54006
+
+  - before: 29.10.0
+    problem: If the swarm's data path uses IPv6, the MTU of overlay networks is 20 bytes too large.
+    advice: Choose 29.10.0 or later.
+    source: https://github.com/moby/moby/pull/54067

@@ -20,6 +20,19 @@ struct AttachCommand: AsyncParsableCommand {
             If a remote manager becomes unreachable, skep tries the other managers. Each host \
             or context opens in its own tab.
 
+            What skep does without being asked:
+              Polls     GET and HEAD to the manager, up to seven times a second
+              Logins    One SSH login to each other node, for usage and free
+                        space. A rejected login is retried after ten minutes.
+              Commands  df on the node over SSH. Without a shell, df in one of
+                        the swarm's tasks (POST /containers/ID/exec,
+                        POST /exec/ID/start).
+              Plans     POST /secrets/ID/update, which Swarm always rejects
+              Records   Changes leave configs and labels in the swarm
+              Internet  No telemetry. The manager asks your registries.
+            Set `manager-only: true` in config.yml to prevent the logins and the commands in \
+            containers.
+
             Examples:
               skep attach
               skep attach ssh://admin@manager1
@@ -158,11 +171,9 @@ enum EngineChoice {
     }
 
     private static let findRoutes: EngineSession.RouteFinder = { attached, managers in
-        NodeEngines.failoverRoutes(
-            from: attached,
-            to: managers,
-            settings: UserConfig.load().configuration.settings(for: attached.name).nodes
-        )
+        let settings = UserConfig.load().configuration.settings(for: attached.name)
+        if settings.isManagerOnly == true { return [] }
+        return NodeEngines.failoverRoutes(from: attached, to: managers, settings: settings.nodes)
     }
 
     private func target() throws(AttachError) -> EngineTarget {

@@ -19,7 +19,8 @@ struct AccessCommand: ScriptCommand {
         discussion: """
             Shows how skep connects to each node, or why it cannot and how to fix that. Unless \
             `nodes:` in config.yml overrides it, skep tries the local socket, ssh, and the \
-            transport that it uses for the manager. Exits with 1 if a node is unreachable.
+            transport that it uses for the manager. It also retries a rejected SSH login, which other commands \
+            do only after ten minutes. Exits with 1 if a node is unreachable.
 
             Examples:
               skep access
@@ -52,6 +53,7 @@ struct AccessCommand: ScriptCommand {
                 return responses
             }
             await engines.close()
+            for node in nodes { DiskCache().forget(node.id) }
             let found = nodes.compactMap { node in responses[node.id].map { (node, $0) } }
             let report = AccessReport(found.map { .init(name: $0.displayName, result: $1) })
             let printing = PagePrinting(output: output, progress: progress)
@@ -111,7 +113,11 @@ extension NodeEngines {
     /// Returns connections to the nodes' engines that follow the user's configuration.
     static func ofUser(_ session: any ClusterSession) -> NodeEngines {
         NodeEngines(session: session, version: Skep.version) {
-            UserConfig.load().configuration.settings(for: $0).nodes
+            let settings = UserConfig.load().configuration.settings(for: $0)
+            return AccessSettings(
+                nodes: settings.nodes,
+                isManagerOnly: settings.isManagerOnly == true
+            )
         }
     }
 

@@ -1,7 +1,6 @@
 import Basics
 import ClusterSession
 import ConfigFile
-import FoundationEssentials
 import NodeAccess
 import NodeCalls
 import Reports
@@ -23,7 +22,7 @@ extension ClusterSession {
         guard await snapshot().hasDisks,
             isThorough || UserConfig.load().configuration.showsGauges != false
         else { return NodeDisks() }
-        let cache = DiskCache(environment: ProcessInfo.processInfo.environment)
+        let cache = DiskCache()
         let disks = Mutex(NodeDisks())
         var nodes: [NodeID] = []
         for node in await engines.measuredNodes() {
@@ -38,7 +37,8 @@ extension ClusterSession {
         }
         let found = disks.withLock { $0 }
         for node in nodes {
-            cache.store(found[node]?.space, of: node, isSilent: silent.contains(node))
+            let isCostly = silent.contains(node) || found[node]?.hasEnteredContainer == true
+            cache.store(found[node]?.space, of: node, isCostly: isCostly)
         }
         return found
     }

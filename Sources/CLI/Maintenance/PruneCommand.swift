@@ -1,3 +1,4 @@
+import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -21,7 +22,7 @@ struct PruneCommand: ScriptCommand {
 
             Examples:
               skep prune --dry-run
-              skep prune --yes
+              skep prune --node worker1 --yes
               skep prune --volume old-data
             """
     )
@@ -32,6 +33,12 @@ struct PruneCommand: ScriptCommand {
         help: ArgumentHelp("Also remove this volume. Can be repeated.", valueName: "name")
     )
     var volumes: [String] = []
+
+    @Option(
+        help: ArgumentHelp("Prune only this node. (default: all nodes)", valueName: "node"),
+        completion: .nodes
+    )
+    var node: String?
 
     @Flag(help: .hidden) var force = false
 
@@ -58,7 +65,13 @@ struct PruneCommand: ScriptCommand {
             // Fail before the user is asked to confirm.
             if !change.isDryRun { try await session.writeGate.check() }
             let runner = PruneRunner(session: session, progress: progress)
-            let (found, silent) = try await runner.plan(volumes: volumes)
+            var chosen: NodeID?
+            if let node {
+                chosen = try await NodeRunner(session: session, progress: progress).node(
+                    called: node
+                ).id
+            }
+            let (found, silent) = try await runner.plan(volumes: volumes, on: chosen)
             var plan = found
             if let parallel { plan.parallelism = parallel }
             let store = await session.snapshot().store
@@ -147,15 +160,17 @@ struct PruneRunner: Sendable {
     let session: any ClusterSession
     let progress: ProgressLine
 
-    /// Loads the disk usage of all ready nodes.
+    /// Loads the disk usage of one node, or else of all ready nodes.
     ///
     /// - Returns: the plan, and the nodes that failed to respond, with their errors.
     /// - Throws: `CancellationError` if the task is canceled.
     func plan(
-        volumes: [String]
+        volumes: [String],
+        on chosen: NodeID? = nil
     ) async throws -> (plan: PrunePlan, silent: [(node: String, reason: String)]) {
         let store = await session.snapshot().store
-        let nodes = store.nodes.filter { $0.status.state == .ready }.map(\.id)
+        let nodes =
+            chosen.map { [$0] } ?? store.nodes.filter { $0.status.state == .ready }.map(\.id)
         let reported = Mutex<[NodeID: Result<NodeDiskUsage, EngineError>]>([:])
         let query = StorageQuery(
             nodes: nodes,

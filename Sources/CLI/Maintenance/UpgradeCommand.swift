@@ -75,6 +75,7 @@ struct UpgradePlanCommand: ScriptCommand {
         response.facts = [
             .init(key: "Target", value: .string("\(to)")),
             .init(key: "Updated", value: .string(plan.updated)),
+            .init(key: "NewestKnown", value: .string("\(plan.newest)")),
             .init(key: "Problems", value: .array(problems)),
         ]
         response.rows = plan.order.enumerated().map { index, node in
@@ -106,10 +107,15 @@ struct UpgradePlanCommand: ScriptCommand {
     private func remarks(_ plan: UpgradePlan) -> [CommandReport.Cell] {
         var lines: [CommandReport.Cell] =
             plan.order.isEmpty ? [.init("All nodes run \(to).", .good)] : []
+        if to > plan.newest {
+            let text = "▲ \(to) is newer than this skep's list of problems. Read its release notes."
+            lines += [.init(""), .init(text, .warning)]
+        }
         lines += [
             .init(""),
             .init(
-                "Known problems as of \(plan.updated)" + (plan.problems.isEmpty ? ": none" : ":"),
+                "Known problems up to Engine \(plan.newest), as of \(plan.updated)"
+                    + (plan.problems.isEmpty ? ": none" : ":"),
                 .accent
             ),
         ]

@@ -1,7 +1,7 @@
 import Basics
 import Console
 import ConsoleLoop
-import Glibc
+import POSIX
 import Theming
 
 /// Watches the configuration file and the active theme for changes.
@@ -86,31 +86,5 @@ struct Watched {
         guard now == last, now != known else { return false }
         known = now
         return true
-    }
-}
-
-/// The modification time, size and inode of files, used to detect changes.
-struct FileStamp: Hashable {
-    private struct Mark: Hashable {
-        let seconds: Int
-        let nanoseconds: Int
-        let size: Int
-        let file: UInt
-    }
-
-    /// One entry for each path, `nil` if the file does not exist.
-    private let marks: [Mark?]
-
-    init(of paths: [String]) {
-        marks = paths.map { path in
-            var facts = stat()
-            guard stat(path, &facts) == 0 else { return nil }
-            return Mark(
-                seconds: facts.st_mtim.tv_sec,
-                nanoseconds: facts.st_mtim.tv_nsec,
-                size: facts.st_size,
-                file: facts.st_ino
-            )
-        }
     }
 }

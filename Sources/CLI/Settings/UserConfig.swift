@@ -8,18 +8,7 @@ struct UserConfig {
     let configuration: UserConfiguration
     let problems: [ConfigProblem]
 
-    /// The path of `config.yml` in `$XDG_CONFIG_HOME/skep` or `~/.config/skep`.
-    ///
-    /// `config.yaml` is used if only that file exists.
-    static var path: String? {
-        let environment = ProcessInfo.processInfo.environment
-        let set = environment["XDG_CONFIG_HOME"].flatMap { $0.hasPrefix("/") ? $0 : nil }
-        guard let directory = set ?? environment["HOME"].map({ $0 + "/.config" }) else {
-            return nil
-        }
-        let paths = ["yml", "yaml"].map { "\(directory)/skep/config.\($0)" }
-        return paths.first { FileManager.default.fileExists(atPath: $0) } ?? paths[0]
-    }
+    static var path: String? { ConfigurationFile.path(in: ProcessInfo.processInfo.environment) }
 
     /// Loads the user's configuration, or the defaults if there is no file.
     static func load() -> UserConfig {

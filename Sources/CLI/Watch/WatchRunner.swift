@@ -24,9 +24,10 @@ struct WatchRunner {
         try notices.begin()
         let network = NetworkWatch()
         let progress = notices.progress
-        async let _ = network.run(session, progress: progress)
         let disks = Mutex(NodeDisks())
+        // Both checks use the same login to each node.
         async let _ = NodeEngines.using(session) { engines in
+            async let _ = network.run(session, with: engines, progress: progress)
             await engines.watchDisks { node, disk in disks.withLock { $0.note(disk, of: node) } }
         }
         var seen: (snapshot: ClusterSnapshot, time: WallTime)?
@@ -61,6 +62,7 @@ struct WatchRunner {
         var known = ""
         while true {
             let reason: String
+            var pause = Self.pause * 5
             do {
                 await (try await target.open(notices.progress)).close()
                 return
@@ -71,11 +73,16 @@ struct WatchRunner {
             } catch {
                 if isFirstRun, known.isEmpty { throw error }
                 reason = "\(error)"
+                if case AttachError.noShell(_, let message) = error,
+                    SSHProblem(message: message).isRejection
+                {
+                    pause = LoginRecord.pause
+                }
             }
             if reason != known { notices.progress.warn("skep: retrying: \(reason)") }
             known = reason
             let silence = Finding.unreachable("the cluster is unreachable", reason)
-            let end = ContinuousClock.now + Self.pause * 5
+            let end = ContinuousClock.now + pause
             while ContinuousClock.now < end {
                 try notices.read([silence], at: .now)
                 try await notices.deliver(at: .now)

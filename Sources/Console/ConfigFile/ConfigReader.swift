@@ -22,10 +22,10 @@ package struct ConfigReader {
     private static let version = "1"
     private static let topKeys = [
         "version", "theme", "read-only", "start", "mouse", "gauges", "hints", "language", "title",
-        "bell",
+        "bell", "manager-only",
         "notify", "clipboard", "keys", "aliases", "columns", "plugins", "contexts",
     ]
-    private static let contextKeys = ["theme", "read-only", "nodes"]
+    private static let contextKeys = ["theme", "read-only", "manager-only", "nodes"]
     private static let nodeKeys = ["address", "user", "jump", "context"]
     private static let pluginKeys = ["title", "key", "in", "command", "terminal", "changes"]
     /// Commands that always quit the console, regardless of the configuration.
@@ -92,6 +92,8 @@ package struct ConfigReader {
                 )
             case "theme": configuration.defaults.theme = theme(value)
             case "read-only": configuration.defaults.isReadOnly = isReadOnly(value, key)
+            case "manager-only":
+                configuration.defaults.isManagerOnly = isManagerOnly(value, key.name)
             case "start": configuration.start = text(value, key.name)
             case "gauges": configuration.showsGauges = flag(value, key.name)
             case "mouse": configuration.usesMouse = flag(value, key.name)
@@ -201,6 +203,7 @@ package struct ConfigReader {
                 switch field.name {
                 case "theme": settings.theme = theme(value)
                 case "read-only": settings.isReadOnly = isReadOnly(value, field)
+                case "manager-only": settings.isManagerOnly = isManagerOnly(value, field.name)
                 case "nodes":
                     for (node, value) in members(of: value, "nodes", among: nil) {
                         if node.name == ReadOnlyMentions.key {
@@ -233,6 +236,11 @@ package struct ConfigReader {
                 configuration.defaults.assumeReadOnly()
             }
         }
+    }
+
+    /// An invalid value must not allow the logins that the user has tried to prevent.
+    private mutating func isManagerOnly(_ value: YAMLElement, _ name: String) -> Bool {
+        flag(value, name) ?? true
     }
 
     /// Parses a node's connection settings: either an address alone or a mapping.

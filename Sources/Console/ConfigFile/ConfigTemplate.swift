@@ -7,6 +7,7 @@ package enum ConfigTemplate {
         # version: 1                # version of the file format
         # theme: dark               # a name from `skep theme list`, or the path of a theme file
         # read-only: false          # reject every action that changes the cluster
+        # manager-only: false       # true: connect to no other node, and enter no container unless asked
         # start: services           # the first screen, as any console command
         # mouse: true               # click, scroll and drag; false leaves the mouse to the terminal
         # gauges: true              # false: query the nodes for CPU and memory usage only on request

@@ -11,6 +11,7 @@ package struct UserConfiguration: Hashable, Sendable {
     package struct ContextSettings: Hashable, Sendable {
         package var theme: String?
         package var isReadOnly: Bool?
+        package var isManagerOnly: Bool?
         /// Connection settings by node name.
         package var nodes: [String: NodeSettings] = [:]
         /// Whether ``isReadOnly`` is set because of an error in the file.
@@ -58,6 +59,7 @@ package struct UserConfiguration: Hashable, Sendable {
         return ContextSettings(
             theme: own?.theme ?? defaults.theme,
             isReadOnly: mode.isReadOnly,
+            isManagerOnly: own?.isManagerOnly ?? defaults.isManagerOnly,
             nodes: own?.nodes ?? [:],
             isReadOnlyAssumed: mode.isReadOnlyAssumed
         )

@@ -28,7 +28,7 @@ extension FailedConnection {
         case .loginDenied:
             let copy = line.replacing("ssh ", with: "ssh-copy-id ", maxReplacements: 1)
             return
-                "if your key has a passphrase, run ssh-add; otherwise install the key with \(copy)"
+                "if your key has a passphrase, run ssh-add; if the node has no such account, set user: under nodes: in config.yml; otherwise install the key with \(copy)"
         case .noDocker:
             return
                 "docker was not found for this user on the node: install it, or set another connection under nodes: in config.yml"
@@ -40,9 +40,6 @@ extension FailedConnection {
 }
 
 extension UnreachedNode {
-    /// Whether a host has rejected the login, so that quick retries could get the user banned.
-    var isDenied: Bool { attempts.contains { SSHProblem(message: $0.reason) == .loginDenied } }
-
     /// Suggests the attached manager as a jump host, where this machine has no route to the node.
     func offeringJump(through manager: EngineAddress?) -> UnreachedNode {
         guard case .ssh(var jump)? = manager else { return self }

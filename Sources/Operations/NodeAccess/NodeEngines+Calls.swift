@@ -3,7 +3,9 @@ package import Basics
 import ClusterSession
 import EngineClient
 package import NodeCalls
+import Operations
 import SwarmModel
+import SwarmStore
 import Synchronization
 
 extension NodeEngines {
@@ -23,6 +25,7 @@ extension NodeEngines {
                     }
                 }
             }
+            report(.activity(await activity))
         case .postMortem(let task): await followPostMortem(of: task) { report(.postMortem($0)) }
         case .forward(let forward):
             let work = leftovers.task(isAwaited: true) {
@@ -93,8 +96,37 @@ extension NodeEngines {
         }
     }
 
-    /// Tests the connection to a node's engine, ignoring any cached failure.
+    /// The logins and commands of this process, the most recent first.
+    private var activity: [NodeActivity] {
+        get async {
+            let tasks = await session.snapshot().store.allTasks
+            var mask = CredentialMask()
+            return ActivityLog.entries.reversed().map { entry in
+                var activity = NodeActivity(
+                    address: entry.address,
+                    count: entry.count,
+                    last: entry.last
+                )
+                guard case .command(let words, let container) = entry.action else {
+                    return activity
+                }
+                activity.command = mask.arguments(words).joined(separator: " ")
+                let task = container.flatMap { id in
+                    tasks.first { $0.status.container?.id.description == id }
+                }
+                activity.container = task?.serviceName ?? container.map { String($0.prefix(12)) }
+                return activity
+            }
+        }
+    }
+
+    /// Tests the connection to a node's engine, even after a recent failure or a rejected login.
     package func test(_ node: NodeID) async -> Result<ReachedNode, UnreachedNode> {
+        if let found = await session.snapshot().store.node(node) {
+            for target in (try? await transports(to: found)) ?? [] {
+                LoginRecord(of: target)?.clear()
+            }
+        }
         let start = ContinuousClock.now
         do throws(UnreachedNode) {
             var link = try await link(to: node, isFresh: true)

@@ -118,6 +118,10 @@ extension NodeEngines {
             {
                 return (manager, own)
             }
+            if await self.isManagerOnly {
+                manager.detail = EngineError.managerOnly.message
+                return (manager, nil)
+            }
             let targets = (try? await self.transports(to: node)) ?? []
             var attempts: [FailedConnection] = []
             for (target, result) in zip(

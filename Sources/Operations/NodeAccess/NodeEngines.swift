@@ -8,7 +8,8 @@ import SwarmStore
 /// Connects to the engines of a cluster's nodes on demand.
 ///
 /// Only a node's own engine can report on its containers. Idle connections are closed. An
-/// unreachable node fails immediately with the cached error until its backoff expires.
+/// unreachable node fails immediately with the cached error until its backoff expires. The
+/// ``LoginRecord`` keeps those retries from reaching a host that has rejected the login.
 package actor NodeEngines {
     private enum Status {
         case opening(Task<Result<NodeLink, UnreachedNode>?, Never>, isNeeded: Int)
@@ -23,12 +24,11 @@ package actor NodeEngines {
         package var idle = Duration.seconds(60)
         package var rest = Duration.seconds(2)
         package var longestRest = Duration.seconds(5)
-        package var longestRestAfterDenial = Duration.seconds(60)
 
         package init() {}
     }
 
-    package typealias Settings = @Sendable (_ context: String) -> [String: NodeSettings]
+    package typealias Settings = @Sendable (_ context: String) -> AccessSettings
 
     let session: any ClusterSession
     private let limits: Limits
@@ -59,7 +59,7 @@ package actor NodeEngines {
         session: any ClusterSession,
         version: String,
         limits: Limits = Limits(),
-        settings: @escaping Settings = { _ in [:] }
+        settings: @escaping Settings = { _ in AccessSettings() }
     ) {
         self.session = session
         self.limits = limits
@@ -81,6 +81,7 @@ package actor NodeEngines {
             guard let name = await session.snapshot().store.node(node)?.displayName else {
                 throw .notFound("node", "\(node)")
             }
+            if error == .managerOnly { throw .managerOnly }
             throw EngineError(status: 503, message: "node \(name) is unreachable: \(error)")
         }
     }
@@ -241,8 +242,7 @@ extension NodeEngines {
             lastTransport = link.connection.target.address.kind
             if sweep == nil { sweep = Task { await closeIdle() } }
         case .failure(let failure):
-            let longest = failure.isDenied ? limits.longestRestAfterDenial : limits.longestRest
-            let rest = min(limits.rest * (1 << min(times, 10)), longest)
+            let rest = min(limits.rest * (1 << min(times, 10)), limits.longestRest)
             statuses[node.id] = .failed(
                 failure,
                 until: .now + rest,
@@ -256,10 +256,11 @@ extension NodeEngines {
     /// Closes idle connections periodically.
     private func closeIdle() async {
         while (try? await Task.sleep(for: limits.idle / 4)) != nil {
+            let longest = await isManagerOnly ? .zero : limits.idle
             var idle: [EngineConnection] = []
             for (id, status) in statuses {
                 guard case .open(let link) = status,
-                    let since = link.connection.idleSince, .now - since > limits.idle
+                    let since = link.connection.idleSince, .now - since > longest
                 else { continue }
                 statuses[id] = nil
                 idle.append(link.connection)
@@ -275,11 +276,20 @@ extension NodeEngines {
 
     // MARK: - Transports
 
+    /// Whether the user's configuration allows only the connection to the manager.
+    package var isManagerOnly: Bool {
+        get async {
+            if await session.snapshot().source.isEmbedded { return false }
+            return settings(await context.value).isManagerOnly
+        }
+    }
+
     var attached: (connection: EngineConnection, node: NodeID?)? {
         get async { await (session as? EngineSession)?.engine }
     }
 
     private func search(for node: Node) async -> Result<NodeLink, UnreachedNode> {
+        if await isManagerOnly { return .failure(.managerOnly) }
         do throws(AttachError) {
             var transports = try await transports(to: node)
             // The transport that reached another node is likely to reach this node too.
@@ -290,7 +300,7 @@ extension NodeEngines {
             switch await search.first(of: transports) {
             case .success(let link): return .success(link)
             case .failure(let failure):
-                let hasJump = settings(await context.value).values.contains { $0.jump != nil }
+                let hasJump = settings(await context.value).nodes.values.contains { $0.jump != nil }
                 let manager =
                     hasJump || node.status.state != .ready
                     ? nil : await attached?.connection.target.address
@@ -316,7 +326,7 @@ extension NodeEngines {
         guard let attached = await attached else {
             throw .notSupported("access to node engines", "this cluster can only be viewed")
         }
-        let settings = settings(await context.value)
+        let settings = settings(await context.value).nodes
         if source.isSimulated, settings[node.description.hostname] == nil {
             // Simulated machines have fake addresses. The skep that runs them serves all of their
             // engines.

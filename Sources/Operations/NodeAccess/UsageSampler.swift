@@ -51,7 +51,7 @@ final class UsageSampler: Sendable {
     private static let retry = Duration.seconds(5)
     /// The pause between the samples of a node for a background request.
     static let backgroundRest = Duration.seconds(10)
-    /// Frequent failed logins could get the user's address banned.
+    /// The pause of a background request before it tries a node that has never responded.
     private static let backgroundRetry = Duration.seconds(600)
     /// The number of reporting intervals between refreshes of the task list.
     private static let breathsPerPlan = 4
@@ -148,7 +148,7 @@ final class UsageSampler: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 state.withLock { $0.reply.rejections[node] = error }
-                await waitToRetry(node, after: error)
+                await waitToRetry(node)
                 continue
             }
             guard new.isEmpty else {
@@ -163,9 +163,8 @@ final class UsageSampler: Sendable {
     }
 
     /// A node that has never responded is tried again when it changes, as it does after a reboot.
-    private func waitToRetry(_ node: NodeID, after error: EngineError) async {
-        let isDenied = SSHProblem(message: error.message) == .loginDenied
-        let mayNeverWork = isDenied || !state.withLock { $0.reached.contains(node) }
+    private func waitToRetry(_ node: NodeID) async {
+        let mayNeverWork = !state.withLock { $0.reached.contains(node) }
         let end =
             ContinuousClock.now
             + (call.isBackground && mayNeverWork ? Self.backgroundRetry : Self.retry)
@@ -174,7 +173,7 @@ final class UsageSampler: Sendable {
         }
         let known = await version()
         while .now < end, (try? await Task.sleep(for: Self.retry)) != nil {
-            if !isDenied, await version() != known { return }
+            if await version() != known { return }
         }
     }
 

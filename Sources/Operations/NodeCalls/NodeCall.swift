@@ -40,6 +40,8 @@ package enum NodeCall: Hashable, Sendable {
 /// A complete or partial response to a ``NodeCall``.
 package enum NodeReply: Sendable {
     case access(NodeID, Result<ReachedNode, UnreachedNode>)
+    /// The logins and commands of this run, after the results of a test.
+    case activity([NodeActivity])
     /// All detached shells, and the shell that has just exited, if any.
     case shells([DetachedExec], ended: DetachedExec?)
     case postMortem(PostMortem)

@@ -20,11 +20,26 @@ package struct NodeDisk: Hashable, Sendable {
     /// The logs, the largest first, or `nil` if they were not measured.
     package var logs: [ContainerLogSize]?
     package var time: WallTime
+    /// Whether the space is unknown because of the setting `manager-only`.
+    package var isExcluded = false
+    /// Whether the measurement has run a command in a container, which skep does rarely.
+    package var hasEnteredContainer = false
 
     package init(space: DiskSpace?, logs: [ContainerLogSize]? = nil, at time: WallTime) {
         self.space = space
         self.logs = logs
         self.time = time
+    }
+
+    /// The longest time for which a measurement is used.
+    package static let longestPause = Duration.seconds(15 * 60)
+
+    /// The time until the next measurement, which must come before the disk can be full.
+    package var pause: Duration {
+        let longest =
+            hasEnteredContainer && space?.isScarce != true ? Self.longestPause : .seconds(60)
+        guard let space else { return longest }
+        return space.isFull ? .seconds(15) : min(max(space.timeUntilFull, .seconds(5)), longest)
     }
 }
 

@@ -137,25 +137,6 @@ package struct NodeDiskUsage: Hashable, Sendable {
     }
 }
 
-/// The total and free space of a disk, in bytes.
-package struct DiskSpace: Hashable, Codable, Sendable {
-    package var total: Int64
-    package var free: Int64
-
-    package init(total: Int64, free: Int64) {
-        self.total = total
-        self.free = free
-    }
-
-    /// A disk of unknown size on which the engine has failed to write.
-    package static let exhausted = DiskSpace(total: 0, free: 0)
-
-    /// Whether less than 10% is free, and less than 50 GiB.
-    package var isScarce: Bool { free <= min(total / 10, 50 << 30) }
-    /// Whether less than 1% is free, and less than 1 GiB.
-    package var isFull: Bool { free <= min(total / 100, 1 << 30) }
-}
-
 extension ImageReference {
     /// The name under which an engine lists the image: the digest if it is pinned, or else the tag.
     package var listedName: String {

@@ -16,6 +16,14 @@ struct ConfigReaderTests {
         return (configuration, problems.map(\.description))
     }
 
+    @Test func `manager-only applies by context, and also with an invalid value`() {
+        let (configuration, problems) = read(
+            "manager-only: ture\ncontexts: {lab: {manager-only: false}}"
+        )
+        #expect(configuration.settings(for: "prod").isManagerOnly == true && problems.count == 1)
+        #expect(configuration.settings(for: "lab").isManagerOnly == false)
+    }
+
     @Test(arguments: [
         "read_only: true", "readOnly: true", "raed-only: true", "read only: yes", "read-only:true",
         "read-only: ture", "read-only = true", "read-only: true\ntheme: [",

@@ -1,3 +1,5 @@
+import POSIX
+import Basics
 import ClusterSession
 import Foundation
 import Hosting
@@ -112,6 +114,55 @@ import Testing
         let first = try #require(trips.first?.split(separator: " ").first)
         let lists = "swarm nodes services networks secrets configs volumes containers tasks swarm"
         #expect(trips.prefix(3) == ["\(first) _ping", "\(first) info", "\(first) \(lists)"])
+    }
+
+    @Test(
+        arguments: [
+            ("ann@worker: Permission denied (publickey).", 1), ("Host key verification failed.", 1),
+            ("ssh: connect to host worker port 22: Connection refused", 6),
+        ]
+    )
+    func `a rejected login is not repeated, but an outage is`(message: String, logins: Int)
+        async throws
+    {
+        let home = try ScratchDirectory("logins")
+        var environment = try environment(
+            """
+            case "$*" in *dial-stdio) echo >>\(home.path)/logins; echo '\(message)' >&2;; esac
+            exit 255
+
+            """,
+            in: URL(filePath: home.path)
+        )
+        environment["HOME"] = home.path
+        let target = EngineTarget(
+            address: try EngineAddress("ssh://ann@worker"),
+            name: "worker",
+            environment: environment
+        )
+        func connect() async {
+            let error = await #expect(throws: AttachError.self) {
+                try await EngineConnection.open(target, isQuick: true)
+            }
+            #expect(error?.description.contains(message) == true)
+        }
+        func count() -> Int? { FileManager.default.contents(atPath: home.path + "/logins")?.count }
+        await withDiscardingTaskGroup { group in
+            for _ in 1...6 { group.addTask { await connect() } }
+        }
+        #expect(count() == logins)
+        let record = try #require(LoginRecord(of: target))
+        #expect(record.rejection(at: .now + .seconds(601)) == nil)
+        record.clear()
+        await connect()
+        #expect(count() == logins + 1)
+        try FileManager.default.createDirectory(
+            atPath: home.path + "/.ssh",
+            withIntermediateDirectories: true
+        )
+        try "User bob".write(toFile: home.path + "/.ssh/config", atomically: true, encoding: .utf8)
+        await connect()
+        #expect(count() == logins + 2)
     }
 
     @Test func `shows ssh's error output to the user`() async throws {

@@ -24,4 +24,16 @@ struct UpgradePlanTests {
         #expect(problem.status != .fixed && !problem.advice.contains("29.3"))
         #expect(problem.services == ["agent", "old2", "old3", "unknown"])
     }
+
+    @Test func `the plan for Engine 29.10 names the services from a loopback registry`() throws {
+        var cluster = try TestCluster()
+        let images = ["a": "127.0.0.1:5000/a", "b": "localhost:5000/b", "c": "plain:1.0"]
+        for (name, image) in images {
+            try cluster.create(name, replicas: 0) { $0.task.container.image = image }
+        }
+        let target = try #require(DockerVersion("29.10.0"))
+        let plan = try UpgradePlan(to: target, in: cluster.store)
+        #expect(plan.newest >= target)
+        #expect(plan.problems.contains { $0.services == ["a", "b"] })
+    }
 }

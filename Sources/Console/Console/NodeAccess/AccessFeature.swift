@@ -1,3 +1,4 @@
+import Localization
 import Basics
 import Cells
 import NodeCalls
@@ -15,6 +16,7 @@ enum AccessTopic: Hashable, Sendable {
 /// The latest results of the node connection tests.
 struct AccessFeature: ConsoleFeature {
     fileprivate(set) var responses: [NodeID: AccessReport.Response] = [:]
+    fileprivate(set) var activity: [NodeActivity] = []
     /// The test in progress.
     fileprivate(set) var call: NodeCallID?
 
@@ -22,6 +24,9 @@ struct AccessFeature: ConsoleFeature {
         switch event {
         case .received(.nodes(_, .access(let node, let result))):
             model.handle(reached: node, result)
+        case .received(.nodes(_, .activity(let activity))):
+            model.access.activity = activity
+            model.refreshText()
         case .sync: return model.syncAccess()
         default: break
         }
@@ -79,6 +84,24 @@ extension ConsoleModel {
             let name = cluster?.nodeName(node).string ?? "\(node)"
             return AccessReport.Entry(name: name, result: access.responses[node])
         }
-        return AccessReport(entries).lines(width: width)
+        return AccessReport(entries).lines(width: width) + linesOfActivity(width: width)
+    }
+
+    private func linesOfActivity(width: Int) -> [Line] {
+        if access.activity.isEmpty { return [] }
+        var text = Description()
+        text.section("Logins and commands of this run")
+        for activity in access.activity {
+            var action: LocalizedText = "SSH login"
+            if let command = activity.command.map({ String($0.prefix(120)) }) {
+                action =
+                    activity.container.map { "in \($0): \(command)" } ?? "on the host: \(command)"
+            }
+            text.line([
+                Span("  \(Age.time(activity.last, seenAt: now))  ", .dim),
+                Span("\(activity.count)×  \(activity.address)  ", .accent), Span(action, .text),
+            ])
+        }
+        return [Line()] + text.lines(width: width)
     }
 }

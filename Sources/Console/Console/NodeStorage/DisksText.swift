@@ -157,7 +157,7 @@ struct DisksText {
         text.section("Largest container logs")
         for line in table.lines { text.line(line) }
         let shown = findings(on: nodes).first?.fixes.first
-        let fixes = cluster.fixes(for: first.log).filter { $0 != shown }
+        let fixes = cluster.fixes(for: first.log, on: first.node).filter { $0 != shown }
         add(fixes, lead: cluster.name(of: first.log) + ":", to: &text)
     }
 

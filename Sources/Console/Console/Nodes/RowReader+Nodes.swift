@@ -19,7 +19,10 @@ extension RowReader {
         case .memory: CellText(Amount.bytes(node.description.resources.memoryBytes))
         case .free:
             cluster.disks[node.id]?.space.map { CellText(Amount.bytes($0.free), $0.role) }
-                ?? CellText("?", .dim)
+                ?? CellText(
+                    cluster.disks[node.id]?.isExcluded == true ? "? manager-only" : "?",
+                    .dim
+                )
         case .labels: Self.labels(node.spec.labels)
         case .address: CellText(node.status.address)
         case .engine: CellText(node.description.engineVersion)

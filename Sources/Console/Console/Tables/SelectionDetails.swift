@@ -48,6 +48,9 @@ struct SelectionDetails {
 
     private func disk(of node: Node) -> Line {
         guard let disk = cluster.disks[node.id], let space = disk.space else {
+            if cluster.disks[node.id]?.isExcluded == true {
+                return Line("? manager-only".safe, .dim)
+            }
             return Line("unknown; see :disks and :access", .dim)
         }
         let time = Age.time(disk.time, seenAt: model.now)

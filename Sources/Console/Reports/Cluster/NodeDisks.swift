@@ -24,7 +24,8 @@ package struct NodeDisks: Sendable {
         if disk.logs == nil, !Self.wasFreed(old?.space, new.space) { disk.logs = old?.logs }
         disks[node] = disk
         version += 1
-        let isNewlyKnown = (old?.space == nil) != (new.space == nil)
+        let isNewlyKnown =
+            (old?.space == nil) != (new.space == nil) || new.isExcluded != (old?.isExcluded == true)
         if wasScarce || new.space?.isScarce == true || isNewlyKnown { findingsVersion += 1 }
     }
 

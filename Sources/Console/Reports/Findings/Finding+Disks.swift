@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import Cells
 import ClusterSession
 package import Localization
@@ -20,13 +20,18 @@ extension Finding {
             cause: space.text
         )
         // A log that skep could not measure in time may be any size.
-        if let log = disk.logs?.first, log.bytes >= (log.isComplete ? space.total / 20 : 10 << 20) {
+        if space.inodes?.isScarce != true, let log = disk.logs?.first,
+            log.bytes >= (log.isComplete ? space.total / 20 : 10 << 20)
+        {
             let name = cluster.name(of: log)
             finding.cause = "\(space.text); the largest log is that of \(name) (\(log.sizeText))"
-            finding.fixes = cluster.fixes(for: log)
+            finding.fixes = cluster.fixes(for: log, on: node.id)
         }
         finding.fixes += [
-            Fix("list the unused images and stopped containers", .shell("skep prune --dry-run")),
+            Fix(
+                "list the unused images and stopped containers",
+                .shell("skep prune --node \(cluster.store.argument(for: node.id)) --dry-run")
+            ),
             Fix("see what uses the space with :disks in the console"),
         ]
         return finding
@@ -42,6 +47,9 @@ extension ClusterState {
         }
         if unknown.isEmpty { return nil }
         let names = Amount.list(unknown.map { nodeName($0).string }, limit: 5)
+        if unknown.contains(where: { disks[$0]?.isExcluded == true }) {
+            return "free disk space is unknown on \(names), because of manager-only in config.yml"
+        }
         return "free disk space is unknown on \(names)"
     }
 
@@ -52,11 +60,12 @@ extension ClusterState {
     }
 
     /// Returns how to delete a log, and how to keep it small afterward.
-    package func fixes(for log: ContainerLogSize) -> [Fix] {
+    package func fixes(for log: ContainerLogSize, on node: NodeID) -> [Fix] {
         let service = log.container.service.flatMap { store.service($0) }
         var fixes: [Fix] = []
         if log.container.hasEnded(in: store) {
-            fixes.append(Fix("remove the stopped container with its log", .run("skep prune")))
+            let prune = Fix.Step.run("skep prune --node \(store.argument(for: node))")
+            fixes.append(Fix("remove the stopped container with its log", prune))
         }
         guard !log.isRotated else { return fixes }
         guard let service else {
@@ -73,9 +82,10 @@ extension ClusterState {
 
 extension DiskSpace {
     package var text: LocalizedText {
-        self == .exhausted
-            ? "the engine reports: no space left on device"
-            : "\(Amount.bytes(free)) of \(Amount.bytes(total)) free"
+        if self == .exhausted { return "the engine reports: no space left on device" }
+        let bytes: LocalizedText = "\(Amount.bytes(free)) of \(Amount.bytes(total)) free"
+        guard let inodes, inodes.isScarce else { return bytes }
+        return "\(inodes.free) of \(inodes.total) inodes free (\(bytes))"
     }
 
     package var role: StyleRole { isFull ? .bad : isScarce ? .warn : .text }

@@ -51,7 +51,8 @@ package struct UsageCells {
             return cluster.store.tally(of: id).running > 0 ? CellText("…", .dim) : .empty
         default: return CellText("…", .dim)
         }
-        if let node, usage.rejections[node] != nil {
+        if let node, let rejection = usage.rejections[node] {
+            if rejection == .managerOnly { return CellText("? manager-only", .dim) }
             return CellText("no data".localized, .unknown)
         }
         if case .node(let id) = reference, cluster.store.tally(on: id).running == 0 {

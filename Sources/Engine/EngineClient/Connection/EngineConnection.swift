@@ -1,3 +1,4 @@
+import Glibc
 import Basics
 package import ClusterSession
 import NIOCore
@@ -44,6 +45,8 @@ package struct EngineConnection: Sendable {
         _ target: EngineTarget,
         isQuick: Bool = false
     ) async throws(AttachError) -> Self {
+        let lock = isQuick ? await LoginRecord(of: target)?.lock() : nil
+        defer { if let lock { Glibc.close(lock) } }
         var connection = try EngineConnection(target)
         if isQuick { connection.limit = quickTimeout }
         do throws(AttachError) {
@@ -193,6 +196,11 @@ package struct EngineConnection: Sendable {
     /// Sets the timeout for subsequent requests.
     package mutating func setTimeout(_ time: Duration) {
         limit = .nanoseconds(Int64(time / .nanoseconds(1)))
+    }
+
+    /// Runs a line in a shell on the engine's host, or returns `nil` if the connection has none.
+    package func shellOutput(of line: String, within timeout: Duration) async -> String? {
+        await relay?.output(of: line, within: timeout)
     }
 
     package func close() async {

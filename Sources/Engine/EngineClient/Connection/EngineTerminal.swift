@@ -187,6 +187,8 @@ extension EngineConnection {
     ) async throws(EngineError) -> String {
         let path = "/containers/\(container)/exec"
         let response = try await send(EngineRequest(.post, path, body: options.json))
+        let command = options.json["Cmd"]?.elements.compactMap(\.text) ?? []
+        ActivityLog.note(.command(command, container: container), at: "\(target.address)")
         guard let exec = (try? JSONValue(bytes: response))?["Id"]?.text else {
             throw EngineError(status: 0, message: "the engine did not return an exec ID")
         }

@@ -20,11 +20,15 @@ package enum UserCache {
     /// Writes the file if possible.
     package static func write(_ value: some Encodable, to file: URL?) {
         guard let file else { return }
+        makeDirectory(for: file)
+        try? JSONEncoder().encode(value).write(to: file, options: .atomic)
+    }
+
+    package static func makeDirectory(for file: URL) {
         try? FileManager.default.createDirectory(
             at: file.deletingLastPathComponent(),
             withIntermediateDirectories: true,
             attributes: [.posixPermissions: 0o700]
         )
-        try? JSONEncoder().encode(value).write(to: file, options: .atomic)
     }
 }

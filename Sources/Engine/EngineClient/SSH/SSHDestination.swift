@@ -99,6 +99,18 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     ///   - address: the address to forward to from the remote host, or `nil` for its engine.
     /// - Returns: the arguments, without the program name.
     func arguments(sharedBy master: String? = nil, toward address: String? = nil) -> [String] {
+        if let address { return options(sharedBy: master) + ["-W", address] + location }
+        // The remote shell receives all arguments as one line.
+        let host = socket.map { ["--host", ShellQuoting.quoted("unix://" + $0)] } ?? []
+        return options(sharedBy: master) + location + ["docker"] + host + ["system", "dial-stdio"]
+    }
+
+    /// Returns the arguments that run a line in the remote user's shell.
+    func arguments(sharedBy master: String?, running line: String) -> [String] {
+        options(sharedBy: master) + location + [line]
+    }
+
+    private func options(sharedBy master: String?) -> [String] {
         var argv = ["-o", "BatchMode=yes", "-o", "ConnectTimeout=10"]
         if let master {
             // Detect dead connections, and let the shared ssh connection close soon if skep is
@@ -109,11 +121,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
                 "-o", "ServerAliveInterval=5", "-o", "ServerAliveCountMax=2",
             ]
         }
-        if let address { return argv + ["-T", "-W", address] + location }
-        argv += ["-T"] + location + ["docker"]
-        // The remote shell receives all arguments as one line.
-        if let socket { argv += ["--host", ShellQuoting.quoted("unix://" + socket)] }
-        return argv + ["system", "dial-stdio"]
+        return argv + ["-T"]
     }
 
     /// The arguments that make `ssh` print its effective settings for this host.

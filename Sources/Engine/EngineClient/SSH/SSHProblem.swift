@@ -29,6 +29,9 @@ package enum SSHProblem: Sendable {
         self = Self.phrases.first { $0.1.contains { text.contains($0) } }?.0 ?? .other
     }
 
+    /// Whether another login fails in the same way until the user changes something.
+    package var isRejection: Bool { self == .hostKey || self == .loginDenied }
+
     var fix: String {
         switch self {
         case .hostKey: "Log in once with ssh to check the host key"

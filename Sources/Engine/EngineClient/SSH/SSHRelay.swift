@@ -20,6 +20,11 @@ final class SSHRelay: Sendable {
     private let environment: [String: String]
     private let thread = NIOThreadPool(numberOfThreads: 1)
     private let isClosed = Mutex(false)
+    private let logins: LoginRecord
+    /// Whether the user's settings share connections, which is known after the first one.
+    private let usesOwnSharing = Mutex(false)
+    /// Whether `ssh` has started since its messages were last checked for a rejected login.
+    private let hasNewAttempt = Mutex(false)
 
     /// Starts listening.
     ///
@@ -65,6 +70,7 @@ final class SSHRelay: Sendable {
         self.program = program
         self.destination = destination
         self.goal = goal
+        logins = LoginRecord(of: destination, environment: environment)
         // A jump host gets its own `ssh` process, which must not open a password dialog either.
         self.environment = environment.merging(["SSH_ASKPASS_REQUIRE": "never"]) { $1 }
         socket = directory + "/socket"
@@ -121,10 +127,17 @@ final class SSHRelay: Sendable {
                 continue
             }
             _ = fcntl(connection, F_SETFD, FD_CLOEXEC)
-            if !hasAsked { controlPath = hasOwnControlPath ? nil : master }
+            if !hasAsked {
+                controlPath = hasOwnControlPath ? nil : master
+                usesOwnSharing.withLock { [controlPath] in $0 = controlPath == nil }
+            }
             hasAsked = true
             if children.isEmpty { begun = .now }
-            if let child = connect(connection, by: controlPath) { children.append(child) }
+            // With the user's own control socket, a running `ssh` shows that it is connected.
+            let isLoggedIn = controlPath.map { access($0, F_OK) == 0 } ?? !children.isEmpty
+            if let child = connect(connection, by: controlPath, isLoggedIn: isLoggedIn) {
+                children.append(child)
+            }
             Glibc.close(connection)
         }
         for child in children where child.exitCode() == nil { child.terminate() }
@@ -160,7 +173,10 @@ final class SSHRelay: Sendable {
         return false
     }
 
-    private func connect(_ connection: Int32, by controlPath: String?) -> SpawnedProcess? {
+    private func connect(_ connection: Int32, by controlPath: String?, isLoggedIn: Bool)
+        -> SpawnedProcess?
+    {
+        noteRejection()
         let flags = O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC
         let errors = open(directory + "/errors", flags, 0o600)
         guard errors >= 0 else { return nil }
@@ -168,8 +184,56 @@ final class SSHRelay: Sendable {
         // A recent message stays, because the client of that attempt may not have read it yet.
         var file = stat()
         if fstat(errors, &file) == 0, time(nil) - file.st_mtim.tv_sec > 2 { ftruncate(errors, 0) }
+        if !isLoggedIn {
+            if let rejection = logins.rejection() {
+                _ = OutputFile.write(Array((rejection + "\n").utf8), to: errors)
+                return nil
+            }
+            hasNewAttempt.withLock { $0 = true }
+            ActivityLog.note(.login, at: "ssh://\(destination)")
+        }
         let arguments = destination.arguments(sharedBy: controlPath, toward: goal)
         return start(arguments, streams: [connection, connection, errors])
+    }
+
+    private func noteRejection() {
+        guard let complaint, hasNewAttempt.withLock({ exchange(&$0, with: false) }) else { return }
+        logins.note(complaint)
+    }
+
+    /// Runs a line in the remote user's shell, over the connection that is already open.
+    ///
+    /// - Returns: The output, or `nil` if the command has not ended in time.
+    func output(of line: String, within timeout: Duration) async -> String? {
+        let isShared = access(master, F_OK) == 0
+        guard isShared || usesOwnSharing.withLock({ $0 }) else { return nil }
+        ActivityLog.note(.command([line], container: nil), at: "ssh://\(destination)")
+        let arguments = destination.arguments(sharedBy: isShared ? master : nil, running: line)
+        guard let (child, file) = startWithOutput(arguments) else { return nil }
+        defer { Glibc.close(file) }
+        let deadline = ContinuousClock.now + timeout
+        while child.exitCode() == nil {
+            guard .now < deadline, (try? await Task.sleep(for: .milliseconds(10))) != nil else {
+                child.terminate()
+                return nil
+            }
+        }
+        var bytes = [UInt8](repeating: 0, count: 1 << 16)
+        let count = pread(file, &bytes, bytes.count, 0)
+        return String(decoding: bytes.prefix(max(0, count)), as: UTF8.self)
+    }
+
+    private func startWithOutput(_ arguments: [String]) -> (SpawnedProcess, file: Int32)? {
+        var path = Array((directory + "/output-XXXXXX").utf8CString)
+        let file = mkstemp(&path)
+        guard file >= 0 else { return nil }
+        unlink(path)
+        _ = fcntl(file, F_SETFD, FD_CLOEXEC)
+        let nothing = open("/dev/null", O_RDWR | O_CLOEXEC)
+        defer { Glibc.close(nothing) }
+        if let child = start(arguments, streams: [nothing, file, nothing]) { return (child, file) }
+        Glibc.close(file)
+        return nil
     }
 
     /// Starts `ssh` in a new session, so that it does not receive the terminal's signals.
@@ -198,6 +262,7 @@ final class SSHRelay: Sendable {
             return closed
         }
         guard !wasClosed else { return }
+        noteRejection()
         // Wakes the thread that is waiting for connections.
         shutdown(listener, Int32(SHUT_RDWR))
         Glibc.close(listener)

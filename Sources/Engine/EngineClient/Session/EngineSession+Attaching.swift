@@ -24,6 +24,8 @@ extension EngineSession {
         findRoutes: @escaping RouteFinder = { _, _ in [] },
         onDelay: @Sendable (String) -> Void = { _ in }
     ) async throws(AttachError) -> EngineSession {
+        // The user has named this engine, and may just have loaded a key.
+        LoginRecord(of: target)?.clear()
         let session = EngineSession(try await EngineConnection.open(target), timeout, findRoutes)
         do throws(AttachError) {
             try await session.begin(needsState: needsState, onDelay: onDelay)

@@ -11,9 +11,9 @@ import SwarmStore
 extension NodeEngines {
     package typealias DiskReport = @Sendable (NodeID, NodeDisk) -> Void
 
-    private static let diskInterval = Duration.seconds(60)
-    private static let scarceDiskInterval = Duration.seconds(15)
-    /// Frequent failed logins could get the user's address banned, and reading logs loads a node.
+    /// How often to look for a changed node, and to use a connection so that its login stays open.
+    private static let tick = Duration.seconds(15)
+    /// The pause after a node that cannot be reached, and between two reads of a node's logs.
     private static let longDiskInterval = Duration.seconds(600)
     private static let briefLogTime = Duration.seconds(5)
     private static let fullLogTime = Duration.seconds(60)
@@ -38,7 +38,11 @@ extension NodeEngines {
         let deadline = ContinuousClock.now + time
         let silent = await nodes.mapAtOnce(atMost: DiskCall.mostNodes) { node -> NodeID? in
             let hasResponded: Bool? = await lastReport(until: deadline) { responded in
-                guard var reader = await self.diskReader(of: node) else { return }
+                guard var reader = await self.diskReader(of: node) else {
+                    guard let disk = await self.excludedDisk else { return }
+                    responded(true)
+                    return report(node, disk)
+                }
                 responded(true)
                 var disk = await self.measure(&reader)
                 report(node, disk)
@@ -80,51 +84,76 @@ extension NodeEngines {
                 for node in await measuredNodes() where watched.insert(node).inserted {
                     group.addTask { await self.watchDisk(of: node, report: report) }
                 }
-            } while (try? await Task.sleep(for: Self.scarceDiskInterval)) != nil
+            } while (try? await Task.sleep(for: Self.tick)) != nil
         }
     }
 
     private nonisolated func watchDisk(of id: NodeID, report: DiskReport) async {
-        var image: String?
+        var last: DiskReader?
         var logsDue = ContinuousClock.now
         while !Task.isCancelled, let node = await session.snapshot().store.node(id) {
-            var disk = NodeDisk(space: nil, at: .now)
-            var pause = Self.longDiskInterval
-            if node.status.state == .ready, var reader = await diskReader(of: id) {
-                reader.image = image
-                disk = await measure(&reader)
-                image = reader.image
-                pause = disk.space?.isScarce == true ? Self.scarceDiskInterval : Self.diskInterval
-                if disk.space?.isScarce == true, logsDue <= .now {
-                    report(id, disk)
-                    disk.logs = await LogSizeReader(engine: reader.engine).sizes(
-                        within: Self.briefLogTime
-                    )
-                    logsDue = .now + Self.longDiskInterval
-                }
+            guard node.status.state == .ready, let engine = try? await engine(of: id) else {
+                let excluded = await excludedDisk
+                if !Task.isCancelled { report(id, excluded ?? NodeDisk(space: nil, at: .now)) }
+                let mayNeverWork = last == nil && excluded == nil
+                await wait(
+                    mayNeverWork ? Self.longDiskInterval : Self.tick * 4,
+                    orForChangeOf: node
+                )
+                continue
+            }
+            var reader = last ?? DiskReader(engine: engine, measuresVolumes: true)
+            reader.engine = engine
+            var disk = await measure(&reader)
+            last = reader
+            if disk.space?.isScarce == true, logsDue <= .now {
+                report(id, disk)
+                disk.logs = await LogSizeReader(engine: engine).sizes(within: Self.briefLogTime)
+                logsDue = .now + Self.longDiskInterval
             }
             guard !Task.isCancelled else { return }
             report(id, disk)
-            await wait(pause, orForChangeOf: node)
+            await wait(disk.pause, orForChangeOf: node, isConnected: true)
         }
     }
 
     /// A node that has changed, as it does after a reboot, may be reachable again.
-    private nonisolated func wait(_ time: Duration, orForChangeOf node: Node) async {
+    private nonisolated func wait(
+        _ time: Duration,
+        orForChangeOf node: Node,
+        isConnected: Bool = false
+    )
+        async
+    {
         let end = ContinuousClock.now + time
-        while .now < end, (try? await Task.sleep(for: Self.scarceDiskInterval)) != nil {
+        while .now < end, (try? await Task.sleep(for: min(Self.tick, end - .now))) != nil {
             if await session.snapshot().store.node(node.id)?.meta.version != node.meta.version {
                 return
             }
+            if isConnected, (try? await reachableEngine(of: node.id)) == nil { return }
         }
     }
 
-    private nonisolated func diskReader(of node: NodeID) async -> DiskReader? {
+    /// The disk of a node that skep may not connect to, or `nil` if it may connect to all.
+    private nonisolated var excludedDisk: NodeDisk? {
+        get async {
+            var disk = NodeDisk(space: nil, at: .now)
+            disk.isExcluded = await isManagerOnly
+            return disk.isExcluded ? disk : nil
+        }
+    }
+
+    nonisolated func diskReader(of node: NodeID) async -> DiskReader? {
         (try? await engine(of: node)).map { DiskReader(engine: $0, measuresVolumes: true) }
     }
 
-    private nonisolated func measure(_ reader: inout DiskReader) async -> NodeDisk {
-        let runsCommands = await session.writeGate.rejection == nil
-        return NodeDisk(space: await reader.space(runsCommands: runsCommands), at: .now)
+    nonisolated func measure(_ reader: inout DiskReader) async -> NodeDisk {
+        let isManagerOnly = await isManagerOnly
+        let isWritable = await session.writeGate.rejection == nil
+        let space = await reader.space(entersContainers: isWritable && !isManagerOnly)
+        var disk = NodeDisk(space: space, at: .now)
+        disk.isExcluded = space == nil && isManagerOnly
+        disk.hasEnteredContainer = reader.hasEnteredContainer
+        return disk
     }
 }

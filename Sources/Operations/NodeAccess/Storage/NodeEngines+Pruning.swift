@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import EngineClient
 import Localization
@@ -32,6 +33,8 @@ extension NodeEngines {
                 ? try? await DiskUsageReader(engine: engine).diskUsage().imageSize : nil
         }
         let before = await imageSize()
+        var reader = DiskReader(engine: engine, measuresVolumes: true)
+        let spaceBefore = await session.snapshot().hasDisks ? await measure(&reader).space : nil
         var counted: Int64 = 0
         for item in share.items {
             if Task.isCancelled { break }
@@ -50,6 +53,10 @@ extension NodeEngines {
         }
         if let before, let after = await imageSize() {
             outcome.freed += max(0, before - after - counted)
+        }
+        // The sizes of logs are estimates, and a deleted file can still be open.
+        if let spaceBefore, spaceBefore.isScarce, let space = await measure(&reader).space {
+            outcome.freed = max(0, space.free - spaceBefore.free)
         }
         return outcome
     }

@@ -44,7 +44,7 @@ extension NodeEngines {
             let reader = DiskUsageReader(engine: try await reachableEngine(of: node))
             var diskUsage = try await reader.diskUsage()
             var disk = DiskReader(engine: reader.engine)
-            diskUsage.disk = await disk.space(runsCommands: query.runsCommands)
+            diskUsage.disk = await disk.space(entersContainers: query.runsCommands)
             report(.success(diskUsage))
             guard query.measuresVolumes, !diskUsage.volumes.isEmpty else { return }
             // Keep the first report if measuring the volumes fails or times out.

@@ -201,7 +201,7 @@ extension EngineConnection {
     /// Returns the space on the disk of the volumes, if skep can measure it.
     func volumeSpace() async -> DiskSpace? {
         var reader = DiskReader(engine: self, measuresVolumes: true)
-        return await reader.space(runsCommands: true)
+        return await reader.space(entersContainers: true)
     }
 
     func requireSpace(

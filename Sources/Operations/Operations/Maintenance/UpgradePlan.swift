@@ -40,6 +40,8 @@ package struct UpgradePlan: Sendable {
 
     /// The date of the list of known problems.
     package let updated: String
+    /// The newest version that the list covers.
+    package let newest: DockerVersion
     package let problems: [Problem]
     /// The nodes that do not run the target version: workers first, and the leader last.
     package let order: [Node]
@@ -49,8 +51,12 @@ package struct UpgradePlan: Sendable {
             in: EmbeddedFiles.all["catalogs/engine-upgrades.yml"] ?? ""
         )
         updated = file?["updated"]?.text ?? ""
+        newest = file?["newest"]?.text.flatMap { DockerVersion($0) } ?? target
         let current = Set(store.nodes.map { DockerVersion($0.description.engineVersion) })
-        let apiClients = store.services.filter(\.spec.task.container.mayUseOldAPI)
+        let affected = [
+            "docker-api": store.services.filter(\.spec.task.container.mayUseOldAPI),
+            "loopback-registry": store.services.filter(\.spec.task.container.usesLoopbackRegistry),
+        ]
         let all = (file?["problems"]?.items ?? []).compactMap { item -> Problem? in
             let from = item["from"]?.text.flatMap { DockerVersion($0) }
             let before = item["before"]?.text.flatMap { DockerVersion($0) }
@@ -65,8 +71,7 @@ package struct UpgradePlan: Sendable {
                 text: item["problem"]?.text ?? "",
                 advice: item["advice"]?.text ?? "",
                 source: item["source"]?.text ?? "",
-                services: item["affects"]?.text == "docker-api"
-                    ? apiClients.map(\.name).sorted() : []
+                services: affected[item["affects"]?.text ?? "", default: []].map(\.name).sorted()
             )
         }
         problems = Problem.Status.allCases.flatMap { status in all.filter { $0.status == status } }
@@ -87,6 +92,10 @@ package struct UpgradePlan: Sendable {
 }
 
 extension ContainerSpec {
+    fileprivate var usesLoopbackRegistry: Bool {
+        image.prefixMatch(of: #/(localhost|127(\.\d+){3}|\[::1\])(:\d+)?//#) != nil
+    }
+
     /// Whether the container may be a client that requests an old version of the Engine API.
     ///
     /// Traefik often reaches the API through a socket proxy, so it needs no mount to count.

@@ -7,5 +7,5 @@ extension ContainerSpec {
         ImageReference(image)?.repository.split(separator: "/").last
     }
 
-    var mountsDockerSocket: Bool { mounts.contains { $0.source.hasSuffix("/docker.sock") } }
+    package var mountsDockerSocket: Bool { mounts.contains { $0.source.hasSuffix("/docker.sock") } }
 }

@@ -48,6 +48,11 @@ extension ContainerSpec {
         return hasOldPostgresLayout ? own + "/data" : own
     }
 
+    /// Whether the image or a mount shows that the container runs a database.
+    package var runsDatabase: Bool {
+        keepsDatabase(at: "/") || mounts.contains { keepsDatabase(at: $0.target) }
+    }
+
     /// Whether a mount at this path has the files of a database that the container runs.
     func keepsDatabase(at target: String) -> Bool {
         if runsClient { return false }

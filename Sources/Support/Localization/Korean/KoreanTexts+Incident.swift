@@ -116,8 +116,6 @@ extension KoreanTexts {
             %@: %@ 볼륨을 %@ 노드로 옮김
         cannot reach %@
             연결할 수 없음: %@
-        if your key has a passphrase, run ssh-add; otherwise install the key with %@
-            키에 암호가 있으면 ssh-add를 실행하세요. 아니면 다음 명령으로 키를 설치하세요: %@
         to connect through the manager, add "*": {jump: "%@"} under nodes: in config.yml
             매니저를 거쳐 연결하려면 config.yml의 nodes: 아래에 다음을 추가하세요: "*": {jump: "%@"}
         %@ can run only on %@, so they will be down until the node returns.

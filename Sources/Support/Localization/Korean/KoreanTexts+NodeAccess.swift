@@ -56,5 +56,19 @@ extension KoreanTexts {
             %@ docker version  자세히 보여 줍니다
         set the address of %@ under nodes: in config.yml
             %@의 주소를 지정합니다: config.yml의 nodes:
+        if your key has a passphrase, run ssh-add; if the node has no such account, set user: under nodes: in config.yml; otherwise install the key with %@
+            키에 암호가 있으면 ssh-add를 실행하세요. 노드에 그 계정이 없으면 config.yml의 nodes: 아래에 user:를 설정하세요. 그 밖에는 %@ 명령으로 키를 설치하세요
+        Logins and commands of this run
+            이번 실행의 로그인과 명령
+        SSH login
+            SSH 로그인
+        in %@: %@
+            %@ 안에서: %@
+        on the host: %@
+            호스트에서: %@
+        free disk space is unknown on %@, because of manager-only in config.yml
+            config.yml의 manager-only 설정 때문에 %@의 디스크 여유 공간을 알 수 없습니다
+        %@ of %@ inodes free (%@)
+            inode 여유 %@ / %@ (%@)
         """#
 }

@@ -91,9 +91,11 @@ final class ServedSwarm: Sendable {
     func skep(_ arguments: String...) async throws -> Command.Output { try await skep(arguments) }
 
     /// Runs a skep command against the cluster, optionally through a wrapper command.
-    func skep(_ arguments: [String], by starter: [String] = []) async throws -> Command.Output {
+    func skep(_ arguments: [String], by starter: [String] = [], at host: String? = nil) async throws
+        -> Command.Output
+    {
         let end = arguments.firstIndex(of: "--") ?? arguments.endIndex
-        let target = ["--host", "unix://\(directory.path)/s"]
+        let target = ["--host", host ?? address]
         return try await Command(
             starter + [Installed.skep] + arguments[..<end] + target + arguments[end...],
             environment: environment

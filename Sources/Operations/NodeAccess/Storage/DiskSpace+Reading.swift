@@ -1,0 +1,79 @@
+import Glibc
+import NodeCalls
+import Operations
+import SwarmModel
+
+// Reads the forms in which the OS, an engine and `df` report a disk.
+extension DiskSpace {
+    /// Returns `nil` for a file system that reports an unlimited size, as some FUSE file systems
+    /// do.
+    init?(_ disk: statvfs) {
+        func bytes(_ blocks: some BinaryInteger) -> Int64? {
+            let (bytes, isTooMuch) = UInt64(blocks)
+                .multipliedReportingOverflow(by: UInt64(disk.f_frsize))
+            return isTooMuch || bytes > UInt64(Self.most) ? nil : Int64(bytes)
+        }
+        guard let total = bytes(disk.f_blocks), let free = bytes(disk.f_bavail) else { return nil }
+        let inodes = Inodes(
+            total: Int64(clamping: disk.f_files),
+            free: Int64(clamping: disk.f_favail)
+        )
+        self.init(total: total, free: free, inodes: inodes)
+    }
+
+    /// A limit above any real disk size that keeps the sum over all nodes from overflowing.
+    static let most: Int64 = 1 << 55
+
+    /// Parses the storage driver status from `docker info`.
+    ///
+    /// - Source: moby `daemon/graphdriver/devmapper` and `zfs`: `Status`.
+    init?(driverStatus rows: JSONValue?) {
+        var facts: [String: String] = [:]
+        for row in rows?.elements ?? [] where row.elements.count == 2 {
+            facts[row.elements[0].text ?? ""] = row.elements[1].text
+        }
+        func size(_ name: String) -> Int64? { facts[name].flatMap { Self.bytes($0) } }
+        if let total = size("Data Space Total"), let free = size("Data Space Available") {
+            self.init(total: total, free: free)
+        } else if let free = size("Space Available"), let used = size("Space Used By Parent") {
+            self.init(total: free + used, free: free)
+        } else {
+            return nil
+        }
+    }
+
+    /// Parses a size in Docker's format, such as `107.4 GB`, or a plain number.
+    private static func bytes(_ text: String) -> Int64? {
+        let digits = text.prefix { $0.isNumber || $0 == "." }
+        let units = ["": 1.0, "b": 1, "kb": 1e3, "mb": 1e6, "gb": 1e9, "tb": 1e12, "pb": 1e15]
+        let unit = text.dropFirst(digits.count).filter { $0 != " " }.lowercased()
+        guard let number = Double(digits), let factor = units[unit], number * factor <= Double(most)
+        else { return nil }
+        return Int64(exactly: (number * factor).rounded())
+    }
+
+    /// Parses the output of `df -Pk PATH`, and that of `df -Pi PATH` if it follows.
+    ///
+    /// The runtime cannot start `df` if the node's temporary directory is on the full disk too.
+    init?(df text: String) {
+        if KnownTaskError.isFullDisk(text) {
+            self = .exhausted
+            return
+        }
+        let rows = text.split(whereSeparator: \.isNewline).compactMap(Self.row)
+        guard let (total, free) = rows.first, total > 0, free >= 0, total <= Self.most >> 10,
+            free <= total
+        else { return nil }
+        let inodes = rows.dropFirst().first.flatMap { Inodes(total: $0.total, free: $0.free) }
+        self.init(total: total << 10, free: free << 10, inodes: inodes)
+    }
+
+    /// Counts the columns from the end, because the name of a file system can have spaces.
+    private static func row(_ line: Substring) -> (total: Int64, free: Int64)? {
+        let words = line.split(separator: " ")
+        guard words.count >= 6, words.last?.first == "/", let total = Int64(words[words.count - 5]),
+            let free = Int64(words[words.count - 3])
+        else { return nil }
+        return (total, free)
+    }
+}
