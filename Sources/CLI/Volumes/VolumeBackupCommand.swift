@@ -1,3 +1,4 @@
+import Decompression
 import POSIX
 import Basics
 import ArgumentParser
@@ -146,6 +147,7 @@ struct VolumeBackupCommand: ScriptCommand {
         let summary = try await file.commit()
         progress.note(
             "wrote \(output == BackupFile.standardStream ? "the backup" : output): \(summary.text)"
+                + (Compressor(forFile: output).compresses ? " (before compression)" : "")
         )
     }
 }

@@ -21,6 +21,8 @@ package struct Compressor {
         }
     }
 
+    package var compresses: Bool { encoder != nil }
+
     /// Returns the next bytes of the file, and with `isLast` also the end of the stream.
     package func compress(_ bytes: [UInt8], isLast: Bool) throws(FailedError) -> [UInt8] {
         guard let encoder else { return bytes }

@@ -70,6 +70,16 @@ struct VolumePinTests {
         }
     }
 
+    @Test mutating func `a restart keeps a database next to its bind mount`() throws {
+        try create {
+            $0.task.container.mounts = [
+                Mount(kind: .bind, source: "/srv/pg", target: "/var/lib/postgresql/data")
+            ]
+        }
+        try run(.restart)
+        #expect(nodes == homes)
+    }
+
     @Test mutating func `start-first is refused if the node with the data has no room`() throws {
         try create { $0.task.placement.maxReplicas = 1 }
         try run(.image("plain:2.0"))

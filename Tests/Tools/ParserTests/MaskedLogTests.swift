@@ -58,6 +58,12 @@ struct MaskedLogTests {
         text.contains("Q") || text.contains("u0051")
     }
 
+    @Test func `a password of the spec is hidden in the form that it has in a URL`() {
+        var task = TaskSpec()
+        task.container.environment = ["DB_PASSWORD=QQ1@pw/9QQ"]
+        #expect(!reveals(shown("ERROR at 100%: no login for app/QQ1%40pw%2f9QQ %C3", of: task)))
+    }
+
     @Test mutating func `a password of the spec is hidden in every encoding`() {
         for _ in 0..<200 {
             let password = password(from: Self.symbols)

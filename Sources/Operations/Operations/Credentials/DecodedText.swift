@@ -9,6 +9,7 @@ struct DecodedText {
     private static let escape: UInt8 = 0x1B
     private static let backslash = UInt8(ascii: "\\")
     private static let tab = UInt8(ascii: "\t")
+    private static let percent = UInt8(ascii: "%")
     /// The escapes of a JSON string (RFC 8259, section 7), which logfmt uses too.
     private static let escapes = Dictionary(
         uniqueKeysWithValues: zip(#""\/bfnrt"#.utf8, "\"\\/\u{8}\u{C}\n\r\t".utf8)
@@ -40,10 +41,11 @@ struct DecodedText {
     private var decoded: DecodedText? {
         guard
             text.utf8.contains(where: {
-                $0 == Self.escape || $0 == Self.backslash || $0 == Self.tab
+                $0 == Self.escape || $0 == Self.backslash || $0 == Self.tab || $0 == Self.percent
             })
         else { return nil }
         return replacing(Self.formatting) ?? replacing(Self.escapedCharacter)
+            ?? replacing(Self.percentEncoded)
     }
 
     /// Returns `nil` if the text has nothing to replace.
@@ -88,6 +90,18 @@ struct DecodedText {
         let next = UTF16.isLeadSurrogate(unit) ? codeUnit(bytes.dropFirst(6)) : nil
         let units = [unit] + [next].compactMap(\.self)
         return (6 * units.count, Array(String(decoding: units, as: UTF16.self).utf8))
+    }
+
+    /// Reads an ASCII character as a URL encodes it, such as `%40`.
+    private static func percentEncoded(_ bytes: ArraySlice<UInt8>) -> Replacement? {
+        guard bytes.first == percent, bytes.count >= 3,
+            let byte = UInt8(
+                String(decoding: bytes.dropFirst().prefix(2), as: UTF8.self),
+                radix: 16
+            ),
+            byte < 0x80
+        else { return nil }
+        return (3, [byte])
     }
 
     /// Reads `\u` and four hexadecimal digits.

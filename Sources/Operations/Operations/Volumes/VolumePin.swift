@@ -48,7 +48,9 @@ struct VolumePin {
         if volumes.isEmpty {
             // A host path may be on shared storage, so it never causes a refusal.
             volumes = location.mounts.protected.names(of: .bind)
-            guard !volumes.isEmpty, current == 0, let found, eligible.isSuperset(of: found),
+            let keepsDatabase = !location.localData.isEmpty && spec.update?.order != .startFirst
+            guard !volumes.isEmpty, current == 0 || keepsDatabase && replicas <= current, let found,
+                eligible.isSuperset(of: found),
                 replicas <= found.count
             else { return nil }
         }
