@@ -1,4 +1,3 @@
-import Grammar
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -34,11 +33,7 @@ struct PruneCommand: ScriptCommand {
     )
     var volumes: [String] = []
 
-    @Option(
-        help: ArgumentHelp("Prune only this node. (default: all nodes)", valueName: "node"),
-        completion: .nodes
-    )
-    var node: String?
+    @OptionGroup var node: NodeOption
 
     @Flag(help: .hidden) var force = false
 
@@ -66,7 +61,7 @@ struct PruneCommand: ScriptCommand {
             if !change.isDryRun { try await session.writeGate.check() }
             let runner = PruneRunner(session: session, progress: progress)
             var chosen: NodeID?
-            if let node {
+            if let node = node.name {
                 chosen = try await NodeRunner(session: session, progress: progress).node(
                     called: node
                 ).id

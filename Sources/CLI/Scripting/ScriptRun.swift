@@ -29,6 +29,9 @@ struct ScriptRun {
     /// The time that canceled work gets to clean up and close the cluster.
     var shutdownTime = Duration.seconds(5)
 
+    /// A session that the command has already opened, which saves a second login.
+    var opened: (any ClusterSession)?
+
     /// Whether `--format` prints the outcome if the work has printed no report.
     var reportsOutcome = false
 
@@ -95,7 +98,10 @@ struct ScriptRun {
         }
         let session: any ClusterSession
         do {
-            session = try await target.open(progress, needsState: needsState)
+            session =
+                if let opened { opened } else {
+                    try await target.open(progress, needsState: needsState)
+                }
         } catch AttachError.locked where reportsLock {
             session = try await target.open(progress, needsState: false)
         } catch AttachError.noLeader(let report) {

@@ -100,7 +100,7 @@ struct NodeOption: ParsableArguments {
     @Option(
         name: .customLong("node"),
         help: ArgumentHelp(
-            "Node whose engine to use. (default: for a volume, the node with its data; otherwise an available manager)",
+            "Node whose engine to use. (default: for a volume, the node with its data; for a prune, all nodes; otherwise an available manager)",
             valueName: "hostname"
         )
     )

@@ -101,14 +101,14 @@ struct WatchCommand: AsyncParsableCommand {
             )
         }
         var waited: WatchState?
+        var run = ScriptRun(target: target, progress: progress)
         if target.cluster.statePath == nil {
             // A manager without a leader does not report the swarm's ID.
             var watch = WatchRunner(notices: notices(known ?? WatchState(cluster: "")))
-            try await watch.awaitResponse(of: target, isFirstRun: known == nil)
+            run.opened = try await watch.awaitResponse(of: target, isFirstRun: known == nil)
             waited = watch.notices.state
         }
         let left = waited ?? known
-        var run = ScriptRun(target: target, progress: progress)
         run.onlyReads = true
         try await run.run { session in
             let cluster = await session.snapshot().store.cluster.id.description

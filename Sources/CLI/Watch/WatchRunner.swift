@@ -58,14 +58,15 @@ struct WatchRunner {
     /// Waits for the cluster, and sends an alert while it is unreachable or has no leader.
     ///
     /// - Throws: a connection error on the first run, when it may mean a wrong address.
-    mutating func awaitResponse(of target: TargetOptions, isFirstRun: Bool) async throws {
+    mutating func awaitResponse(of target: TargetOptions, isFirstRun: Bool) async throws
+        -> any ClusterSession
+    {
         var known = ""
         while true {
             let reason: String
             var pause = Self.pause * 5
             do {
-                await (try await target.open(notices.progress)).close()
-                return
+                return try await target.open(notices.progress)
             } catch AttachError.noLeader(let report) {
                 reason = report.description
             } catch AttachError.locked(let address) {

@@ -148,7 +148,7 @@ final class UsageSampler: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 state.withLock { $0.reply.rejections[node] = error }
-                await waitToRetry(node)
+                await waitToRetry(node, after: error)
                 continue
             }
             guard new.isEmpty else {
@@ -163,8 +163,11 @@ final class UsageSampler: Sendable {
     }
 
     /// A node that has never responded is tried again when it changes, as it does after a reboot.
-    private func waitToRetry(_ node: NodeID) async {
-        let mayNeverWork = !state.withLock { $0.reached.contains(node) }
+    ///
+    /// The ``LoginRecord`` decides when to retry a rejected login.
+    private func waitToRetry(_ node: NodeID, after error: EngineError) async {
+        let isRejected = SSHProblem(message: error.message).isRejection
+        let mayNeverWork = !isRejected && !state.withLock { $0.reached.contains(node) }
         let end =
             ContinuousClock.now
             + (call.isBackground && mayNeverWork ? Self.backgroundRetry : Self.retry)

@@ -78,6 +78,13 @@ struct QuietGuestTests {
         }
     }
 
+    @Test func `a prune of one node lists no other node`() async throws {
+        let swarm = try await ServedSwarm(nodes: 3, managers: 1)
+        let result = try await swarm.skep("prune", "--node", "node2", "--dry-run")
+        #expect(Set(result.output.matches(of: /node\d/).map(\.output)) == ["node2"])
+        #expect(try await swarm.skep("prune", "--node", "missing", "--yes").code == 1)
+    }
+
     @Test func `manager-only enters no container`() async throws {
         let kinds = try await requests(with: "manager-only: true")
         #expect(kinds.contains("GET") && !kinds.contains { $0.contains("exec") })

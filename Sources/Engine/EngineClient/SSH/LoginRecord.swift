@@ -1,3 +1,4 @@
+import Synchronization
 import Basics
 import FoundationEssentials
 import Glibc
@@ -15,6 +16,10 @@ package struct LoginRecord: Sendable {
         let settings: FileStamp
     }
 
+    /// The rejections that the cache could not store, by destination.
+    private static let unsaved = Mutex<[String: Rejection]>([:])
+
+    private let name: String
     private let file: URL?
     /// The files in which a user corrects a rejected login.
     private let settings: [String]
@@ -26,15 +31,17 @@ package struct LoginRecord: Sendable {
     }
 
     init(of destination: SSHDestination, environment: [String: String]) {
-        let name = DockerContexts.digest(of: destination.typed)
+        name = DockerContexts.digest(of: destination.typed)
         file = UserCache.file("logins/\(name).json", in: environment)
         let ssh = environment["HOME"].map { [$0 + "/.ssh/config", $0 + "/.ssh/known_hosts"] } ?? []
         settings = ssh + [ConfigurationFile.path(in: environment)].compactMap(\.self)
     }
 
+    private var stored: Rejection? { UserCache.read(Rejection.self, from: file) }
+
     /// The error of a recent login, or `nil` if skep may log in.
     func rejection(at now: WallTime = .now) -> String? {
-        guard let last = UserCache.read(Rejection.self, from: file),
+        guard let last = stored ?? Self.unsaved.withLock({ $0[name] }),
             (.zero..<Self.pause).contains(now - last.time), last.settings == FileStamp(of: settings)
         else { return nil }
         let minutes = (Self.pause - (now - last.time)).components.seconds / 60 + 1
@@ -46,10 +53,12 @@ package struct LoginRecord: Sendable {
         guard SSHProblem(message: message).isRejection else { return }
         let rejection = Rejection(message: message, time: now, settings: FileStamp(of: settings))
         UserCache.write(rejection, to: file)
+        if stored == nil { Self.unsaved.withLock { $0[name] = rejection } }
     }
 
     /// Allows the next login, because the user has asked for it.
     package func clear() {
+        Self.unsaved.withLock { $0[name] = nil }
         if let file { try? FileManager.default.removeItem(at: file) }
     }
 

@@ -92,14 +92,19 @@ extension NodeEngines {
         var last: DiskReader?
         var logsDue = ContinuousClock.now
         while !Task.isCancelled, let node = await session.snapshot().store.node(id) {
-            guard node.status.state == .ready, let engine = try? await engine(of: id) else {
-                let excluded = await excludedDisk
-                if !Task.isCancelled { report(id, excluded ?? NodeDisk(space: nil, at: .now)) }
-                let mayNeverWork = last == nil && excluded == nil
-                await wait(
-                    mayNeverWork ? Self.longDiskInterval : Self.tick * 4,
-                    orForChangeOf: node
-                )
+            var engine: EngineConnection?
+            var isRejected = false
+            do throws(EngineError) {
+                if node.status.state == .ready { engine = try await self.engine(of: id) }
+            } catch {
+                isRejected = error == .managerOnly || SSHProblem(message: error.message).isRejection
+            }
+            guard let engine else {
+                let disk = await excludedDisk ?? NodeDisk(space: nil, at: .now)
+                if !Task.isCancelled { report(id, disk) }
+                // The ``LoginRecord`` decides when to retry a rejected login.
+                let mayNeverWork = last == nil && !isRejected
+                await wait(mayNeverWork ? Self.longDiskInterval : Self.tick, orForChangeOf: node)
                 continue
             }
             var reader = last ?? DiskReader(engine: engine, measuresVolumes: true)

@@ -54,11 +54,28 @@ extension NodeEngines {
         if let before, let after = await imageSize() {
             outcome.freed += max(0, before - after - counted)
         }
-        // The sizes of logs are estimates, and a deleted file can still be open.
-        if let spaceBefore, spaceBefore.isScarce, let space = await measure(&reader).space {
-            outcome.freed = max(0, space.free - spaceBefore.free)
+        guard let spaceBefore, outcome.removed > 0 else { return outcome }
+        if let gain = await gain(since: spaceBefore, expecting: outcome.freed, &reader) {
+            // The engine's sizes lack the logs, and other programs write to a disk that has room.
+            outcome.freed = spaceBefore.isScarce ? gain : max(gain, outcome.freed)
         }
         return outcome
+    }
+
+    /// Waits up to five seconds for the space, because the engine can still have a deleted log open.
+    private nonisolated func gain(
+        since before: DiskSpace,
+        expecting expected: Int64,
+        _ reader: inout DiskReader
+    ) async -> Int64? {
+        let deadline = ContinuousClock.now + .seconds(5)
+        while let space = await measure(&reader).space {
+            let gain = max(0, space.free - before.free)
+            guard before.isScarce, gain < expected / 2, .now < deadline,
+                (try? await Task.sleep(for: .seconds(1))) != nil
+            else { return gain }
+        }
+        return nil
     }
 }
 

@@ -113,7 +113,7 @@ extension Admission {
             if spec.marker != nil || !hasEnded { return true }
         }
         if starts { return true }
-        return spec.hasVolumes && !requester.followsDocker
+        return (spec.hasVolumes || spec.task.container.runsDatabase) && !requester.followsDocker
             && store.replacesTasks(of: service, with: spec.withoutMarker)
     }
 
