@@ -116,18 +116,10 @@ struct TraefikRoutes {
         }
         if labels.keys.contains(where: { $0.hasSuffix(".server.url") }) { return nil }
         guard labels.keys.contains(where: { $0.hasSuffix(".server.port") }) else {
-            let port = KeyEdit(
-                name: "traefik.http.services.\(spec.name).loadbalancer.server.port",
-                value: "PORT"
-            )
-            let fix = Fix(
-                "name the port that the container listens on",
-                .change(spec, .label(port))
-            )
             return mistake(
                 of: spec,
                 "Traefik cannot detect its port, and no label sets one",
-                fix.needingInput()
+                Fix("name the port that the container listens on")
             )
         }
         // Traefik's own dashboard has a dummy port.
@@ -140,10 +132,8 @@ struct TraefikRoutes {
             let networks = proxy.task.networks.compactMap { store.network($0.target) }
             // A proxy in the node's own network namespace can reach more than its spec shows.
             if networks.contains(where: \.spec.isNodeLocal) { return nil }
-            let wanted =
-                labels["traefik.swarm.network"] ?? labels["traefik.docker.network"]
-                ?? proxies[0].value(of: "network")
-            let name = (networks.first { $0.name == wanted } ?? networks.first)?.name
+            // One of several networks can be that of the Docker API.
+            let name = networks.count == 1 ? networks[0].name : nil
             let fix = Fix(
                 "attach it to a network of the proxy",
                 name.map { [.change(spec, .addNetwork($0))] } ?? []
@@ -164,12 +154,11 @@ struct TraefikRoutes {
         let isUnknown =
             wanted == nil ? !proxy.isConfigKnown : attached.contains { store.network($0) == nil }
         if chosen.map(shared.contains) ?? isUnknown { return nil }
-        let name = store.network(shared[0])?.name
+        let name = shared.count == 1 ? store.network(shared[0])?.name : nil
         let fix = Fix(
             "choose the network of the proxy",
-            .change(spec, .label(KeyEdit(name: key, value: name ?? "NETWORK")))
+            name.map { [.change(spec, .label(KeyEdit(name: key, value: $0)))] } ?? []
         )
-        .needingInput(name == nil)
         let text: LocalizedText =
             if let wanted, chosen != nil {
                 "Traefik uses its address on network \(wanted), which the proxy is not on"
@@ -187,13 +176,15 @@ struct TraefikRoutes {
         _ fix: Fix,
         isCertain: Bool = true
     ) -> ReachProblem {
-        let isKnown = isCertain && proxies.allSatisfy(\.isConfigKnown)
+        // With several proxies, the specs do not show which one is meant.
+        let isProxyKnown = proxies.count == 1 && proxies[0].isConfigKnown
+        let isKnown = isCertain && isProxyKnown
         return ReachProblem(
             step: isKnown ? .route : .uncertainRoute,
             service: spec.name,
             affected: [spec.name],
             text: text,
-            fixes: [fix]
+            fixes: [isProxyKnown ? fix : Fix(fix.title)]
         )
     }
 }
