@@ -31,6 +31,19 @@ extension ClusterSession {
         return FindingList(cluster, withRisks: withRisks, adding: others)
     }
 
+    /// Reads the logs of the proxies in front of a service.
+    func proxyLogs(for service: ServiceID, in cluster: ClusterState) async -> [ServiceID: ProxyLog]
+    {
+        var found: [ServiceID: ProxyLog] = [:]
+        for task in cluster.unreadProxies(of: service, at: .now) {
+            let log = await FailureDetails.within(Crash.timeout) {
+                await self.logs(ProxyLog.request(for: task)).reduce(into: [LogLine]()) { $0 += $1 }
+            }
+            found[task.serviceID] = ProxyLog(of: task, log: log ?? [], at: .now)
+        }
+        return found
+    }
+
     func lastLines(of task: TaskID) async -> [String] {
         let request = LogRequest(target: .task(task), follow: false, tail: LogExcerpt.searchedLines)
         var found: [String] = []

@@ -28,8 +28,9 @@ struct NetworkCheckCommand: ScriptCommand {
         discussion: """
             Compares each engine's service discovery records with the managers' tasks, and looks \
             for overlapping subnets. With --probe, it also sends test packets between tasks from \
-            temporary containers, which finds blocked ports, MTU problems, and dead virtual IPs \
-            and ingress ports. Exits with 1 if it finds a problem, or if the probe cannot run.
+            temporary containers, which finds blocked ports, MTU problems, dead virtual IPs, \
+            and routed or published ports that accept no connections. Exits with 1 if it finds a \
+            problem, or if the probe cannot run.
 
             Examples:
               skep network check

@@ -20,7 +20,8 @@ struct WhyCommand: ScriptCommand {
 
             For a failing service, it names the change before the failure, and a failing \
             service or node that is the likely cause. For a running service, it follows the way \
-            of a request through its ports, its Traefik route, its networks and its names.
+            of a request through its ports, its Traefik route, its networks and its names. It \
+            shows the recent errors of a proxy that name the service.
 
             It also explains why the first pending task cannot be scheduled, or else \
             where the next replica would run. It shows the result of each scheduler filter for \
@@ -59,11 +60,13 @@ struct WhyCommand: ScriptCommand {
             if let task = question.deceased {
                 postMortem = await NodeEngines.using(session) { await $0.postMortem(of: task) }
             }
+            let proxyLogs = await session.proxyLogs(for: question.service, in: cluster)
             let printing = PagePrinting(output: output, progress: progress)
             try printing.print(
                 question.page(
                     report,
                     postMortem,
+                    proxyLogs: proxyLogs,
                     findings: findings.listed.about(question.service),
                     width: printing.width
                 ),

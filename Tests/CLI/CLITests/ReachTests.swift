@@ -54,7 +54,10 @@ struct ReachTests {
 
     @Test(arguments: [
         ("--network front --container-label \(router)", "container labels", true),
-        ("--network front -l \(router)", "lacks the label traefik.enable", true),
+        (
+            "--network front \(route.dropFirst("-l traefik.enable=true".count))",
+            "lacks the label traefik.enable", true
+        ),
         ("--network front -l traefik.enable=true -l \(router)", "cannot detect its port", true),
         ("--network back \(route)", "shares no network", true),
         (
@@ -78,7 +81,7 @@ struct ReachTests {
             return #expect(["container labels", "cannot detect its port"].contains(text))
         }
         try swarm.docker(command.text)
-        #expect(!problems.map(\.text).contains(problem.text))
+        #expect(problems == [])
     }
 
     @Test mutating func `says what it has checked for a correct route`() throws {

@@ -3,13 +3,14 @@ import ClusterSession
 import Reports
 import SwarmModel
 
-/// Reads the logs of the failed tasks that the screen explains, one at a time.
+/// Reads the logs of the failed tasks and the proxies that the screen explains, one at a time.
 struct CrashFeature: ConsoleFeature {
     private struct Read {
         let stream: LogStreamID
         let task: SwarmTask
         let deadline: WallTime
-        var lines: [String] = []
+        let isProxy: Bool
+        var lines: [LogLine] = []
     }
 
     private var read: Read?
@@ -18,7 +19,7 @@ struct CrashFeature: ConsoleFeature {
         switch event {
         case .received(.logLines(let stream, let lines, let ended))
         where stream == model.crashes.read?.stream:
-            model.crashes.read?.lines += lines.map(\.text)
+            model.crashes.read?.lines += lines
             return ended ? finish(in: &model) : []
         case .sync:
             guard let read = model.crashes.read else { return start(in: &model) }
@@ -31,19 +32,33 @@ struct CrashFeature: ConsoleFeature {
 
     private static func start(in model: inout ConsoleModel) -> [ConsoleEffect] {
         guard [.checks, .why, .tasks, .updates].contains(model.surface), model.history.past == nil,
-            model.replay == nil,
-            let task = model.cluster?.unreadCrashes(of: model.findings.all, at: model.now).first
+            model.replay == nil
         else { return [] }
-        let stream = model.takeStreamID()
-        model.crashes.read = Read(stream: stream, task: task, deadline: model.now + Crash.timeout)
-        return [.openLogs(Crash.request(for: task), stream)]
+        let failed = model.cluster?.unreadCrashes(of: model.findings.all, at: model.now).first
+        guard let task = failed ?? unreadProxy(in: model) else { return [] }
+        let (stream, isProxy) = (model.takeStreamID(), failed == nil)
+        let deadline = model.now + Crash.timeout
+        model.crashes.read = Read(stream: stream, task: task, deadline: deadline, isProxy: isProxy)
+        return [.openLogs(isProxy ? ProxyLog.request(for: task) : Crash.request(for: task), stream)]
+    }
+
+    private static func unreadProxy(in model: ConsoleModel) -> SwarmTask? {
+        guard case .text(let page) = model.pages.top.body, case .why(.next(let id)) = page.content
+        else { return nil }
+        return model.cluster?.unreadProxies(of: id, at: model.now).first
     }
 
     private static func finish(in model: inout ConsoleModel) -> [ConsoleEffect] {
         guard let read = model.crashes.read else { return [] }
         model.crashes.read = nil
-        let crash = Crash(of: read.task, log: read.lines, at: model.now)
-        model.cluster?.crashes[read.task.serviceID] = crash
+        if read.isProxy {
+            let log = ProxyLog(of: read.task, log: read.lines, at: model.now)
+            model.cluster?.proxyLogs[read.task.serviceID] = log
+            model.refreshText()
+        } else {
+            let crash = Crash(of: read.task, log: read.lines.map(\.text), at: model.now)
+            model.cluster?.crashes[read.task.serviceID] = crash
+        }
         return [.closeLogs(read.stream)]
     }
 }

@@ -30,7 +30,7 @@ extension SwarmCheck {
             "port-without-health-check",
             .service,
             .note,
-            "Published ports without a health check",
+            "Published ports and routes without a health check",
             cause:
                 "unless the image has a health check, a new task gets requests as soon as its container starts"
         ) { context in

@@ -36,6 +36,8 @@ package struct ClusterState: Sendable {
     package var inventories: [NodeID: NodeInventory] = [:]
     /// What the log of each failing service has shown, as far as a reader has loaded it.
     package var crashes: [ServiceID: Crash] = [:]
+    /// The errors of each proxy, as far as a reader has loaded them.
+    package var proxyLogs: [ServiceID: ProxyLog] = [:]
     /// The user of the console, who owns the pauses and canaries that its dialogs start.
     package var author: String?
 
@@ -78,7 +80,7 @@ package struct ClusterState: Sendable {
         if differences.changesStacks { stacks = StackIndex(store: next.store) }
         restarts.record(differences, in: next.store)
         for change in differences.services where change.after == nil {
-            if let id = change.before?.id { crashes[id] = nil }
+            if let id = change.before?.id { (crashes[id], proxyLogs[id]) = (nil, nil) }
         }
         outages.record(differences.nodes, at: next.now)
         for case let task? in differences.tasks.lazy.map(\.after) { clocks.record(task) }

@@ -37,7 +37,7 @@ extension Finding.Kind {
             contact, quorum, managers, caution, node, heartbeat, clock, availability, drain,
             maintenance, replicas, stopped, rollout, rebalance, marker, volume, socket, port,
             deployment, stoppedStack, disk,
-            network, subnet, virtualIPs, ingressPorts, unchecked, unprobed,
+            network, subnet, virtualIPs, ingressPorts, closedPorts, unchecked, unprobed,
         ] + SwarmCheck.all.map(\.kind).uniqued()
 
     /// Returns `nil` for the kind of a saved alert that only a newer skep has.
@@ -139,6 +139,11 @@ extension Finding.Kind {
         name: "network-ingress",
         scope: .node,
         title: "Ingress ports accept no connections"
+    )
+    static let closedPorts = Self(
+        name: "network-port",
+        scope: .service,
+        title: "Ports that accept no connections"
     )
     static let unchecked = Self(
         name: "network-unchecked",

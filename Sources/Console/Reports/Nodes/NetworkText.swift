@@ -26,7 +26,7 @@ package struct NetworkText {
     package var findings: [Finding] {
         let access = Fix("get help with the connection", .shell("skep access"))
         let image = Fix("use --image to name an image with BusyBox that the nodes have")
-        return report.findings.map(finding) + balancers + overlaps
+        return report.findings.map(finding) + balancers + ports + overlaps
             + notes(.unchecked, report.unchecked, access) + notes(.unprobed, report.unprobed, image)
     }
 
@@ -131,6 +131,33 @@ package struct NetworkText {
         }
     }
 
+    private var ports: [Finding] {
+        report.closedPorts.map { test, cause in
+            let port = "\(test.port)"
+            let (reason, fix): (LocalizedText, Fix) =
+                switch cause {
+                case .noListener:
+                    (
+                        "the task does not listen on port \(port)",
+                        Fix("use the port that the application listens on")
+                    )
+                case .onlyLocalhost:
+                    (
+                        "the task listens on port \(port) only at localhost",
+                        Fix("make the application listen on 0.0.0.0")
+                    )
+                case .unreachable:
+                    (
+                        "the task listens on port \(port), but its proxy cannot connect",
+                        Fix("check the addresses that the application listens on")
+                    )
+                }
+            let subject = Finding.Subject(.service(test.task.serviceID), test.task.serviceName)
+            let kind = Finding.Kind.closedPorts
+            return Finding(kind, .failure, subject, kind.title ?? "", cause: reason, fixes: [fix])
+        }
+    }
+
     private var overlaps: [Finding] {
         report.overlaps.map(\.network).uniqued().map { network in
             let objects = report.overlaps.filter { $0.network == network }.map {
@@ -199,6 +226,9 @@ package struct NetworkText {
                     .dim
                 )
             )
+        }
+        if report.probedPorts > 0 {
+            text.line(Line("Probed \(report.probedPorts) routed or published ports.", .dim))
         }
         if report.isProbeSample {
             text.line(

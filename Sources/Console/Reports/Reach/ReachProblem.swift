@@ -43,7 +43,8 @@ extension Risk {
                 return outlook.spec != nil
             }
             return old.userLabels != new.userLabels || old.task.container != new.task.container
-                || old.task.networks != new.task.networks
+                || old.task.networks != new.task.networks || old.endpoint != new.endpoint
+                || (old.mode.replicas == 0) != (new.mode.replicas == 0)
         }
         if changed.isEmpty { return [] }
         let affected = Set(forecast.services.map(\.service))

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import ClusterSession
 import Localization
 import Operations
 import SwarmModel
@@ -19,13 +20,15 @@ struct ReachText {
         }
         if let broken = problems.min(by: { $0.step < $1.step }) {
             // The finding at the top of the page already has a route that is certainly broken.
-            guard broken.step != .route else { return }
-            text.respond("\(broken.service): \(broken.text)", .warn)
-            let owner = store.service(named: broken.service) ?? service
-            return text.add(broken.fixes.withRisks(for: owner, in: store))
+            if broken.step != .route {
+                text.respond("\(broken.service): \(broken.text)", .warn)
+                let owner = store.service(named: broken.service) ?? service
+                text.add(broken.fixes.withRisks(for: owner, in: store))
+            }
+            return writeProxyErrors(into: &text)
         }
-        let proxy = TraefikRoutes(specs, store: store).proxy(of: service.spec)
-        guard proxy != nil || !ports.isEmpty || !networks.isEmpty else {
+        let routing = TraefikRoutes(specs, store: store).proxies(serving: service.spec)
+        guard !routing.isEmpty || !ports.isEmpty || !networks.isEmpty else {
             return text.line(
                 Line(
                     "It has no published port and no network, so no client can connect to it.",
@@ -33,15 +36,24 @@ struct ReachText {
                 )
             )
         }
-        text.section("How to reach it")
+        writeProxyErrors(into: &text)
+        text.section("How to reach it, according to the specs")
         text.field(
             "Published ports",
             ports.isEmpty
                 ? "none, so no client outside the swarm connects directly"
                 : LocalizedText(named: ports.joined(separator: ", "))
         )
-        if let proxy { text.field("Route", "through Traefik (\(proxy))") }
+        for proxy in routing { text.field("Route", "through Traefik (\(proxy.name))") }
         text.field("Names", names.joined(separator: "; "))
+        let own = service.spec.isProxy && routing.isEmpty ? [service.spec] : []
+        for proxy in routing + own where proxy.usesIngress {
+            text.field(
+                "Client addresses",
+                "\(proxy.name) is behind the ingress mesh, which hides the clients' addresses. To keep them, publish its ports with mode: host."
+            )
+        }
+        text.section("Observed")
         let counts = cluster.diagnosis(of: service).counts
         text.field(
             "Tasks",
@@ -49,6 +61,15 @@ struct ReachText {
                 ? "\(counts.presentText) healthy"
                 : "\(counts.presentText) running; check that they listen on 0.0.0.0"
         )
+        for proxy in cluster.proxies(before: service)
+        where cluster.errors(of: proxy, about: service).isEmpty {
+            text.field(
+                "Proxy log",
+                cluster.proxyLogs[proxy.id]?.isEmpty == false
+                    ? "no recent error of \(proxy.name) names it"
+                    : "the log of \(proxy.name) is empty, or was not read"
+            )
+        }
         text.add([
             Fix(
                 "The specs show no broken step. Test the connections",
@@ -56,6 +77,19 @@ struct ReachText {
             )
         ])
         text.line(Line())
+    }
+
+    private func writeProxyErrors(into text: inout Description) {
+        for proxy in cluster.proxies(before: service) {
+            let errors = cluster.errors(of: proxy, about: service)
+            if !errors.isEmpty {
+                text.respond("\(proxy.name) has logged errors that name it", .warn)
+            }
+            for error in errors {
+                let age = Age.text(max(.zero, cluster.snapshot.now - error.moment))
+                text.field("\(age) ago", Crash.line(in: [error.text]) ?? "")
+            }
+        }
     }
 
     private var ports: [String] {

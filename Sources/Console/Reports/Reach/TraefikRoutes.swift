@@ -4,187 +4,160 @@ import Operations
 import SwarmModel
 import SwarmStore
 
-/// Finds the routes that Traefik's Swarm provider cannot serve, from the specs alone.
+/// Finds the routes that no Traefik can serve, from the specs alone.
 ///
-/// - Source: Traefik's manual for the Swarm provider ("Routing Configuration with Labels", "Port
-///   Detection", `network` and `exposedByDefault`), and `pkg/provider/docker/config.go`, `getIPAddress`.
+/// A router works if one proxy serves it. A fix has a command only if one proxy fits, and the
+/// changed spec has no mistake.
 struct TraefikRoutes {
-    private struct Proxy {
+    struct Route {
         let spec: ServiceSpec
-        /// The provider options from its flags and variables, or none if they are in a file.
-        let options: [String]
+        let labels: TraefikLabels
 
-        init?(_ spec: ServiceSpec) {
-            let container = spec.task.container
-            guard container.image.contains("traefik"), container.programName == "traefik" else {
-                return nil
-            }
-            self.spec = spec
-            options = (container.command + container.args + container.environment).compactMap {
-                word in
-                let key = word.prefix { $0 != "=" }
-                let name = key.lowercased().replacing("_", with: ".")
-                return name.contains("providers.") ? name + word[key.endIndex...] : nil
-            }
-        }
-
-        var isConfigKnown: Bool { !options.isEmpty }
-        private func has(_ part: String) -> Bool {
-            options.contains { $0.contains(part) && !$0.hasSuffix("\(part)=false") }
-        }
-        var readsServices: Bool { has("providers.swarm") || has("swarmmode") }
-        var mayReadContainers: Bool {
-            !isConfigKnown || has("providers.docker") && !has("swarmmode")
-        }
-
-        func value(of option: String) -> String? {
-            options.last { $0.contains(".\(option)=") }.map {
-                String($0.drop { $0 != "=" }.dropFirst())
-            }
-        }
+        init(_ spec: ServiceSpec) { (self.spec, labels) = (spec, TraefikLabels(spec)) }
     }
 
-    private let specs: [ServiceSpec]
-    private let store: Store
-    private let proxies: [Proxy]
+    struct Mistake {
+        var text: LocalizedText
+        var advice: LocalizedText
+        var isCertain = true
+        var label: KeyEdit?
+        var addedNetwork: Network?
+    }
+
+    let store: Store
+    let routes: [Route]
+    /// The routes that define each router, service and middleware.
+    private(set) var definers: [TraefikLabels.Key: [Route]] = [:]
+    private let proxies: [TraefikProxy]
     private let mayReadContainers: Bool
 
     init(_ specs: [ServiceSpec], store: Store) {
-        self.specs = specs
         self.store = store
-        let all = specs.compactMap(Proxy.init)
-        proxies = all.filter { $0.readsServices || !$0.isConfigKnown }
+        let all = specs.filter { $0.mode.replicas != 0 }.compactMap(TraefikProxy.init)
+        proxies = all.filter(\.mayReadServices)
         mayReadContainers = all.contains(where: \.mayReadContainers)
+        routes = proxies.isEmpty ? [] : specs.filter { !$0.mode.isJob }.map(Route.init)
+        for route in routes {
+            for key in route.labels.definitions.map(\.key) {
+                definers[key, default: []].append(route)
+            }
+        }
     }
 
     var problems: [ReachProblem] {
-        proxies.isEmpty
-            ? [] : specs.filter { $0.mode.replicas != 0 && !$0.mode.isJob }.compactMap(problem)
-    }
-
-    /// The name of the Traefik service that routes to a service.
-    func proxy(of spec: ServiceSpec) -> String? {
-        Self.routerLabels(spec.labels).isEmpty
-            ? nil : proxies.first { Self.sharedNetworks($0.spec, spec) != [] }?.spec.name
-    }
-
-    /// Traefik's labels with lowercase keys, or none if they define no enabled router.
-    private static func routerLabels(_ labels: [String: String]) -> [String: String] {
-        let own = labels.filter { $0.key.utf8.starts(with: "traefik.".utf8) }.map {
-            ($0.key.lowercased(), $0.value)
-        }
-        let found = Dictionary(own) { first, _ in first }
-        let isRouted =
-            found.keys.contains { $0.contains(".routers.") }
-            && found["traefik.enable"]?.lowercased() != "false"
-        return isRouted ? found : [:]
-    }
-
-    private static func sharedNetworks(_ one: ServiceSpec, _ other: ServiceSpec) -> [NetworkID] {
-        one.task.networks.map(\.target).filter(other.task.networks.map(\.target).contains)
-    }
-
-    private func problem(of spec: ServiceSpec) -> ReachProblem? {
-        let labels = Self.routerLabels(spec.labels)
-        if labels.isEmpty {
-            guard spec.labels["traefik.enable"] != "false",
-                !Self.routerLabels(spec.task.container.labels).isEmpty,
-                !mayReadContainers
-                    || !proxies.contains(where: \.isConfigKnown)
-                        && specs.contains(where: { proxy(of: $0) != nil })
-            else { return nil }
-            return mistake(
-                of: spec,
-                "its Traefik labels are container labels, which the Swarm provider does not read",
-                Fix("move the labels under deploy in the stack file, or add them with --label-add"),
-                isCertain: !mayReadContainers
+        routes.filter { $0.spec.mode.replicas != 0 }.compactMap { route in
+            guard let found = mistake(of: route) else { return nil }
+            let (mistake, edits) = checkingFix(of: found, on: route.spec)
+            let isInStack = route.spec.stackName != nil
+            let step = Fix.Step.update(service: route.spec.name, edits, isInStack: isInStack)
+            return ReachProblem(
+                step: mistake.isCertain ? .route : .uncertainRoute,
+                service: route.spec.name,
+                affected: [route.spec.name],
+                text: mistake.text,
+                fixes: [Fix(mistake.advice, edits.isEmpty ? [] : [step])]
             )
         }
-        let isHidden = proxies.allSatisfy {
-            $0.value(of: "exposedbydefault")?.lowercased() == "false"
-        }
-        if isHidden, labels["traefik.enable"] == nil {
-            let fix = Fix(
-                "enable it",
-                .change(spec, .label(KeyEdit(name: "traefik.enable", value: "true")))
-            )
-            return mistake(
-                of: spec,
-                "Traefik ignores it, because it lacks the label traefik.enable",
-                fix
-            )
-        }
-        if labels.keys.contains(where: { $0.hasSuffix(".server.url") }) { return nil }
-        guard labels.keys.contains(where: { $0.hasSuffix(".server.port") }) else {
-            return mistake(
-                of: spec,
-                "Traefik cannot detect its port, and no label sets one",
-                Fix("name the port that the container listens on")
-            )
-        }
-        // Traefik's own dashboard has a dummy port.
-        return Proxy(spec) == nil ? networkProblem(of: spec, labels) : nil
     }
 
-    private func networkProblem(of spec: ServiceSpec, _ labels: [String: String]) -> ReachProblem? {
-        guard let proxy = proxies.first(where: { Self.sharedNetworks($0.spec, spec) != [] }) else {
-            let proxy = proxies[0].spec
-            let networks = proxy.task.networks.compactMap { store.network($0.target) }
-            // A proxy in the node's own network namespace can reach more than its spec shows.
-            if networks.contains(where: \.spec.isNodeLocal) { return nil }
-            // One of several networks can be that of the Docker API.
-            let name = networks.count == 1 ? networks[0].name : nil
-            let fix = Fix(
-                "attach it to a network of the proxy",
-                name.map { [.change(spec, .addNetwork($0))] } ?? []
-            )
-            return mistake(of: spec, "Traefik (\(proxy.name)) shares no network with it", fix)
-        }
-        let shared = Self.sharedNetworks(proxy.spec, spec)
-        let attached = spec.task.networks.map(\.target)
-        guard shared.count < attached.count else { return nil }
-        // Traefik 3 drops the route of a service that has labels with both prefixes.
-        let usesDocker =
-            labels.keys.contains { $0.hasPrefix("traefik.docker.") }
-            || TraefikLabel.isOldProxy(proxy.spec)
-        let key = usesDocker ? "traefik.docker.network" : "traefik.swarm.network"
-        let wanted = labels[key] ?? proxy.value(of: "network")
-        let chosen = attached.first { wanted != nil && store.network($0)?.name == wanted }
-        // A forecast has networks whose names are unknown, and a file can set the default network.
-        let isUnknown =
-            wanted == nil ? !proxy.isConfigKnown : attached.contains { store.network($0) == nil }
-        if chosen.map(shared.contains) ?? isUnknown { return nil }
-        let name = shared.count == 1 ? store.network(shared[0])?.name : nil
-        let fix = Fix(
-            "choose the network of the proxy",
-            name.map { [.change(spec, .label(KeyEdit(name: key, value: $0)))] } ?? []
-        )
-        let text: LocalizedText =
-            if let wanted, chosen != nil {
-                "Traefik uses its address on network \(wanted), which the proxy is not on"
-            } else if let wanted {
-                "it has no network named \(wanted) for \(key), so Traefik can choose one that the proxy is not on"
-            } else {
-                "it has several networks and no \(key) label, so Traefik can choose one that the proxy is not on"
-            }
-        return mistake(of: spec, text, fix, isCertain: chosen != nil)
+    /// The proxies that serve a router of a service, as far as the specs show.
+    func proxies(serving spec: ServiceSpec) -> [ServiceSpec] {
+        let route = Route(spec)
+        return proxies.filter { proxy in
+            proxy.selects(route) != false
+                && route.labels.routers.contains { router in
+                    proxy.listens(for: router)
+                        && RouterCheck(router: router, route: route, proxy: proxy, swarm: self)
+                            .mistakes.isEmpty
+                }
+        }.map(\.spec)
     }
 
-    private func mistake(
-        of spec: ServiceSpec,
-        _ text: LocalizedText,
-        _ fix: Fix,
-        isCertain: Bool = true
-    ) -> ReachProblem {
-        // With several proxies, the specs do not show which one is meant.
-        let isProxyKnown = proxies.count == 1 && proxies[0].isConfigKnown
-        let isKnown = isCertain && isProxyKnown
-        return ReachProblem(
-            step: isKnown ? .route : .uncertainRoute,
-            service: spec.name,
-            affected: [spec.name],
-            text: text,
-            fixes: [isProxyKnown ? fix : Fix(fix.title)]
+    /// Returns the edits if they repair the route, and otherwise adds the mistake that would remain.
+    private func checkingFix(of found: Mistake, on spec: ServiceSpec) -> (Mistake, [ServiceEdit]) {
+        var (spec, edits) = (spec, [ServiceEdit]())
+        if let network = found.addedNetwork {
+            spec.task.networks.append(NetworkAttachmentSpec(target: network.id))
+            edits.append(.addNetwork(network.name))
+        }
+        if let label = found.label {
+            spec.labels[label.name] = label.value
+            edits.append(.label(label))
+        }
+        guard !edits.isEmpty, let next = mistake(of: Route(spec)) else { return (found, edits) }
+        let text: LocalizedText = "\(found.text). After that is fixed: \(next.text)"
+        return (Mistake(text: text, advice: next.advice, isCertain: found.isCertain), [])
+    }
+
+    private func mistake(of route: Route) -> Mistake? {
+        let (spec, routers) = (route.spec, route.labels.routers)
+        if TraefikLabels(spec.task.container.labels, service: spec.name).routers.isEmpty
+            || !routers.isEmpty && !mayReadContainers
+        {
+            return routers.compactMap { mistake(in: $0, of: route) }.worst
+        }
+        // A proxy whose options are unknown likely reads services if other routes are in their labels.
+        let readsOnlyServices =
+            !mayReadContainers
+            || !proxies.contains(where: \.isConfigKnown)
+                && routes.contains { !$0.labels.routers.isEmpty }
+        guard routers.isEmpty, readsOnlyServices, route.labels.flag("enable") != false else {
+            return nil
+        }
+        return Mistake(
+            text: "its Traefik labels are container labels, which the Swarm provider does not read",
+            advice: "move the labels under deploy in the stack file, or add them with --label-add",
+            isCertain: !mayReadContainers
         )
     }
+
+    private func mistake(in router: TraefikLabels.Definition, of route: Route) -> Mistake? {
+        let selecting = proxies.filter { $0.selects(route) != false }
+        if selecting.isEmpty {
+            let choices = proxies.map { "\($0.option("constraints") ?? "") (\($0.spec.name))" }
+            return Mistake(
+                text: "its labels do not match the constraints of Traefik (\(proxies.names))",
+                advice: "add the labels that its proxy requires: \(Amount.list(choices))"
+            )
+        }
+        let fitting = selecting.filter { $0.listens(for: router) }
+        if fitting.isEmpty {
+            return Mistake(
+                text:
+                    "Traefik (\(selecting.names)) has none of the entry points of router \(router.key.name)",
+                advice: "correct the label \(router.key.label + ".entrypoints")"
+            )
+        }
+        let mistakes = fitting.compactMap {
+            RouterCheck(router: router, route: route, proxy: $0, swarm: self).mistakes.worst
+        }
+        guard mistakes.count == fitting.count, var first = mistakes.first else { return nil }
+        guard mistakes.allSatisfy({ $0.text == first.text }) else {
+            return Mistake(
+                text: mistakes.dropFirst().reduce(first.text) { "\($0); \($1.text)" },
+                advice:
+                    "decide which proxy serves it, and correct the route for it: \(fitting.names)",
+                isCertain: false
+            )
+        }
+        let isKnown = fitting.allSatisfy { $0.isConfigKnown && $0.selects(route) == true }
+        first.isCertain = isKnown && mistakes.allSatisfy(\.isCertain)
+        if !isKnown || fitting.count > 1 { (first.label, first.addedNetwork) = (nil, nil) }
+        return first
+    }
+}
+
+extension TraefikProxy {
+    /// Whether a service matches the provider's constraints, or `nil` if that is unknown.
+    func selects(_ route: TraefikRoutes.Route) -> Bool? {
+        TraefikConstraint.matches(option("constraints") ?? "", labels: route.spec.labels)
+    }
+}
+
+extension [TraefikProxy] {
+    fileprivate var names: String { Amount.list(map(\.spec.name).sorted()) }
+}
+
+extension [TraefikRoutes.Mistake] {
+    fileprivate var worst: Element? { first(where: \.isCertain) ?? first }
 }

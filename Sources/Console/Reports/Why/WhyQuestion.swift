@@ -47,15 +47,19 @@ package struct WhyQuestion: Sendable {
     /// - Parameters:
     ///   - response: The scheduler's placement report.
     ///   - postMortem: The container details and last log lines of the ended task, ``deceased``.
+    ///   - proxyLogs: The errors of the proxies in front of the service.
     ///   - findings: The service's problems, which are listed first.
     ///   - width: The page width.
     /// - Returns: The lines of the page.
     package func page(
         _ response: PlacementReport,
         _ postMortem: PostMortem? = nil,
+        proxyLogs: [ServiceID: ProxyLog] = [:],
         findings: [Finding],
         width: Int
     ) -> [PageLine] {
+        var cluster = cluster
+        cluster.proxyLogs = proxyLogs
         var text = Description()
         // The sections below have the details, and the fixes for a task that cannot be scheduled.
         let placement = cluster.store.service(service).flatMap {

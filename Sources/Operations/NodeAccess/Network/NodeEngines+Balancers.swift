@@ -9,7 +9,7 @@ import SwarmStore
 
 // Probes the virtual IPs and the ingress ports.
 extension NodeEngines {
-    private static let parallelProbes = 16
+    static let parallelProbes = 16
 
     nonisolated func probeBalancers(
         of networks: [Network],
@@ -57,9 +57,7 @@ extension NodeEngines {
             return test.targets.filter { isOpen[$0.address] == false }
         }
         for target in test.targets {
-            let (engine, container) = try await container(of: target.task.id)
-            try await ensureImage(image, on: engine)
-            let probe = ProbeContainer(engine: engine, image: image, task: container)
+            let probe = try await probeContainer(in: target.task, image: image)
             guard let isOpen = try await probe.connect(to: target, on: test.network.id) else {
                 continue
             }

@@ -61,6 +61,7 @@ extension NodeEngines {
             let sources = Set(sample).subtracting(report.unchecked.keys)
             await probe(probed, from: sources, image: image, into: &report)
             if !snapshot.source.isEmbedded {
+                await probePorts(on: networks, from: sources, image: image, into: &report)
                 await probeBalancers(of: networks, from: sources, image: image, into: &report)
             }
         }
@@ -200,9 +201,7 @@ extension NodeEngines {
     private nonisolated func run(_ tests: [PathTest], image: String) async throws(EngineError)
         -> [PathTest.Outcome]
     {
-        let (engine, container) = try await container(of: tests[0].source.id)
-        try await ensureImage(image, on: engine)
-        return try await ProbeContainer(engine: engine, image: image, task: container).run(tests)
+        try await probeContainer(in: tests[0].source, image: image).run(tests)
     }
 }
 

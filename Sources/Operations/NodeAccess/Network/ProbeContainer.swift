@@ -46,7 +46,7 @@ struct ProbeContainer {
 
     /// The script that prints `open` or `closed` and the port, for each port that it tests.
     ///
-    /// Its arguments are a virtual IP and the task's own address, or 127.0.0.1 and the ingress ports.
+    /// Its arguments are `ports`, an address and its ports, or a virtual IP and the task's own address.
     /// Without IPVS, the load balancer itself refuses connections, so only a port on which the task
     /// listens gives a result. No data is sent. `nc` exits with 1 only if it cannot connect.
     private static let balancerScript = """
@@ -54,8 +54,9 @@ struct ProbeContainer {
         connects() { timeout 4 nc -w 2 $1 $2 </dev/null >/dev/null 2>&1; [ $? != 1 ]; }
         check() { connects $1 $2 || connects $1 $2 || connects $1 $2 && echo open $2 || echo closed $2; }
         balancer=$1; shift
-        if [ $balancer = 127.0.0.1 ]; then
-            for port; do check $balancer $port & done
+        if [ $balancer = ports ]; then
+            address=$1; shift
+            for port; do check $address $port & done
             wait
         else
             for port in $(awk '$4 == "0A" && $2 ~ /^0+:/ {print substr($2, length($2) - 3)}' /proc/net/tcp /proc/net/tcp6 | head -3); do
@@ -72,7 +73,21 @@ struct ProbeContainer {
 
     /// Returns whether each ingress port accepts connections, by its number.
     func connect(toPorts ports: [String]) async throws(EngineError) -> [String: Bool] {
-        try await connections(["127.0.0.1"] + ports)
+        try await connections(["ports", "127.0.0.1"] + ports)
+    }
+
+    /// Returns whether another task accepts connections at its address on a network.
+    func connect(to test: PortTest, on network: NetworkID) async throws(EngineError) -> Bool {
+        let port = "\(test.port)"
+        return try await connections(["ports", test.task.address(on: network), port])[port] == true
+    }
+
+    /// Returns the local addresses of the listening TCP sockets, as the kernel writes them.
+    func listeners() async throws(EngineError) -> [String] {
+        let script = """
+            cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" {print $2}' && echo done
+            """
+        return try await lines(of: script, []).dropLast().flatMap(\.self)
     }
 
     /// Returns whether a task reaches its own virtual IP, or `nil` if it listens on no port.

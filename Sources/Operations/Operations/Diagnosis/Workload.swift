@@ -98,11 +98,7 @@ package struct Workload: Hashable, Sendable {
             return (.scheduled, .cronLabel)
         }
         if spec.labels[label] == "one-shot" { return (.oneShot, .label) }
-        if spec.endpoint?.ports.isEmpty == false
-            || spec.labels.keys.contains(where: { $0.contains(".loadbalancer.") })
-        {
-            return (.server, .traffic)
-        }
+        if spec.receivesRequests { return (.server, .traffic) }
         // The first word can be the name of the stack.
         let lastWord = spec.name.lowercased().split { !$0.isLetter }.last ?? ""
         let ownName = spec.name.lowercased().split(separator: "_", maxSplits: 1).last ?? ""

@@ -74,6 +74,8 @@ package struct NetworkReport: Sendable {
     package private(set) var probedBalancers = 0
     package private(set) var deadBalancers: [(test: BalancerTest, targets: [BalancerTest.Target])] =
         []
+    package private(set) var probedPorts = 0
+    package private(set) var closedPorts: [(test: PortTest, cause: PortTest.Cause)] = []
     package var isProbed = false
     package var isProbeSample = false
     package var isSimulated = false
@@ -81,7 +83,7 @@ package struct NetworkReport: Sendable {
     package init(nodes: [NodeID]) { self.nodes = nodes }
 
     package var hasProblems: Bool {
-        !failures.isEmpty || !overlaps.isEmpty || !deadBalancers.isEmpty
+        !failures.isEmpty || !overlaps.isEmpty || !deadBalancers.isEmpty || !closedPorts.isEmpty
     }
 
     package mutating func noteCompared(_ table: DiscoveryTable, _ members: NetworkMembership) {
@@ -123,9 +125,20 @@ package struct NetworkReport: Sendable {
         )
     }
 
-    /// Adds the result of a load balancer, after the results of the paths.
+    /// Adds the result of a port, after the results of the paths.
+    package mutating func add(_ test: PortTest, closedBy cause: PortTest.Cause?) {
+        probedPorts += 1
+        let isExplained = failures.contains {
+            [$0.path.from, $0.path.to].contains(test.task.nodeID)
+        }
+        if let cause, cause != .unreachable || !isExplained { closedPorts.append((test, cause)) }
+    }
+
+    /// Adds the result of a load balancer, after the results of the paths and the ports.
     package mutating func add(_ test: BalancerTest, dead targets: [BalancerTest.Target]) {
         probedBalancers += 1
+        let closed = test.network.spec.ingress ? closedPorts.map(\.test.task.serviceID) : []
+        let targets = targets.filter { !closed.contains($0.task.serviceID) }
         // A load balancer also fails if it cannot reach the tasks on other nodes.
         let isExplained = failures.contains { [$0.path.from, $0.path.to].contains(test.node) }
         if !targets.isEmpty, !isExplained { deadBalancers.append((test, targets)) }

@@ -20,7 +20,7 @@ package enum DowntimeRisk: Sendable {
                 && !Self.mustRunAlone(spec.task.container)
                 && (spec.labels[DataUse.overlapLabel] ?? "allow") == "allow"
         case .noHealthCheck:
-            return spec.endpoint?.ports.isEmpty == false && !spec.task.container.hasHealthCheck
+            return spec.receivesRequests && !spec.task.container.hasHealthCheck
         }
     }
 

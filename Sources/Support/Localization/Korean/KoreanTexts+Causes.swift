@@ -20,8 +20,6 @@ extension KoreanTexts {
             변경
         Explain the state of the service
             서비스 상태 설명
-        How to reach it
-            접근 경로
         It has no published port and no network, so no client can connect to it.
             게시된 포트와 네트워크가 없어서 클라이언트가 연결할 수 없습니다.
         Likely cause
@@ -44,14 +42,10 @@ extension KoreanTexts {
             Traefik(%@)과 함께 쓰는 네트워크가 없습니다
         Traefik cannot detect its port, and no label sets one
             Traefik이 포트를 감지할 수 없고, 포트를 지정한 레이블도 없습니다
-        Traefik ignores it, because it lacks the label traefik.enable
-            traefik.enable 레이블이 없어서 Traefik이 무시합니다
         Traefik routes that do not work
             동작하지 않는 Traefik 경로
         Traefik routes that may not work
             동작하지 않을 수 있는 Traefik 경로
-        Traefik uses its address on network %@, which the proxy is not on
-            Traefik이 %@ 네트워크의 주소를 쓰지만 프록시는 그 네트워크에 없습니다
         a client that uses such a name can reach either service
             이 이름을 쓰는 클라이언트는 어느 서비스에든 연결될 수 있습니다
         a connection can reach either service, such as the database of another environment
@@ -66,16 +60,8 @@ extension KoreanTexts {
             두 서비스를 같은 오버레이 네트워크에 연결하세요
         attach it to a network of the other service
             상대 서비스의 네트워크에 연결하세요
-        attach it to a network of the proxy
-            프록시의 네트워크에 연결하세요
-        choose the network of the proxy
-            프록시의 네트워크를 지정하세요
         enable it
             사용하도록 설정하세요
-        it has no network named %@ for %@, so Traefik can choose one that the proxy is not on
-            %2$@에 지정한 %1$@ 네트워크가 없어서 Traefik이 프록시가 없는 네트워크를 고를 수 있습니다
-        it has several networks and no %@ label, so Traefik can choose one that the proxy is not on
-            네트워크가 여럿인데 %@ 레이블이 없어서 Traefik이 프록시가 없는 네트워크를 고를 수 있습니다
         it likely uses %@ (%@), but they share no network
             %@(%@) 서비스를 쓰는 것으로 보이지만 함께 쓰는 네트워크가 없습니다
         its Traefik labels are container labels, which the Swarm provider does not read
@@ -84,8 +70,6 @@ extension KoreanTexts {
             Traefik 경로가 동작하지 않습니다
         move the labels under deploy in the stack file, or add them with --label-add
             스택 파일에서 레이블을 deploy 아래로 옮기거나 --label-add로 추가하세요
-        name the port that the container listens on
-            컨테이너가 수신하는 포트를 지정하세요
         none, so no client outside the swarm connects directly
             없음. 스웜 밖의 클라이언트는 직접 연결할 수 없습니다
         release %@ at %@: %@

@@ -54,8 +54,6 @@ extension KoreanTexts {
             업데이트할 때마다 중단되는 서비스
         the only replica stops before its replacement starts
             하나뿐인 레플리카가 대체 태스크보다 먼저 멈춥니다
-        Published ports without a health check
-            헬스 체크 없이 공개된 포트
         unless the image has a health check, a new task gets requests as soon as its container starts
             이미지에 헬스 체크가 없다면 새 태스크는 컨테이너가 시작되자마자 요청을 받습니다
         Traefik routes that bypass the virtual IP

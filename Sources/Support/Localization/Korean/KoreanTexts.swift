@@ -27,6 +27,7 @@ enum KoreanTexts {
         access,
         rebalance, canary, probe, maintenance, incident,
         rollout,
+        routes,
         safeDrain,
         services,
         settings,

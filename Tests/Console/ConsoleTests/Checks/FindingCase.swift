@@ -256,6 +256,10 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
                 dead: targets
             )
         },
+        asking("network-port") { report, _, _, store in
+            let task = try #require(store.allTasks.first { _ in true })
+            report.add(PortTest(task: task, port: 80), closedBy: .onlyLocalhost)
+        },
         asking("network-unchecked") { report, _, nodes, _ in report.unchecked[nodes[1]] = "refused"
         },
         asking("network-unprobed") { report, _, nodes, _ in report.unprobed[nodes[1]] = "no image"

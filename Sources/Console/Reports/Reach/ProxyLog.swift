@@ -1,0 +1,107 @@
+package import Basics
+import Cells
+package import ClusterSession
+import Operations
+package import SwarmModel
+import SwarmStore
+
+/// The errors at the end of a proxy's log, which also explain mistakes that skep has no rule for.
+package struct ProxyLog: Sendable {
+    struct Entry: Sendable {
+        let moment: Moment
+        let text: MaskedText
+    }
+
+    /// An access log can fill most of these lines.
+    private static let searchedLines = 1_000
+    private static let shownErrors = 3
+    private static let freshness = Duration.seconds(30)
+
+    private let errors: [Entry]
+    private let readAt: WallTime
+    /// Whether the log has no lines, which is also the result of a request that failed.
+    let isEmpty: Bool
+
+    package init(of task: SwarmTask, log: [LogLine], at now: WallTime) {
+        var classifier = LogClassifier()
+        var mask = CredentialMask(forOutputOf: task.spec.value)
+        errors = log.filter { classifier.read($0).level.isAtLeast(.error) }.map {
+            Entry(moment: $0.moment, text: mask.output($0.text))
+        }
+        readAt = now
+        isEmpty = log.isEmpty
+    }
+
+    package static func request(for task: SwarmTask) -> LogRequest {
+        LogRequest(target: .task(task.id), follow: false, tail: searchedLines)
+    }
+
+    func isCurrent(at now: WallTime) -> Bool { now - readAt < Self.freshness }
+
+    /// Returns the latest different errors that have one of the names, newest first.
+    func errors(naming names: Set<String>, since start: Moment) -> [Entry] {
+        var found: [(entry: Entry, pattern: [Substring])] = []
+        for entry in errors.reversed()
+        where entry.moment >= start && found.count < Self.shownErrors {
+            let words = StyledText(sanitizing: entry.text.string).text.string.split {
+                !$0.isLetter && !$0.isNumber && !"-_.".contains($0)
+            }
+            // Traefik's entry points often have the name of a service, such as `web`.
+            let isNamed = zip([""] + words, words).contains { field, word in
+                field != "entryPointName" && names.contains(String(word))
+            }
+            let pattern = words.filter { !$0.contains(where: \.isNumber) }
+            if isNamed, !found.contains(where: { $0.pattern == pattern }) {
+                found.append((entry, pattern))
+            }
+        }
+        return found.map(\.entry)
+    }
+}
+
+extension ClusterState {
+    /// The number of proxies whose logs a reader loads, because each log is a request.
+    private static let mostProxies = 3
+
+    /// Returns the tasks of a service's proxies whose logs are yet to be read.
+    package func unreadProxies(of service: ServiceID, at now: WallTime) -> [SwarmTask] {
+        guard let service = store.service(service), diagnosis(of: service).tasks == .running else {
+            return []
+        }
+        return proxies(before: service).filter { proxyLogs[$0.id]?.isCurrent(at: now) != true }
+            .compactMap { store.tasks(of: $0.id).first(where: \.isServing) }
+    }
+
+    /// The services that can pass requests to a service, starting with those that share a network.
+    func proxies(before service: Service) -> [Service] {
+        let spec = service.spec
+        let hasLabels =
+            TraefikLabels(spec).isRouted
+            || TraefikLabels(spec.task.container.labels, service: spec.name).isRouted
+        func isNear(_ other: Service) -> Bool { !other.spec.networks(sharedWith: spec).isEmpty }
+        // By default, Traefik logs an error for every service that has no labels.
+        let found = serviceOrder.compactMap { store.service($0) }.filter { other in
+            guard other.id != service.id, other.spec.isProxy else { return false }
+            return TraefikProxy(other.spec) == nil ? isNear(other) : hasLabels
+        }
+        return Array((found.filter(isNear) + found.filter { !isNear($0) }).prefix(Self.mostProxies))
+    }
+
+    /// Returns the errors of a proxy that name a service, since that service last changed.
+    func errors(of proxy: Service, about service: Service) -> [ProxyLog.Entry] {
+        let tasks = store.tasks(of: service.id).filter(\.isServing)
+        let addresses =
+            tasks.flatMap(\.networks).flatMap(\.addresses)
+            + (service.endpoint?.virtualIPs ?? []).map(\.address)
+        var names = [service.name] + addresses.map { String($0.prefix { $0 != "/" }) }
+        if TraefikProxy(proxy.spec) == nil {
+            names += service.spec.task.networks.flatMap(\.aliases)
+            names += names.map { "tasks." + $0 }
+        } else {
+            let ids = tasks.map(\.id.description) + [service.id.description]
+            names += ids.map { TraefikLabels.normalized(service.name) + "-" + $0 }
+            names += TraefikLabels(service.spec).definitions.map(\.key.name)
+        }
+        return proxyLogs[proxy.id]?.errors(naming: Set(names), since: service.meta.updatedAt) ?? []
+    }
+}
