@@ -182,7 +182,7 @@ private struct RouteSwarm {
             for target; do { get $target || get $target && echo ${target%:*}; } 2>/dev/null & done
             wait
             """
-        let container = try #require(lab.lines("m1", "ps", "-q", "-f", "name=^r_\(proxy)").first)
+        let container = try #require(lab.lines("m1", "ps", "-q", "-f", "name=^r_\(proxy)[.]").first)
         return try lab.run(on: "m1", ["exec", container, "sh", "-c", script, "get"] + targets)
             .split(separator: "\n").map(String.init)
     }

@@ -28,6 +28,12 @@ struct RouteStack {
     private static let labels: KeyValuePairs<String, [String]> = [
         "plain": plain,
         "office": plain + ["zone=office"],
+        "mixedcase": [
+            "enable=True", "http.routers.NAME.Rule=Host(`NAME`)",
+            "http.services.NAME.loadBalancer.server.Port=80",
+            "http.routers.NAME.middlewares=NAME", "http.middlewares.NAME.compress=true",
+        ],
+        "internal": plain + ["http.routers.NAME.service=ping@internal"],
         "hidden": [rule, port],
         "noport": [enable, rule],
         "unlinked": plain + [secondPort],
@@ -98,7 +104,7 @@ struct RouteStack {
         let common =
             [
                 "--global.checkNewVersion=false", "--providers.swarm.refreshSeconds=3s",
-                "--entrypoints.web.address=:80",
+                "--entrypoints.web.address=:80", "--ping",
             ]
             + Self.sites.filter { $0.port != 80 }.map {
                 "--entrypoints.\($0.name).address=:\($0.port)"
